@@ -91,18 +91,30 @@ final class Branches {
         if (applied.size() == membership.branches().size()) {
             return;
         }
-        for (Branch branch : List.copyOf(membership.branches())) {
-            OriginLog log = logs.get(branch.origin());
-            if (log != null && log.ownWrites > 0) {
-                logs.reserve(branch.target());
-            } else if (applied.add(branch)) {
-                OriginLog moved = logs.move(branch);
-                if (moved != null) {
-                    receipts.moved(log, moved);
-                }
-                if (directory.isOwn(branch.origin())) {
-                    directory.renew("was copied, and both copies have written records");
-                }
+        membership.branches().forEach(this::apply);
+    }
+
+    private void apply(Branch branch) {
+        OriginLog log = logs.get(branch.origin());
+        if (log != null && log.ownWrites > 0) {
+            logs.reserve(branch.target());
+        } else if (applied.add(branch)) {
+            OriginLog moved = logs.move(branch);
+            if (moved != null) {
+                receipts.moved(log, moved);
+                applyAgain(moved.origin);
+            }
+            if (directory.isOwn(branch.origin())) {
+                directory.renew("was copied, and both copies have written records");
+            }
+        }
+    }
+
+    /// A branch can have branches of its own, and their entries can have arrived first.
+    private void applyAgain(Origin origin) {
+        for (Branch branch : membership.branches()) {
+            if (branch.origin().equals(origin) && applied.remove(branch)) {
+                apply(branch);
             }
         }
     }

@@ -324,7 +324,8 @@ final class Fetcher {
         }
         request.source = null;
         request.deadline = context.now() + MIN_TIMEOUT_NANOS;
-        if (!request.refusals.isEmpty()) {
+        boolean isRepairing = key.isRepair() && logs.get(key.origin()).isRepairing(request.after);
+        if (!request.refusals.isEmpty() && !isRepairing) {
             skip(key, request);
         }
     }

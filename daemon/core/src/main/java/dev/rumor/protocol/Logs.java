@@ -9,7 +9,6 @@ import dev.rumor.protocol.log.Positions;
 import dev.rumor.protocol.log.Run;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -63,7 +62,7 @@ final class Logs {
     private final Settings settings;
     private final HybridClock clock = new HybridClock();
     private final Map<Origin, OriginLog> logs = new LinkedHashMap<>();
-    private final List<Branch> branches = new ArrayList<>();
+    private final Set<Branch> branches = new LinkedHashSet<>();
     private final Set<Origin> reserved = new LinkedHashSet<>();
     private final ArrayDeque<Unwritten> unwritten = new ArrayDeque<>();
     private final ArrayDeque<Recent> recent = new ArrayDeque<>();
@@ -297,7 +296,13 @@ final class Logs {
     /// so that readers do not get its records again from a member that still has them.
     void close(OriginLog log, long upTo) {
         log.closedAt = upTo;
-        log.committed = Math.max(log.committed, upTo);
+        if (upTo > log.committed) {
+            // Members that have joined since then never get these records.
+            log.committed = upTo;
+            log.committedVersion = -1;
+            log.committedMembers = 0;
+            log.committedHash = 0;
+        }
         updateHash(log);
     }
 
@@ -348,7 +353,19 @@ final class Logs {
 
     /// Returns the run with the origin to which its records were moved. The peer may not know the branch yet.
     Run resolve(Run run) {
-        OriginLog log = branches.isEmpty() ? null : logs.get(run.origin());
+        Run resolved = run;
+        for (int depth = 0; depth < branches.size(); depth++) { // a branch can have branches of its own
+            Run moved = resolveOnce(resolved);
+            if (moved == resolved) {
+                break;
+            }
+            resolved = moved;
+        }
+        return resolved;
+    }
+
+    private Run resolveOnce(Run run) {
+        OriginLog log = logs.get(run.origin());
         for (Branch branch : branches) {
             if (branch.origin().equals(run.origin())) {
                 OriginLog target = logs.get(branch.target());

@@ -309,6 +309,11 @@ final class OriginLog {
         return run.end().number() < positions.after(run.previous().number()).number();
     }
 
+    /// Whether the store is writing runs that replace the damaged records after this position.
+    boolean isRepairing(Position after) {
+        return repairs.containsKey(after);
+    }
+
     void repairing(Run run) {
         repairs.put(damagedAround(run).after(), run.end());
         positions.insert(run.end());

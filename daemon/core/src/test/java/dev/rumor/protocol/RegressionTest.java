@@ -543,4 +543,45 @@ class RegressionTest {
         assertThat(host.effects(Effect.Skip.class))
                 .containsExactly(new Effect.Skip(PEER, new Gap(run.end(), later.end())));
     }
+
+    @Test
+    void the_branch_of_a_branch_can_arrive_first() {
+        connect();
+        Run first = TestHost.run(PEER, Position.START, 10, 1, 5);
+        Run second = TestHost.run(PEER, first.end(), 20, 1, 5);
+        receive(first, second);
+        Branch outer = new Branch(PEER, first.end());
+        Branch inner = new Branch(outer.target(), second.end());
+        send(new Message.Entries(List.of(inner), false));
+        send(new Message.Entries(List.of(outer), false));
+        assertThat(host.runs(outer.target())).containsExactly(first.withOrigin(outer.target()));
+        assertThat(host.runs(inner.target())).containsExactly(second.withOrigin(inner.target()));
+    }
+
+    @Test
+    void damaged_records_are_not_skipped_while_their_repair_is_written() {
+        connect();
+        Run run = TestHost.run(PEER, Position.START, 10, 1, 5);
+        receive(run);
+        host.handle(new Event.Damaged(PEER, new Gap(Position.START, run.end())));
+        host.isDiskBlocked = true;
+        receive(run);
+        send(new Message.Unavailable(PEER, Position.START, run.end(), true));
+        TestHost.pass(SECOND, host);
+        assertThat(host.effects(Effect.Skip.class)).isEmpty();
+    }
+
+    @Test
+    void a_closed_log_is_not_announced_as_stored_by_later_members() {
+        Origin removed = new Origin("removed", 1);
+        Position end = new Position(10, 1);
+        Event.StoredLog log = new Event.StoredLog(removed, end, List.of(), List.of(), List.of());
+        Removal removal = new Removal(removed, Removal.Reason.LEFT, 1, end.number());
+        host = new TestHost(TestHost.settings("collector"));
+        host.handle(new Event.Started(
+                Optional.empty(), 0, List.of(log), 0, List.of(member(PEER), removal), TestHost.WALL_MILLIS));
+        connect();
+        TestHost.pass(SECOND.multipliedBy(6), host);
+        assertThat(host.sent(Message.Commits.class)).isEmpty();
+    }
 }
