@@ -113,6 +113,7 @@ final class CommitChecker {
             }
             boolean isStored = candidates.stream()
                     .anyMatch(run -> active.stream().allMatch(each -> directories.hasStored(each, run))
+                            || model.isInUndetectedBranch(run)
                             || isMajorityEnough && isReached(process, run, Quorum.MAJORITY));
             if (!isStored && !candidates.isEmpty()) {
                 throw violation(process, candidates.getFirst(), "trims");

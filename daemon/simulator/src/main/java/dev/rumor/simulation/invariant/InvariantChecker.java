@@ -14,6 +14,7 @@ import dev.rumor.protocol.message.Message;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.SimulationObserver;
+import dev.rumor.simulation.disk.SimulatedDisk;
 import dev.rumor.simulation.invariant.ReferenceModel.BroadcastRun;
 import java.time.Duration;
 import java.util.HashMap;
@@ -42,6 +43,11 @@ public final class InvariantChecker implements SimulationObserver {
 
     /// When one of two processes with the same name has ended, by this name. Its messages can arrive later.
     private final Map<String, Long> cloneEnds = new HashMap<>();
+    private final Map<SimulatedHost, SimulatedDisk> disks = new HashMap<>();
+
+    /// When each host has last started with another disk.
+    private final Map<SimulatedHost, Long> diskReplacements = new HashMap<>();
+
     private final Set<Origin> openedDirectories = new HashSet<>();
     private Predicate<String> isAllowedStop = reason -> false;
     private boolean canCopyDisks;
@@ -218,6 +224,7 @@ public final class InvariantChecker implements SimulationObserver {
             }
             model.addSkipped(skipped);
         });
+        model.addGap(gap);
     }
 
     /// Whether the run was removed from a disk, even if the process has crashed before it could report this.
@@ -234,8 +241,16 @@ public final class InvariantChecker implements SimulationObserver {
         return directory != null
                 && !isCloned(process.host)
                 && !isCloned(other)
+                && !wasJustRestored(other)
                 && process.members().isMember(directory)
                 && other.disk().isReadable(run);
+    }
+
+    /// A backup can contain records that the previous disk had lost. The last answers of the previous process can
+    /// still be on the way.
+    private boolean wasJustRestored(SimulatedHost host) {
+        Long time = diskReplacements.get(host);
+        return time != null && simulation.now() - time < MAX_DELAY_NANOS;
     }
 
     private boolean isCloned(SimulatedHost host) {
@@ -408,6 +423,10 @@ public final class InvariantChecker implements SimulationObserver {
 
     @Override
     public void processStarted(SimulatedHost host) {
+        SimulatedDisk previous = disks.put(host, host.disk());
+        if (previous != null && previous != host.disk()) {
+            diskReplacements.put(host, simulation.now());
+        }
         processes.put(host, new ProcessHistory(host, simulation, model, directories));
     }
 

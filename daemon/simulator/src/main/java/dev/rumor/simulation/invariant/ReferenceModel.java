@@ -3,6 +3,7 @@ package dev.rumor.simulation.invariant;
 import dev.rumor.protocol.cluster.Branch;
 import dev.rumor.protocol.cluster.Entry;
 import dev.rumor.protocol.cluster.Member;
+import dev.rumor.protocol.log.Gap;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
@@ -51,6 +52,7 @@ final class ReferenceModel {
     private final BitSet skipped = new BitSet();
 
     private final BitSet trimmed = new BitSet();
+    private final BitSet undetectedBranches = new BitSet();
 
     // --- records
 
@@ -180,11 +182,33 @@ final class ReferenceModel {
         skipped.set(run.index);
     }
 
+    /// A node continues its log after this gap. The two ends can belong to different copies of a directory. No
+    /// member can detect this, because the hashes between the ends were trimmed or lost. Up to the gap, each
+    /// member then keeps the records of only one copy (see docs/storage.md).
+    void addGap(Gap gap) {
+        BitSet different = new BitSet();
+        forEachRun(Position.START, gap.after(), run -> different.set(run.index));
+        forEachRun(Position.START, gap.upTo(), run -> {
+            if (run.run.end().number() <= gap.after().number()) {
+                different.flip(run.index);
+            }
+        });
+        undetectedBranches.or(different);
+    }
+
+    /// See [#addGap].
+    boolean isInUndetectedBranch(BroadcastRun run) {
+        return undetectedBranches.get(run.index);
+    }
+
     /// Whether every member must store this run: a client got an acknowledgement, and no node has skipped the
     /// run because it was lost.
     boolean isRequired(Run run) {
         BroadcastRun known = runs.get(run.end());
-        return known != null && acknowledged.get(known.index) && !skipped.get(known.index);
+        return known != null
+                && acknowledged.get(known.index)
+                && !skipped.get(known.index)
+                && !isInUndetectedBranch(known);
     }
 
     /// A node has trimmed all records of a log up to this position.
