@@ -50,7 +50,8 @@ public final class SimulatorBenchmark {
 
     private static void measure(ExperimentPlan plan) {
         long start = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
-        ExperimentResult result = Experiment.run(plan, new Experiment.ProgressListener() {});
+        CatchUpTimer catchUp = new CatchUpTimer();
+        ExperimentResult result = Experiment.run(plan, catchUp);
         double cpuSeconds = (ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - start) / 1e9;
         System.out.printf(
                 "%d nodes, %.0f records/s for %d s, %d crashes, seed %d: %.1f s of CPU time, %.1f million events%n",
@@ -65,6 +66,9 @@ public final class SimulatorBenchmark {
         print("99 % of the members have a record", result.timeToReach().percent99());
         print("all members have a record", result.timeToReach().all());
         print("the client has the confirmation", result.timeToConfirm());
+        if (result.crashes() > 0) {
+            System.out.println("  time from the last return until all members have all records: " + catchUp.result());
+        }
         System.out.println("  messages per node and second: " + result.traffic());
     }
 

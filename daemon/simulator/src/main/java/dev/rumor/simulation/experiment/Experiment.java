@@ -36,6 +36,9 @@ public final class Experiment {
 
         /// @param number number of the record in the order of the broadcasts, starting at 1
         default void recordReachedAllNodes(int number, long afterNanos) {}
+
+        /// The cluster has formed, and the broadcasts begin.
+        default void formed(Simulation simulation) {}
     }
 
     private final ExperimentPlan plan;
@@ -63,6 +66,7 @@ public final class Experiment {
 
     private ExperimentResult run() {
         formCluster();
+        listener.formed(simulation);
         statistics.start();
         schedulePartitions();
         int crashes = scheduleCrashes();

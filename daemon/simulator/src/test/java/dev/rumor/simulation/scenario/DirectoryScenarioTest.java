@@ -152,7 +152,7 @@ class DirectoryScenarioTest {
     @Test
     void restartsLeaveNoTrace() {
         TestCluster cluster = TestCluster.started(SimulationOptions.of(5, 1));
-        for (int restart = 0; restart < 500; restart++) {
+        for (int restart = 0; restart < 5_000; restart++) {
             SimulatedHost host = cluster.host(restart % 5);
             host.broadcast(1, 100, Quorum.ONE);
             cluster.simulation.run(Duration.ofMillis(200));
@@ -160,7 +160,7 @@ class DirectoryScenarioTest {
             host.start();
         }
         cluster.awaitConvergence();
-        cluster.assertAllHave(500);
+        cluster.assertAllHave(5_000);
         assertThat(cluster.simulation.hosts()).allSatisfy(host -> {
             assertThat(host.status().logs()).hasSize(5);
             assertThat(host.disk().entries()).hasSize(5);
