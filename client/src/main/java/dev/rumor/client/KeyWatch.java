@@ -7,7 +7,8 @@ import java.util.NoSuchElementException;
 import java.util.function.Consumer;
 
 /// Returns keys with their values, and then their changes, see [RumorClient#watch]. If the connection to a node is
-/// lost, the watch continues at another node. Some events can be repeated then.
+/// lost, the watch continues at another node. It misses no change, and does not repeat the changes of the
+/// 100,000 keys that have changed last.
 ///
 /// A slow application does not receive every value, but always the newest value of each key.
 ///
@@ -19,6 +20,10 @@ public final class KeyWatch implements Iterator<KeyEvent>, AutoCloseable {
     private String cursor;
     private boolean hasStarted;
     private boolean needsReset;
+    private final DeliveredChanges delivered = new DeliveredChanges();
+
+    /// The event that [#next] returns; null if it was not received yet.
+    private KeyEvent received;
 
     private KeyWatch(String prefix, String cursor, List<Address> nodes, ConnectOptions connect, Consumer<String> log) {
         this.prefix = prefix;
@@ -59,7 +64,19 @@ public final class KeyWatch implements Iterator<KeyEvent>, AutoCloseable {
     /// @throws RumorException if a node refuses the request permanently
     @Override
     public boolean hasNext() {
-        return reconnector.call(KeyReader::hasNext);
+        while (received == null && reconnector.call(KeyReader::hasNext)) {
+            receive();
+        }
+        return received != null;
+    }
+
+    private void receive() {
+        KeyEvent event =
+                needsReset ? new KeyEvent.Reset() : reconnector.current().next();
+        hasStarted = true;
+        needsReset = false;
+        cursor = event instanceof KeyEvent.Live live ? live.cursor() : cursor;
+        received = delivered.add(event) ? event : null;
     }
 
     @Override
@@ -67,19 +84,17 @@ public final class KeyWatch implements Iterator<KeyEvent>, AutoCloseable {
         if (!hasNext()) {
             throw new NoSuchElementException();
         }
-        hasStarted = true;
-        if (needsReset) {
-            needsReset = false;
-            return new KeyEvent.Reset();
-        }
-        KeyEvent next = reconnector.current().next();
-        cursor = next instanceof KeyEvent.Live live ? live.cursor() : cursor;
+        KeyEvent next = received;
+        received = null;
         return next;
     }
 
     /// Whether [#next] returns without waiting.
     public boolean isReady() {
-        return reconnector.current().isReady();
+        while (received == null && reconnector.current().isReady()) {
+            receive();
+        }
+        return received != null;
     }
 
     /// Ends the watch. If [#hasNext] is waiting on another thread, it returns false.

@@ -90,6 +90,7 @@ public final class KeyValues {
     private record Waiting(Map<Origin, Long> records, Runnable action) {}
 
     private static final int MAX_READ_BYTES = 256 << 10;
+    private static final int MAX_CURSOR_WAIT_SECONDS = 5;
 
     private final Store store;
     private final ReadableLogs logs;
@@ -430,9 +431,28 @@ public final class KeyValues {
         KeyWatcher watcher = new KeyWatcher(this, prefix, position, follows);
         if (closeReason.isEmpty()) {
             watchers.add(watcher);
-            whenReady(watcher::start, reason -> watcher.close());
+            whenReady(() -> start(watcher, position), reason -> watcher.close());
         }
         return watcher;
+    }
+
+    /// The client can come from a node that had more changes than this one, and must not receive them again. The
+    /// wait has a limit, because that node may have failed before it sent its last changes.
+    private void start(KeyWatcher watcher, Map<Origin, Long> position) {
+        if (position == null || containsAll(position)) {
+            watcher.start();
+            return;
+        }
+        Waiting start = new Waiting(position, watcher::start);
+        waiting.add(start);
+        loop.schedule(
+                () -> {
+                    if (waiting.remove(start)) {
+                        watcher.start();
+                    }
+                },
+                MAX_CURSOR_WAIT_SECONDS,
+                TimeUnit.SECONDS);
     }
 
     void remove(KeyWatcher watcher) {
