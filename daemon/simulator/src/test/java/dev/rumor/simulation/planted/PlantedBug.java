@@ -231,6 +231,12 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "return !writes.covers(other.version) && !isExpired",
                     "return writes.covers(other.version) && !isExpired"),
             new PlantedBug(
+                    "a write names only the write that it replaces, and a conflict is reported only if two writes name the same one",
+                    1,
+                    "state/Entry.java",
+                    "return !writes.covers(other.version) && !isExpired",
+                    "return writes.newest().stream().skip(1).findFirst().equals(other.writes.newest().stream().skip(1).findFirst()) && !isExpired"),
+            new PlantedBug(
                     "a node claims to have copied a map after the first part",
                     16,
                     "state/MapSync.java",
