@@ -55,7 +55,11 @@ final class Context {
     }
 
     void warn(String text) {
-        effects.add(new Effect.Warn(text));
+        warn(Effect.Warn.Kind.OTHER, text);
+    }
+
+    void warn(Effect.Warn.Kind kind, String text) {
+        effects.add(new Effect.Warn(kind, text));
     }
 
     void stop(String reason) {

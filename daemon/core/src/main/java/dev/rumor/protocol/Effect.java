@@ -29,7 +29,15 @@ public sealed interface Effect {
     record SetAlarm(long time) implements Effect {}
 
     /// Log a warning.
-    record Warn(String text) implements Effect {}
+    record Warn(Kind kind, String text) implements Effect {
+
+        /// The warnings that have a metric of their own.
+        public enum Kind {
+            /// The log was full, and the node has removed records that some members lack.
+            TRIMMED_EARLY,
+            OTHER
+        }
+    }
 
     // --- connections
 

@@ -123,5 +123,17 @@ final class Retention {
     void trimmed(Event.Trimmed event) {
         isTrimming = false;
         attempted = event.bytes() > 0 ? List.of() : attempted;
+        if (event.logs().stream().anyMatch(this::isEarly)) {
+            context.warn(
+                    Effect.Warn.Kind.TRIMMED_EARLY,
+                    "the record log has almost reached its limit of " + limits.maxBytes()
+                            + " bytes, so this node has deleted records that some members may lack; start or"
+                            + " remove the absent members");
+        }
+    }
+
+    private boolean isEarly(Event.LogBegin trimmed) {
+        OriginLog log = logs.get(trimmed.origin());
+        return log != null && trimmed.begin().number() > log.committed;
     }
 }

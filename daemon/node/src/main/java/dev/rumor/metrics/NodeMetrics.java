@@ -166,11 +166,19 @@ public final class NodeMetrics implements NodeObserver, MeterBinder {
                     drops.broadcasts.increment();
                 }
             }
-            case Effect.OpenOrigin _, Effect.Ready _, Effect.Stop _, Effect.SetAlarm _, Effect.Warn _ -> {}
+            case Effect.Warn warn -> warned(warn.kind());
+            case Effect.OpenOrigin _, Effect.Ready _, Effect.Stop _, Effect.SetAlarm _ -> {}
             case Effect.SendRuns _, Effect.Accept _, Effect.Close _, Effect.Connect _, Effect.Disconnect _ -> {}
             case Effect.AppendOwn _, Effect.Trim _, Effect.MoveRecords _ -> {}
             case Effect.SaveEntry _, Effect.DeleteEntry _ -> {}
             case Effect.Deliver _, Effect.Confirm _, Effect.ReportStatus _, Effect.ReceiveState _ -> {}
+        }
+    }
+
+    private void warned(Effect.Warn.Kind kind) {
+        switch (kind) {
+            case TRIMMED_EARLY -> records.trimmedEarly();
+            case OTHER -> {}
         }
     }
 

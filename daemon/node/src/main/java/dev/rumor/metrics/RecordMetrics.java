@@ -30,6 +30,7 @@ final class RecordMetrics {
     private final EventCounter sent;
     private final EventCounter repaired;
     private final EventCounter gaps;
+    private final EventCounter trimmedEarly;
     private final EventCounter trimmedBytes = new EventCounter();
     private final Timer delivery;
 
@@ -52,6 +53,9 @@ final class RecordMetrics {
         repaired = meters.counter("records.repaired", "Damaged records that were restored from other members.");
         gaps = meters.counter("log.gaps", "Ranges of records given up because no member has them any more.");
         meters.counter("log.trimmed", "bytes", "Size of the records removed from the log by retention.", trimmedBytes);
+        trimmedEarly = meters.counter(
+                "log.trimmed.early",
+                "Times that the log was full and the node deleted records that some members may lack.");
         delivery = meters.histogram(
                 "delivery",
                 "Time from a broadcast on another node until this node received the record, according to the clocks of"
@@ -119,6 +123,10 @@ final class RecordMetrics {
 
     void trimmed(long bytes) {
         trimmedBytes.add(bytes);
+    }
+
+    void trimmedEarly() {
+        trimmedEarly.increment();
     }
 
     void forgotten(Origin origin) {

@@ -64,6 +64,9 @@ class RetentionScenarioTest {
         }
         assertThat(cluster.effects(Effect.Reject.class)).isEmpty();
         assertThat(cluster.host(0).disk().bytes()).isLessThan(50_000);
+        assertThat(cluster.effects(Effect.Warn.class))
+                .extracting(Effect.Warn::kind)
+                .containsOnly(Effect.Warn.Kind.TRIMMED_EARLY);
         cluster.host(2).start();
         cluster.awaitConvergence();
     }
