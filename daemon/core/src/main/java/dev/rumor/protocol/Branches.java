@@ -61,15 +61,18 @@ final class Branches {
             if (log.positions.contains(each)) {
                 common = each;
                 theirs = null;
-            } else if (theirs == null && each.number() > begin.number() && !isInside(each, log.skipped())) {
+            } else if (theirs == null && each.number() >= begin.number() && !isInside(each, log.skipped())) {
                 theirs = each;
             }
         }
         // If the logs differ already where this one begins, the records that follow there belong to this branch.
-        boolean isBeginShared = begin.number() <= history.positions().getFirst().number()
+        boolean isBeginShared = begin.number() < history.positions().getFirst().number()
                 || history.positions().contains(begin);
         Position ours = isBeginShared ? log.positions.after(common.number()) : begin;
-        if (ours != null && theirs != null && !isInside(ours, history.skipped())) {
+        while (ours != null && isInside(ours, history.skipped())) {
+            ours = log.positions.after(ours.number()); // the peer cannot compare records that it lacks
+        }
+        if (ours != null && theirs != null) {
             membership.publish(new Branch(log.origin, isFirst(ours, theirs) ? theirs : ours));
         }
     }

@@ -124,7 +124,7 @@ final class OriginLog {
 
     /// Whether a log that contains this position has other records than this one.
     boolean contradicts(Position position) {
-        boolean isInRange = positions.begin().number() < position.number()
+        boolean isInRange = positions.begin().number() <= position.number()
                 && position.number() <= received().number();
         return isInRange
                 && !positions.contains(position)

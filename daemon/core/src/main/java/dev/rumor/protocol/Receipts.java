@@ -161,7 +161,9 @@ final class Receipts {
     void rerouted() {
         for (OriginLog log : logs.all()) {
             LogReceipts others = receipts.get(log.origin);
-            sendAgain(log);
+            if (log.stored().number() > log.committed) {
+                stored(log);
+            }
             if (others != null) {
                 others.unsent.addAll(others.newest.keySet());
                 unsent.add(log);
@@ -173,14 +175,14 @@ final class Receipts {
     /// The entry of this node in the member list has another version. Its receipts contain the version, but those of
     /// other members do not.
     void republished() {
-        logs.all().forEach(this::sendAgain);
+        logs.all().stream().filter(this::needsReceipts).forEach(this::stored);
         schedule(true);
     }
 
-    private void sendAgain(OriginLog log) {
-        if (log.stored().number() > log.committed) {
-            stored(log);
-        }
+    /// Records that were committed with other active members cannot be trimmed until they are committed again.
+    private boolean needsReceipts(OriginLog log) {
+        return log.stored().number() > log.committed
+                || log.isInVector() && log.committedHash != membership.activeHash();
     }
 
     /// The collector has no receipt for these logs.
@@ -316,7 +318,7 @@ final class Receipts {
     void hasSameRecords(Member member) {
         List<Message.Stored> vector = new ArrayList<>();
         for (OriginLog log : logs.all()) {
-            if (log.stored().number() > log.committed) {
+            if (needsReceipts(log)) {
                 vector.add(new Message.Stored(log.origin, log.stored(), Position.START, 0, 0));
             }
         }

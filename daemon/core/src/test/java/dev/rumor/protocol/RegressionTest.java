@@ -584,4 +584,40 @@ class RegressionTest {
         TestHost.pass(SECOND.multipliedBy(6), host);
         assertThat(host.sent(Message.Commits.class)).isEmpty();
     }
+
+    @Test
+    void records_are_committed_again_although_the_receipt_of_a_new_member_was_lost() {
+        assertWorks();
+        connect();
+        send(new Message.Entries(List.of(member(PEER)), false));
+        TestHost.pass(SECOND.multipliedBy(10), host);
+        send(host.sent(Message.Digest.class).getLast());
+        TestHost.pass(SECOND.multipliedBy(6), host);
+        assertThat(host.sent(Message.Commits.class).getLast().commits())
+                .extracting(Message.Commit::members)
+                .containsExactly(2);
+    }
+
+    @Test
+    void logs_are_divided_if_they_differ_at_the_last_trimmed_record() {
+        connect();
+        Run run = TestHost.run(PEER, Position.START, 10, 1, 5);
+        receive(run);
+        host.handle(new Event.Trimmed(List.of(new Event.LogBegin(PEER, run.end())), run.cost()));
+        Position other = new Position(10, -1);
+        List<Effect> effects = send(new Message.History(PEER, List.of(Position.START, other), List.of()));
+        assertThat(effects).contains(new Effect.SaveEntry(new Branch(PEER, other)));
+    }
+
+    @Test
+    void logs_are_divided_if_they_begin_to_differ_in_a_gap_of_the_peer() {
+        connect();
+        Run first = TestHost.run(PEER, Position.START, 10, 1, 5);
+        Run second = TestHost.run(PEER, first.end(), 20, 1, 5);
+        receive(first, second);
+        Gap gap = new Gap(Position.START, new Position(15, 1));
+        List<Position> positions = List.of(gap.after(), gap.upTo(), new Position(30, 1));
+        List<Effect> effects = send(new Message.History(PEER, positions, List.of(gap)));
+        assertThat(effects).contains(new Effect.SaveEntry(new Branch(PEER, second.end())));
+    }
 }

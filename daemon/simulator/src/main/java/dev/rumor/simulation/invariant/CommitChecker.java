@@ -48,13 +48,15 @@ final class CommitChecker {
         }
         BroadcastRun run = run(process, commit.origin(), commit.upTo());
         Violation.unless(
-                directories.countStored(run) >= commit.members(),
+                directories.countStored(run) >= commit.members() || model.isInUndetectedBranch(run),
                 "%s reports that %d members have stored %s, but only %d have",
                 process.host,
                 commit.members(),
                 run.run(),
                 directories.countStored(run));
-        requireQuorum(process, run, commit.isComplete() ? Quorum.ALL : Quorum.MAJORITY, "reports as committed");
+        if (!model.isInUndetectedBranch(run)) {
+            requireQuorum(process, run, commit.isComplete() ? Quorum.ALL : Quorum.MAJORITY, "reports as committed");
+        }
         known.put(commit.origin(), commit.upTo());
     }
 

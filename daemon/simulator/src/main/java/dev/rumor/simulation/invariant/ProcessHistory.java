@@ -105,6 +105,10 @@ final class ProcessHistory {
 
     void addDurable(Origin origin, Position after, Position upTo) {
         logsWith(origin, upTo).forEach(log -> log.repair(after, upTo));
+        addDurable(after, upTo);
+    }
+
+    private void addDurable(Position after, Position upTo) {
         model.forEachRun(after, upTo, run -> {
             durable.set(run.index());
             model.addDurable(run);
@@ -140,7 +144,8 @@ final class ProcessHistory {
             written.set(run.index());
             model.addMoved(origin, run);
         });
-        addDurable(origin, gap.after(), gap.upTo());
+        log(origin).repair(gap.after(), gap.upTo());
+        addDurable(gap.after(), gap.upTo());
     }
 
     void move(Origin from, Position after, Origin to) {
