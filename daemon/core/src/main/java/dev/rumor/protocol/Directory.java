@@ -107,6 +107,13 @@ final class Directory {
         }
     }
 
+    /// The map would ignore new records with lower numbers than those that it has applied.
+    void applied(Event.ChangesApplied applied) {
+        if (isOwn(applied.origin()) && applied.upTo() > logs.received(origin).number()) {
+            renew("has lost records that other members have");
+        }
+    }
+
     void opened() {
         if (state != State.OPENING) {
             throw new IllegalStateException("the store has opened an origin that nobody has requested");

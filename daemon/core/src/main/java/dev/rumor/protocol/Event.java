@@ -92,6 +92,10 @@ public sealed interface Event {
     /// The store has detected that it cannot read these records any more.
     record Damaged(Origin origin, Gap gap) implements Event {}
 
+    /// The replicated map contains changes of this origin up to this number. It can have copied them from another
+    /// member after all logs had lost them.
+    record ChangesApplied(Origin origin, long upTo) implements Event {}
+
     /// The store cannot write any more.
     ///
     /// @param reason a sentence

@@ -105,6 +105,7 @@ public final class Node implements Links.Listener, Routes.Listener {
                 retention.trimmed(trimmed);
             }
             case Event.Damaged damaged -> logs.damaged(damaged.origin(), damaged.gap());
+            case Event.ChangesApplied applied -> directory.applied(applied);
             case Event.StoreFailed failed -> context.stop(failed.reason());
             case Event.BroadcastRequested request -> publisher.requested(request);
             case Event.WaitCancelled cancelled -> receipts.cancel(cancelled.request());

@@ -150,6 +150,9 @@ final class Sender {
             context.send(link, new Message.Unavailable(missing.origin(), missing.after(), Position.START, false));
             return;
         }
+        if (log.isRepairing(missing.after())) {
+            return; // the records are readable when the peer asks again
+        }
         // If the peer has not yet got everything that this node sends anyway, continue from the requested position.
         Position end = log.positions.after(missing.upTo() - 1);
         long upTo = link.cursors.containsKey(log.origin) || end == null ? Long.MAX_VALUE : end.number();

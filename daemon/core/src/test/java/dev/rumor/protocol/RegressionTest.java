@@ -620,4 +620,42 @@ class RegressionTest {
         List<Effect> effects = send(new Message.History(PEER, positions, List.of(gap)));
         assertThat(effects).contains(new Effect.SaveEntry(new Branch(PEER, second.end())));
     }
+
+    @Test
+    void records_are_not_reported_as_lost_while_their_repair_is_written() {
+        connect();
+        Run run = TestHost.run(PEER, Position.START, 10, 1, 5);
+        receive(run);
+        host.handle(new Event.Damaged(PEER, new Gap(Position.START, run.end())));
+        host.isDiskBlocked = true;
+        receive(run);
+        send(new Message.Fetch(List.of(new Message.Missing(PEER, Position.START, 10))));
+        assertThat(host.sent(Message.Unavailable.class)).isEmpty();
+    }
+
+    @Test
+    void a_node_gets_a_new_tag_if_its_map_has_more_of_its_records_than_its_log() {
+        assertWorks();
+        Origin origin = host.origin();
+        long last = host.runs(origin).getLast().end().number();
+        host.handle(new Event.ChangesApplied(origin, last));
+        assertThat(host.origin()).isEqualTo(origin);
+        host.handle(new Event.ChangesApplied(origin, last + 1));
+        assertThat(host.origin()).isNotEqualTo(origin);
+    }
+
+    @Test
+    void the_records_that_a_new_member_has_stored_are_committed_before_it_has_all() {
+        assertWorks();
+        assertWorks();
+        connect();
+        send(new Message.Entries(List.of(member(PEER)), false));
+        Position first = host.runs(host.origin()).getFirst().end();
+        send(new Message.Receipts(List.of(new Message.Receipt(PEER, 1, 1, host.origin(), first))));
+        TestHost.pass(SECOND.multipliedBy(6), host);
+        assertThat(host.sent(Message.Commits.class).getLast().commits())
+                .anyMatch(commit -> commit.isComplete()
+                        && commit.members() == 2
+                        && commit.upTo().equals(first));
+    }
 }

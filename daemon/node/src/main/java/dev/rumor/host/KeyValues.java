@@ -60,6 +60,8 @@ public final class KeyValues {
     /// What this class needs from its node.
     public interface Node {
 
+        void handle(Event event);
+
         void send(long link, Message message);
 
         void warn(String text);
@@ -211,6 +213,11 @@ public final class KeyValues {
         @Override
         public void send(long link, byte[] message) {
             node.send(link, new Message.StateSync(message));
+        }
+
+        @Override
+        public void post(Event event) {
+            loop.execute(() -> node.handle(event));
         }
 
         @Override

@@ -139,7 +139,7 @@ public final class NodeMetrics implements NodeObserver, MeterBinder {
             case Event.EvictRequested request -> membershipRequests.add(request.request());
             case Event.OriginOpened _, Event.AlarmExpired _, Event.StopRequested _ -> {}
             case Event.Connected _, Event.Disconnected _, Event.SendBufferDrained _ -> {}
-            case Event.Stored _, Event.Sent _, Event.NotSent _, Event.StoreFailed _ -> {}
+            case Event.Stored _, Event.Sent _, Event.NotSent _, Event.StoreFailed _, Event.ChangesApplied _ -> {}
             case Event.BroadcastRequested _, Event.WaitCancelled _, Event.StatusRequested _ -> {}
         }
         effects.forEach(this::observe);

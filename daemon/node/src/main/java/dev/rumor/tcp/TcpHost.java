@@ -176,6 +176,11 @@ public final class TcpHost {
     private KeyValues.Node keyNode() {
         return new KeyValues.Node() {
             @Override
+            public void handle(Event event) {
+                TcpHost.this.handle(event);
+            }
+
+            @Override
             public void send(long link, Message message) {
                 peerConnections.send(List.of(link), message);
             }

@@ -185,6 +185,11 @@ public final class SimulatedReplica implements Replica.Host {
     }
 
     @Override
+    public void post(Event event) {
+        queue().scheduleAfter(0, () -> process.handle(event));
+    }
+
+    @Override
     public void changed(List<StateEvent> events) {
         simulation.observers().keysChanged(host, events);
     }

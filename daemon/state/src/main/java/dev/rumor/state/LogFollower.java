@@ -105,6 +105,12 @@ final class LogFollower {
         }
     }
 
+    /// The last record of this log, or 0.
+    long available(Origin origin) {
+        Log log = logs.get(origin);
+        return log == null ? 0 : log.available;
+    }
+
     boolean hasGaps() {
         gaps.removeIf(origin -> logs.get(origin).missingUpTo <= map.applied(origin));
         return !gaps.isEmpty();

@@ -38,6 +38,9 @@ public final class Replica {
         /// Send a [dev.rumor.protocol.message.Message.StateSync] to another member.
         void send(long link, byte[] message);
 
+        /// Pass this event to the node after the current one.
+        void post(Event event);
+
         /// The map has changed.
         void changed(List<StateEvent> events);
 
@@ -180,8 +183,16 @@ public final class Replica {
                     .orElse(null);
         }
         previous = origin;
+        checkOwnLog();
         update();
         proceed();
+    }
+
+    /// The log lacks applied records of this node if its directory was restored from a backup.
+    private void checkOwnLog() {
+        if (map.applied(own) > follower.available(own)) {
+            host.post(new Event.ChangesApplied(own, map.applied(own)));
+        }
     }
 
     private void changeMembers(dev.rumor.protocol.cluster.Entry entry) {
@@ -286,6 +297,7 @@ public final class Replica {
                     if (copier.received(link, answer, events)) {
                         isIncomplete = false;
                         follower.readNext();
+                        checkOwnLog();
                     }
                 }
                 case SyncMessage.NotReady refusal -> copier.received(link, refusal);
