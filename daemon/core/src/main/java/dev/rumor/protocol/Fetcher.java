@@ -297,7 +297,7 @@ final class Fetcher {
         Key first = null;
         for (Key key : requests.keySet()) {
             boolean isBefore = first == null || key.origin().compareTo(first.origin()) < 0;
-            first = isBefore && !key.isRepair() ? key : first;
+            first = isBefore && !key.isRepair() && logs.hasReserve(key.origin()) ? key : first;
         }
         return first;
     }
@@ -312,7 +312,7 @@ final class Fetcher {
         if (key.isRepair()) {
             request.target = logs.get(key.origin()).damaged().getFirst().upTo().number();
         }
-        boolean hasRoom = key.isRepair() || isAllowed && logs.hasReserve();
+        boolean hasRoom = key.isRepair() || isAllowed && logs.hasReserve(key.origin());
         Link source = hasRoom ? chooseSource(key, request) : null;
         if (source != null) {
             request.timeout = Math.min(maxTimeout, request.source == null ? request.timeout : 2 * request.timeout);

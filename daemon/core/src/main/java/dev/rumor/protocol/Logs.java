@@ -7,6 +7,7 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Positions;
 import dev.rumor.protocol.log.Run;
+import dev.rumor.protocol.message.Message;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -130,7 +131,7 @@ final class Logs {
         if (!run.previous().equals(last)) {
             return Outcome.DIVERGED;
         }
-        boolean hasRoom = isRequested ? hasReserve() : hasRoom(run.cost());
+        boolean hasRoom = isRequested ? hasReserve(log.origin) : hasRoom(run.cost());
         if (log.ownWrites > 0 || !hasRoom || unwrittenBytes > MAX_UNWRITTEN_BYTES) {
             return Outcome.DISCARDED;
         }
@@ -188,8 +189,12 @@ final class Logs {
 
     /// Whether there is room for records that this node requests. They can exceed the limit: otherwise, members
     /// that are full of different records could never exchange them, and no record would become removable.
-    boolean hasReserve() {
-        return bytes < 2 * settings.retention().maxBytes();
+    ///
+    /// If the records were committed before this node joined, it needs all of them before it can trim the log.
+    boolean hasReserve(Origin origin) {
+        OriginLog log = logs.get(origin);
+        boolean isCommitted = log != null && log.announcements.stream().anyMatch(Message.Commit::isComplete);
+        return bytes < (isCommitted ? 3 : 2) * settings.retention().maxBytes();
     }
 
     // --- records of this node

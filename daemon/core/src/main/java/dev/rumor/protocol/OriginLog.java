@@ -55,10 +55,6 @@ final class OriginLog {
     /// The [Membership#activeHash] of these members.
     int committedHash;
 
-    /// A commit below [#committed] that includes members which are still catching up, or null. If their logs are
-    /// full, they need it to make room for the remaining records.
-    Message.Commit partialCommit;
-
     /// The member of this origin was removed, and all members have stored its records up to this number, see
     /// [Logs#close]; 0 if the log is in use.
     long closedAt;
@@ -150,16 +146,6 @@ final class OriginLog {
     void commit(long upTo) {
         committed = upTo;
         lastCommit = positionAt(upTo);
-        partialCommit = null;
-    }
-
-    /// The last record that these active members have all stored.
-    long committedBy(int activeHash) {
-        if (committedHash == activeHash) {
-            return committed;
-        }
-        boolean isPartial = partialCommit != null && partialCommit.activeHash() == activeHash;
-        return isPartial ? partialCommit.upTo().number() : 0;
     }
 
     Position committedPosition() {
@@ -254,7 +240,6 @@ final class OriginLog {
         delivered = Math.min(delivered, after.number());
         committed = Math.min(committed, after.number());
         majority = Math.min(majority, after.number());
-        partialCommit = null;
         return rest;
     }
 

@@ -433,15 +433,12 @@ final class Receipts {
     /// @param isAnnounced whether to send this to other members
     private void commitAll(OriginLog log, long upTo, int members, int activeHash, boolean isAnnounced) {
         boolean isCurrent = activeHash == membership.activeHash();
-        if (upTo <= (isCurrent ? log.committedBy(activeHash) : log.committed)) {
+        boolean isConfirmed = upTo == log.committed && isCurrent && log.committedHash != activeHash;
+        if (upTo == 0 || upTo <= log.committed && !isConfirmed) {
             return;
         }
         if (isAnnounced) {
             scheduleAnnouncement(log);
-        }
-        if (upTo < log.committed) {
-            log.partialCommit = new Commit(log.origin, log.positionAt(upTo), members, activeHash, true);
-            return;
         }
         log.commit(upTo);
         log.committedMembers = members;
@@ -494,15 +491,10 @@ final class Receipts {
     }
 
     private static List<Commit> commits(OriginLog log) {
-        List<Commit> commits = new ArrayList<>(2);
-        commits.add(new Commit(log.origin, log.committedPosition(), log.committedMembers, log.committedHash, true));
-        if (log.partialCommit != null) {
-            commits.add(log.partialCommit);
-        }
-        if (log.majority > log.committed) {
-            commits.add(new Commit(log.origin, log.positionAt(log.majority), log.majorityMembers, 0, false));
-        }
-        return commits;
+        Commit all = new Commit(log.origin, log.committedPosition(), log.committedMembers, log.committedHash, true);
+        return log.majority > log.committed
+                ? List.of(all, new Commit(log.origin, log.positionAt(log.majority), log.majorityMembers, 0, false))
+                : List.of(all);
     }
 
     /// Asks the members that have not confirmed records for a long time.

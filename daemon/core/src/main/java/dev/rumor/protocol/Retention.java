@@ -100,7 +100,7 @@ final class Retention {
 
     /// Records that were committed with other active members can be missing on the current ones.
     private long committed(OriginLog log) {
-        return Math.max(log.committedBy(membership.activeHash()), log.closedAt);
+        return log.committedHash == membership.activeHash() ? log.committed : log.closedAt;
     }
 
     private long removableWhenFull(OriginLog log) {

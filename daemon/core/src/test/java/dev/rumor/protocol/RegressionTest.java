@@ -645,17 +645,17 @@ class RegressionTest {
     }
 
     @Test
-    void the_records_that_a_new_member_has_stored_are_committed_before_it_has_all() {
-        assertWorks();
-        assertWorks();
+    void a_full_node_requests_the_rest_of_records_that_were_committed_without_it() {
+        Settings.Retention retention = new Settings.Retention(100, 1_000, Duration.ZERO, Settings.WhenFull.REFUSE);
+        host = new TestHost(TestHost.settings("victim").withRetention(retention));
+        Event.StoredLog log =
+                new Event.StoredLog(PEER, Position.START, List.of(new Position(10, 1)), List.of(), List.of());
+        host.handle(new Event.Started(
+                Optional.empty(), 0, List.of(log), 2_000, List.of(member(PEER)), TestHost.WALL_MILLIS));
         connect();
-        send(new Message.Entries(List.of(member(PEER)), false));
-        Position first = host.runs(host.origin()).getFirst().end();
-        send(new Message.Receipts(List.of(new Message.Receipt(PEER, 1, 1, host.origin(), first))));
-        TestHost.pass(SECOND.multipliedBy(6), host);
-        assertThat(host.sent(Message.Commits.class).getLast().commits())
-                .anyMatch(commit -> commit.isComplete()
-                        && commit.members() == 2
-                        && commit.upTo().equals(first));
+        Position end = new Position(20, 1);
+        send(new Message.Vector(List.of(new Message.Stored(PEER, end, end, 1, 1)), true, false, true));
+        TestHost.pass(SECOND, host);
+        assertThat(host.sent(Message.Fetch.class)).isNotEmpty();
     }
 }
