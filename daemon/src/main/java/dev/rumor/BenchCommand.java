@@ -34,8 +34,9 @@ import picocli.CommandLine.Spec;
         description = {
             "Measure how fast Rumor delivers records on this machine, and how much memory an idle daemon needs.",
             "",
-            "The loads 'paced' and 'flood' run on several nodes in this process, which are connected over loopback. "
+            "The loads 'paced', 'quiet' and 'flood' run on several nodes in this process, connected over loopback. "
                     + "'paced' broadcasts records at a fixed rate and reports the time until other nodes receive them. "
+                    + "'quiet' reports the CPU time of a cluster without new records. "
                     + "'flood' broadcasts as fast as the nodes deliver and reports the rate and the cost of each "
                     + "delivery. The same load on bare Netty, without a protocol and without storage, shows the limit "
                     + "for programs in Java that use TCP.",
@@ -65,8 +66,8 @@ final class BenchCommand implements Callable<Integer> {
     private static final Setting<Long> PAYLOAD =
             OPTIONS.add(Setting.size("payload", BenchPlan.MIN_PAYLOAD + "B", "1MiB", "100B", "Size of each record."));
 
-    private static final Setting<String> LOAD = OPTIONS.add(
-            Setting.choice("load", "LOAD", List.of("paced", "flood", "keys", "idle", ALL), ALL, "Loads to measure."));
+    private static final Setting<String> LOAD = OPTIONS.add(Setting.choice(
+            "load", "LOAD", List.of("paced", "quiet", "flood", "keys", "idle", ALL), ALL, "Loads to measure."));
 
     private static final Setting<Integer> RATE = OPTIONS.add(
             Setting.number("rate", 1, 100_000, 100, "Records per second of the paced load, each from a random node."));
@@ -76,6 +77,9 @@ final class BenchCommand implements Callable<Integer> {
 
     private static final Setting<Duration> DURATION =
             OPTIONS.add(Setting.duration("duration", "100ms", "1m", "4s", "Length of each measurement."));
+
+    private static final Setting<Duration> WARM_UP = OPTIONS.add(Setting.duration(
+            "warm-up", "100ms", "10m", "1s", "How long the load runs before each measurement in a cluster."));
 
     private static final Setting<Integer> ROUNDS = OPTIONS.add(Setting.number(
             "rounds", 1, 100, 3, "Number of measurements of each load. One more comes first, for warming up."));
@@ -167,6 +171,7 @@ final class BenchCommand implements Callable<Integer> {
                 options.get(NODES),
                 Math.toIntExact(options.get(PAYLOAD)),
                 options.get(RATE),
+                options.get(WARM_UP),
                 options.get(DURATION),
                 options.get(ROUNDS),
                 loads,

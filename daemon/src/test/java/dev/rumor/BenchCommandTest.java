@@ -31,6 +31,7 @@ class BenchCommandTest {
             "/paced/delivery_p99_ms",
             "/paced/delivery_max_ms",
             "/paced/cpu_percent_of_core",
+            "/quiet/cpu_percent_of_core",
             "/flood/deliveries_per_second",
             "/flood/cpu_us_per_delivery",
             "/flood/allocated_bytes_per_delivery",
@@ -46,7 +47,7 @@ class BenchCommandTest {
             System.getProperty("java.class.path"),
             Main.class.getName());
 
-    private static final String SMALL = "--nodes 2 --duration 100ms --rounds 1";
+    private static final String SMALL = "--nodes 2 --warm-up 100ms --duration 100ms --rounds 1";
 
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
@@ -75,7 +76,7 @@ class BenchCommandTest {
         --nodes 1     | --nodes: must be 2 to 64, not '1'
         --payload 15  | --payload: must be 16B to 1MiB, in B, KiB, MiB, GiB or TiB, not '15'
         --rate 0      | --rate: must be 1 to 100000, not '0'
-        --load heavy  | --load: must be paced, flood, keys, idle or all, not 'heavy'
+        --load heavy  | --load: must be paced, quiet, flood, keys, idle or all, not 'heavy'
         --duration 2m | --duration: must be 100ms to 1m, in ms, s, m, h or d, not '2m'
         --rounds 0    | --rounds: must be 1 to 100, not '0'
         """)

@@ -7,16 +7,16 @@ import java.util.List;
 ///
 /// @param payload bytes of each record, at least [#MIN_PAYLOAD]
 /// @param rate records per second of the paced load
+/// @param warmUp how long the load runs before each measurement
 /// @param duration of each measurement
 /// @param rounds that are measured, after one for warming up
 /// @param disk whether the nodes of Rumor store their records on disk
 public record BenchPlan(
-        int nodes, int payload, int rate, Duration duration, int rounds, List<LoadType> loads, boolean disk) {
+        int nodes, int payload, int rate, Duration warmUp, Duration duration, int rounds, List<LoadType> loads, boolean disk) {
 
     /// Each record begins with its id and the time when it was sent.
     public static final int MIN_PAYLOAD = 16;
 
-    private static final Duration MAX_WARM_UP = Duration.ofSeconds(1);
     private static final int MAX_WINDOW = 4_096;
     private static final int MAX_WINDOW_BYTES = 4 << 20;
     private static final long RETAINED_ON_DISK = 256 << 20;
@@ -28,23 +28,18 @@ public record BenchPlan(
         return disk ? RETAINED_ON_DISK : RETAINED_IN_MEMORY / nodes;
     }
 
-    /// The load runs this long before each measurement.
-    Duration warmUp() {
-        return duration.compareTo(MAX_WARM_UP) < 0 ? duration : MAX_WARM_UP;
-    }
-
     /// The loads that run on Rumor and on bare Netty.
     List<LoadType> clusterLoads() {
         return loads.stream()
-                .filter(each -> each == LoadType.PACED || each == LoadType.FLOOD)
+                .filter(each -> each == LoadType.PACED || each == LoadType.QUIET || each == LoadType.FLOOD)
                 .toList();
     }
 
     /// The length of the whole benchmark, without the time for starting and stopping clusters and processes.
     Duration total() {
         Duration clusters =
-                warmUp().plus(duration).multipliedBy(2L * clusterLoads().size());
-        Duration keys = loads.contains(LoadType.KEYS) ? warmUp().plus(duration).multipliedBy(2) : Duration.ZERO;
+                warmUp.plus(duration).multipliedBy(2L * clusterLoads().size());
+        Duration keys = loads.contains(LoadType.KEYS) ? warmUp.plus(duration).multipliedBy(2) : Duration.ZERO;
         Duration idle = loads.contains(LoadType.IDLE) ? duration.multipliedBy(2) : Duration.ZERO;
         return clusters.plus(keys).plus(idle).multipliedBy(1L + rounds);
     }

@@ -57,6 +57,7 @@ public final class BenchReport {
     private String load(LoadType load) {
         return switch (load) {
             case PACED -> Quantity.number(plan.rate()) + " records per second, " + plan.payload() + " B each";
+            case QUIET -> "no new records after one from each node";
             case FLOOD ->
                 "at most " + Quantity.number(plan.window()) + " undelivered records, " + plan.payload() + " B each";
             case KEYS -> Quantity.number(plan.rate()) + " changes per second, " + plan.payload() + " B each";

@@ -6,6 +6,8 @@ import java.util.Locale;
 public enum LoadType {
     /// Records at a fixed rate, each from a random member.
     PACED("netty", "BARE NETTY"),
+    /// A cluster without new records.
+    QUIET("netty", "BARE NETTY"),
     /// Records as fast as the cluster delivers them.
     FLOOD("netty", "BARE NETTY"),
     /// Changes of keys at the same fixed rate, compared with broadcasts in the same cluster.

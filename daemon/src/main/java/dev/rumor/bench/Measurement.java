@@ -40,6 +40,7 @@ final class Measurement {
     Map<Metric, Double> run(LoadType load) throws InterruptedException {
         return switch (load) {
             case PACED -> measurePaced();
+            case QUIET -> measureQuiet();
             case FLOOD -> measureFlood();
             case KEYS, IDLE -> throw new IllegalArgumentException(load + " does not run on all clusters");
         };
@@ -70,7 +71,20 @@ final class Measurement {
                 Metric.P50, nanos.getValueAtPercentile(50) / MILLI,
                 Metric.P99, nanos.getValueAtPercentile(99) / MILLI,
                 Metric.MAX, nanos.getMaxValue() / MILLI,
-                Metric.CPU, 100.0 * used.cpuNanos() / used.nanos()));
+                Metric.CPU, used.cpuPercent()));
+    }
+
+    /// Each member first broadcasts one record, because a cluster with empty logs has less to compare.
+    private Map<Metric, Double> measureQuiet() throws InterruptedException {
+        for (int member = 0; member < plan.nodes(); member++) {
+            broadcast(member, 0);
+        }
+        awaitDeliveries();
+        Thread.sleep(plan.warmUp());
+        ResourceUsage before = ResourceUsage.now(cluster, deliveries);
+        Thread.sleep(plan.duration());
+        ResourceUsage used = ResourceUsage.now(cluster, deliveries).since(before);
+        return Map.of(Metric.QUIET_CPU, used.cpuPercent());
     }
 
     private Map<Metric, Double> measureFlood() throws InterruptedException {

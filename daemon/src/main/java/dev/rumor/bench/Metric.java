@@ -10,6 +10,7 @@ enum Metric {
     P99(LoadType.PACED, "delivery p99, ms", "delivery_p99_ms", 1),
     MAX(LoadType.PACED, "delivery max, ms", "delivery_max_ms", 1),
     CPU(LoadType.PACED, "CPU, % of a core", "cpu_percent_of_core", 1),
+    QUIET_CPU(LoadType.QUIET, "CPU, % of a core", "cpu_percent_of_core", 1),
     DELIVERIES(LoadType.FLOOD, "deliveries/s, thousands", "deliveries_per_second", 1_000),
     CPU_PER_DELIVERY(LoadType.FLOOD, "CPU per delivery, µs", "cpu_us_per_delivery", 1),
     ALLOCATED(LoadType.FLOOD, "heap per delivery, B", "allocated_bytes_per_delivery", 1),

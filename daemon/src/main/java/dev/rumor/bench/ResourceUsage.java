@@ -25,6 +25,11 @@ record ResourceUsage(long nanos, long cpuNanos, long allocated, long delivered, 
                 cluster.sentBytes());
     }
 
+    /// The CPU time in percent of one core.
+    double cpuPercent() {
+        return 100.0 * cpuNanos / nanos;
+    }
+
     ResourceUsage since(ResourceUsage before) {
         return new ResourceUsage(
                 nanos - before.nanos,
