@@ -5,6 +5,7 @@ import dev.rumor.protocol.log.Position;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 
@@ -19,6 +20,8 @@ import java.util.zip.CRC32C;
 ///
 /// A node sends one cursor for many records. To get the cursor after a record, the client replaces the number of
 /// its origin (see `CursorTracker`).
+///
+/// An instance belongs to one thread.
 public final class CursorCodec {
 
     /// The maximum length of a cursor.
@@ -28,7 +31,13 @@ public final class CursorCodec {
 
     private static final Pattern NUMBER = Pattern.compile("[0-9a-z]{12}");
 
+    /// The part of a cursor for one origin.
+    private record Part(Origin origin, long number, String text) {}
+
     private final String cluster;
+
+    /// The parts of the last encoded cursor. The next cursor usually differs in only one of them.
+    private Part[] lastParts = {};
 
     /// @param cluster the cluster that the cursors belong to
     public CursorCodec(String cluster) {
@@ -37,9 +46,23 @@ public final class CursorCodec {
 
     /// @param numbers for each origin, the number of the last record that the reader has received
     public String encode(Map<Origin, Long> numbers) {
-        StringBuilder text = new StringBuilder(cluster);
-        numbers.forEach((origin, number) -> text.append('/').append(origin.recordId(number)));
+        if (lastParts.length != numbers.size()) {
+            lastParts = new Part[numbers.size()];
+        }
+        StringJoiner text = new StringJoiner("/").add(cluster);
+        int index = 0;
+        for (Map.Entry<Origin, Long> each : numbers.entrySet()) {
+            text.add(encodePart(index++, each.getKey(), each.getValue()));
+        }
         return withChecksum(text.toString());
+    }
+
+    private String encodePart(int index, Origin origin, long number) {
+        Part last = lastParts[index];
+        if (last == null || last.number != number || !last.origin.equals(origin)) {
+            lastParts[index] = new Part(origin, number, origin.recordId(number));
+        }
+        return lastParts[index].text;
     }
 
     /// @return for each origin, the number of the last record that the reader has received; in the order of the

@@ -48,6 +48,13 @@ class CursorCodecTest {
     }
 
     @Test
+    void aCursorDoesNotDependOnThePreviousOne() throws MalformedException {
+        codec.encode(Map.of(WEB, 1L));
+        assertThat(codec.decode(codec.encode(Map.of(WEB, 2L)))).isEqualTo(Map.of(WEB, 2L));
+        assertThat(codec.decode(codec.encode(Map.of(OTHER, 2L)))).isEqualTo(Map.of(OTHER, 2L));
+    }
+
+    @Test
     void theClientComputesTheCursorAfterEachRecord() throws MalformedException {
         CursorTracker tracker = new CursorTracker(codec.encode(cursor));
         Origin added = new Origin("web-1", 1);
