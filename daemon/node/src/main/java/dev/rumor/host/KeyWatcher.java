@@ -69,6 +69,7 @@ public final class KeyWatcher implements AutoCloseable {
     /// Receives the next batch; null if no batch is requested.
     private Consumer<KeyBatch> callback;
 
+    private boolean sendsHeartbeats = true;
     private Future<?> heartbeat;
     private boolean isScheduled;
 
@@ -139,6 +140,11 @@ public final class KeyWatcher implements AutoCloseable {
         }
     }
 
+    /// For a caller in the process of the node, which has no connection to check. May be called on any thread.
+    public void disableHeartbeats() {
+        keys.post(() -> sendsHeartbeats = false);
+    }
+
     /// Requests the next batch. Must not be called again before the callback was called.
     ///
     /// @param receiver runs on the event loop
@@ -149,11 +155,13 @@ public final class KeyWatcher implements AutoCloseable {
                 send(new KeyBatch(List.of(), true));
                 return;
             }
-            heartbeat = keys.loop()
-                    .schedule(
-                            () -> send(new KeyBatch(List.of(), false)),
-                            HEARTBEAT_INTERVAL.toMillis(),
-                            TimeUnit.MILLISECONDS);
+            if (sendsHeartbeats) {
+                heartbeat = keys.loop()
+                        .schedule(
+                                () -> send(new KeyBatch(List.of(), false)),
+                                HEARTBEAT_INTERVAL.toMillis(),
+                                TimeUnit.MILLISECONDS);
+            }
             scheduleSend();
         });
     }

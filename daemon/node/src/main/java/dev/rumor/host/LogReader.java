@@ -42,6 +42,7 @@ public final class LogReader implements AutoCloseable {
 
     private long waitingSince;
     private long missingSince;
+    private boolean sendsHeartbeats = true;
     private boolean positionSent;
     private boolean continuing;
     private boolean reading;
@@ -61,6 +62,15 @@ public final class LogReader implements AutoCloseable {
 
     boolean follows() {
         return follows;
+    }
+
+    boolean sendsHeartbeats() {
+        return sendsHeartbeats;
+    }
+
+    /// For a caller in the process of the node, which has no connection to check. May be called on any thread.
+    public void disableHeartbeats() {
+        subscriptions.runOnLoop(() -> sendsHeartbeats = false);
     }
 
     /// See [ReaderPosition#extend(Origin, long, long)].
@@ -146,8 +156,10 @@ public final class LogReader implements AutoCloseable {
         }
     }
 
+    /// Even without heartbeats, the records of an incomplete batch do not wait longer than the interval.
     private boolean isHeartbeatDue() {
-        return System.nanoTime() - waitingSince >= HEARTBEAT_INTERVAL.toNanos();
+        return (sendsHeartbeats || !batch.isEmpty())
+                && System.nanoTime() - waitingSince >= HEARTBEAT_INTERVAL.toNanos();
     }
 
     private void read(Unread unread) {

@@ -135,7 +135,7 @@ public final class Subscriptions {
     }
 
     private void scheduleHeartbeat() {
-        if (!heartbeatScheduled && !readers.isEmpty()) {
+        if (!heartbeatScheduled && readers.stream().anyMatch(LogReader::sendsHeartbeats)) {
             heartbeatScheduled = true;
             loop.schedule(
                     () -> {

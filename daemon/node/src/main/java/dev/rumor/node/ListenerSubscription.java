@@ -32,6 +32,7 @@ public final class ListenerSubscription implements AutoCloseable {
 
     static ListenerSubscription start(LogReader reader, Consumer<ReadEvent> listener) {
         ListenerSubscription subscription = new ListenerSubscription(reader);
+        reader.disableHeartbeats();
         subscription.requestBatch(
                 callback -> reader.next(batch -> callback.accept(batch.events().iterator(), batch.isLast())), listener);
         return subscription;
@@ -39,6 +40,7 @@ public final class ListenerSubscription implements AutoCloseable {
 
     static ListenerSubscription start(KeyWatcher watcher, Consumer<KeyEvent> listener) {
         ListenerSubscription subscription = new ListenerSubscription(watcher);
+        watcher.disableHeartbeats();
         subscription.requestBatch(
                 callback -> watcher.next(batch -> callback.accept(batch.events().iterator(), batch.isLast())),
                 listener);

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -77,6 +78,18 @@ class LogReaderTest {
         append("n3", 40);
         append("n2", 15);
         assertThat(read).extracting(Read::id).containsExactly("n1/1", "n2/1", "n1/2", "n3/1", "n2/2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void onlyAReaderWithHeartbeatsNeedsATimer(boolean sendsHeartbeats) throws MalformedException {
+        loop.freezeTime();
+        LogReader reader = subscriptions.open("now", Optional.empty(), ALL, true);
+        if (!sendsHeartbeats) {
+            reader.disableHeartbeats();
+        }
+        loop.advanceTimeBy(1, TimeUnit.MINUTES);
+        assertThat(loop.runScheduledPendingTasks() >= 0).isEqualTo(sendsHeartbeats);
     }
 
     @Test
