@@ -46,6 +46,7 @@ final class Departures {
 
     private State state = State.MEMBER;
     private long request;
+    private boolean isStopping;
     private long deadline = Context.NEVER;
     private long nextQuery = Context.NEVER;
 
@@ -81,6 +82,7 @@ final class Departures {
         }
         state = State.HANDING_OVER;
         request = event.request();
+        isStopping = event.isStopping();
         deadline = context.now() + event.timeout().toNanos();
         publisher.reject("this node is leaving the cluster");
         required.clear();
@@ -157,7 +159,7 @@ final class Departures {
     }
 
     private void complete() {
-        if (membership.all().isEmpty()) {
+        if (membership.all().isEmpty() && !isStopping) {
             // All members have left at the same time, each of them after the others had stored its records.
             presence.rejoin();
             remain("all other members have left too");

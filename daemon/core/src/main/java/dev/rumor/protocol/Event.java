@@ -116,7 +116,12 @@ public sealed interface Event {
     /// This node shall leave the cluster.
     ///
     /// @param timeout how long the other members can take to store the records of this node
-    record LeaveRequested(long request, Duration timeout) implements Event {}
+    /// @param isStopping whether the node stops afterwards even if it cannot leave
+    record LeaveRequested(long request, Duration timeout, boolean isStopping) implements Event {
+        public LeaveRequested(long request, Duration timeout) {
+            this(request, timeout, false);
+        }
+    }
 
     /// An operator removes another member.
     ///

@@ -558,6 +558,20 @@ class NodeTest {
     }
 
     @Test
+    void members_that_stop_at_the_same_time_do_not_join_again() {
+        TestHost[] pair = pair();
+        for (TestHost host : pair) {
+            host.handle(new Event.LeaveRequested(7, SECOND.multipliedBy(30), true));
+        }
+        TestHost.pass(SECOND.multipliedBy(3), pair);
+        for (TestHost host : pair) {
+            assertThat(host.node.status().members()).isEmpty();
+            assertThat(host.effects(Effect.Warn.class)).isEmpty();
+            assertThat(host.effects(Effect.Complete.class)).containsExactly(new Effect.Complete(7));
+        }
+    }
+
+    @Test
     void a_member_with_damaged_records_does_not_leave_earlier() {
         TestHost[] pair = pair();
         pair[1].isDiskBlocked = true;

@@ -274,11 +274,11 @@ public final class TcpHost {
         return onLoop(() -> !peerConnections.isEmpty());
     }
 
-    /// Lets the node leave the cluster.
+    /// Lets the node leave the cluster. Call [#close] afterwards, whatever the result is.
     ///
     /// @param timeout how long the other members can take to store the records of this node
     public CompletableFuture<Void> leave(Duration timeout) {
-        return request(result -> requests.changeMembership(id -> new Event.LeaveRequested(id, timeout), result));
+        return request(result -> requests.changeMembership(id -> new Event.LeaveRequested(id, timeout, true), result));
     }
 
     private <T> CompletableFuture<T> request(Consumer<Callback<T>> request) {
