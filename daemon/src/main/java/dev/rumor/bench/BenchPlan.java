@@ -12,7 +12,14 @@ import java.util.List;
 /// @param rounds that are measured, after one for warming up
 /// @param disk whether the nodes of Rumor store their records on disk
 public record BenchPlan(
-        int nodes, int payload, int rate, Duration warmUp, Duration duration, int rounds, List<LoadType> loads, boolean disk) {
+        int nodes,
+        int payload,
+        int rate,
+        Duration warmUp,
+        Duration duration,
+        int rounds,
+        List<LoadType> loads,
+        boolean disk) {
 
     /// Each record begins with its id and the time when it was sent.
     public static final int MIN_PAYLOAD = 16;
@@ -20,12 +27,12 @@ public record BenchPlan(
     private static final int MAX_WINDOW = 4_096;
     private static final int MAX_WINDOW_BYTES = 4 << 20;
     private static final long RETAINED_ON_DISK = 256 << 20;
-    private static final long RETAINED_IN_MEMORY = 512 << 20;
+    private static final long RETAINED_IN_MEMORY = 16 << 20;
 
-    /// The size of the log that each node of Rumor keeps: the default on disk, and a part of the heap in memory.
-    /// In a flood, a node needs space for several seconds, until it knows that all others have stored the records.
+    /// The size of the log that each node of Rumor keeps: the default on disk, and less in memory, so that 25
+    /// nodes fit into the heap.
     public long retainBytes() {
-        return disk ? RETAINED_ON_DISK : RETAINED_IN_MEMORY / nodes;
+        return disk ? RETAINED_ON_DISK : RETAINED_IN_MEMORY;
     }
 
     /// The loads that run on Rumor and on bare Netty.

@@ -38,6 +38,9 @@ final class Logs {
 
     private static final int MAX_RECENT = 1_024;
 
+    /// Receipts and commits wait for at most one step of growth at each hop, and a tree has several hops.
+    private static final int GROWTH_STEPS = 32;
+
     enum Outcome {
         /// The run continues the log.
         APPENDED,
@@ -71,6 +74,7 @@ final class Logs {
     private long unwrittenBytes;
     private long earlyBytes;
     private long bytes;
+    private long writtenBytes;
     private long vectorHash;
 
     Logs(Context context, Settings settings) {
@@ -197,6 +201,16 @@ final class Logs {
         return bytes < (isCommitted ? 3 : 2) * settings.retention().maxBytes();
     }
 
+    /// The size of all runs that the store has written since the start, including trimmed ones.
+    long writtenBytes() {
+        return writtenBytes;
+    }
+
+    /// Whether the runs after this value of [#writtenBytes] take a significant part of the space.
+    boolean hasGrownSince(long earlierBytes) {
+        return writtenBytes - earlierBytes > settings.retention().maxBytes() / GROWTH_STEPS;
+    }
+
     // --- records of this node
 
     /// Lets the host encode and store new records of this node. They become part of the log when they are
@@ -229,6 +243,7 @@ final class Logs {
                 && next.end().number() <= event.upTo().number()) {
             unwritten.remove();
             unwrittenBytes -= next.cost();
+            writtenBytes += next.cost();
             // The runs after the last one can have lower numbers, if it was moved to another origin.
             boolean isLast = next.end().number() == event.upTo().number();
             Position end = isLast ? event.upTo() : next.end();

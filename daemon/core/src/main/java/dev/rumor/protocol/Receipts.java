@@ -114,6 +114,10 @@ final class Receipts {
 
     private long announceAt = Context.NEVER;
 
+    // The values of Logs.writtenBytes when this node last sent receipts, and when it last announced commits.
+    private long bytesAtSend;
+    private long bytesAtAnnouncement;
+
     /// The logs whose commits the origin has to know immediately, because its clients wait for them.
     private final Set<OriginLog> awaited = new LinkedHashSet<>();
 
@@ -199,6 +203,7 @@ final class Receipts {
     private void send() {
         sendAt = Context.NEVER;
         sentAt = context.now();
+        bytesAtSend = logs.writtenBytes();
         Member own = membership.get(directory.origin());
         if (own == null) {
             return;
@@ -331,8 +336,19 @@ final class Receipts {
         evaluate();
         awaited.forEach(log -> context.send(log.linkToOrigin, new Message.Commits(commits(log))));
         awaited.clear();
+        shortenDelaysIfLogsGrow();
         if (context.now() >= sendAt) {
             send();
+        }
+    }
+
+    /// Members trim only committed records. In a flood, their logs would be full before the usual delays end.
+    private void shortenDelaysIfLogsGrow() {
+        if (!unsent.isEmpty() && logs.hasGrownSince(bytesAtSend)) {
+            schedule(true);
+        }
+        if (!unannounced.isEmpty() && logs.hasGrownSince(bytesAtAnnouncement)) {
+            announceAt = Math.min(announceAt, context.now() + URGENT_NANOS);
         }
     }
 
@@ -484,6 +500,7 @@ final class Receipts {
 
     private void announce() {
         announceAt = Context.NEVER;
+        bytesAtAnnouncement = logs.writtenBytes();
         List<Commit> commits = new ArrayList<>();
         unannounced.forEach(log -> commits.addAll(commits(log)));
         unannounced.clear();

@@ -271,6 +271,22 @@ class NodeTest {
     // --- a full log
 
     @Test
+    void a_flood_does_not_fill_a_small_log_while_all_members_store_the_records() {
+        Settings.Retention limits = new Settings.Retention(100_000, 200_000, Duration.ZERO, Settings.WhenFull.REFUSE);
+        TestHost[] pair = pair(
+                TestHost.settings("a").withRetention(limits),
+                TestHost.settings("b").withRetention(limits));
+        for (int request = 0; request < 2_000; request++) {
+            pair[request % 2].handle(broadcast(request, Quorum.ONE, 1_000));
+            TestHost.pass(Duration.ofMillis(1), pair);
+        }
+        for (TestHost host : pair) {
+            assertThat(host.effects(Effect.Reject.class)).isEmpty();
+            assertThat(host.effects(Effect.Append.class)).hasSize(1_000);
+        }
+    }
+
+    @Test
     void a_full_log_rejects_records_until_the_absent_member_has_stored_the_oldest_ones() {
         Settings.Retention limits = new Settings.Retention(10_000, 20_000, Duration.ZERO, Settings.WhenFull.REFUSE);
         TestHost[] pair = pair(
