@@ -184,8 +184,11 @@ final class PeerDialer {
             notNeeded.retainAll(membersByAddress.values());
         }
         target.attempts = connected ? 0 : target.attempts + 1;
+        if (connected && !target.isSeed()) {
+            return; // disconnected() starts the next timer
+        }
         schedule(target, connected ? SEED_REFRESH_INTERVAL : backoff(target.attempts));
-        if (target.resolving || connected && !target.isSeed() || target.addresses.isEmpty()) {
+        if (target.resolving || target.addresses.isEmpty()) {
             return;
         }
         target.resolving = true;
