@@ -30,6 +30,13 @@ final class Receipts {
 
     private static final long RECEIPT_NANOS = Duration.ofMillis(500).toNanos();
 
+    /// In a mesh, each origin needs its own message. Each message delays the next receipts by this time, up to
+    /// [#MAX_PAUSE_NANOS], unless they are urgent.
+    private static final long PAUSE_NANOS = Duration.ofMillis(100).toNanos();
+
+    /// The documentation promises that members report their records within one second.
+    private static final long MAX_PAUSE_NANOS = Duration.ofMillis(900).toNanos();
+
     private static final long COMMIT_NANOS = Duration.ofSeconds(5).toNanos();
 
     /// If a record is not committed after this time, the collector asks the members. Their receipts can be lost.
@@ -107,6 +114,7 @@ final class Receipts {
 
     private long sendAt = Context.NEVER;
     private long sentAt;
+    private long pausedUntil;
     private long lastNumber;
 
     /// The logs whose commits were not announced yet.
@@ -157,7 +165,9 @@ final class Receipts {
     }
 
     private void schedule(boolean isUrgent) {
-        long time = isUrgent ? Math.max(context.now(), sentAt + URGENT_NANOS) : context.now() + RECEIPT_NANOS;
+        long time = isUrgent
+                ? Math.max(context.now(), sentAt + URGENT_NANOS)
+                : Math.max(context.now() + RECEIPT_NANOS, pausedUntil);
         sendAt = Math.min(sendAt, time);
     }
 
@@ -227,6 +237,7 @@ final class Receipts {
         }
         unsent.clear();
         messages.forEach(this::send);
+        pausedUntil = sentAt + Math.min(MAX_PAUSE_NANOS, messages.size() * PAUSE_NANOS);
     }
 
     /// After a partition of a large cluster, there can be millions of receipts.
