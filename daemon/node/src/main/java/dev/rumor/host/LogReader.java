@@ -230,7 +230,7 @@ public final class LogReader implements AutoCloseable {
     }
 
     private String cursor() {
-        return subscriptions.cursorCodec().encode(position.numbers());
+        return position.encode(subscriptions.cursorCodec());
     }
 
     private void sendBatch() {

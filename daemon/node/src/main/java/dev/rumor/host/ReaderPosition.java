@@ -1,6 +1,9 @@
 package dev.rumor.host;
 
+import dev.rumor.client.RecordId;
+import dev.rumor.client.protocol.CursorTracker;
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.wire.CursorCodec;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +21,12 @@ final class ReaderPosition {
     private final Map<Origin, Unread> unread = new TreeMap<>();
     private final boolean isCursor;
 
+    /// The last result of [#encode]; null if more than one number has changed since then.
+    private String encoded;
+
+    /// The origin whose number has changed since then, or null.
+    private Origin advanced;
+
     /// @param isCursor whether the reader has received records before, so that it gets a gap for all records
     ///     that are missing; otherwise it starts at the oldest available record of a new origin
     ReaderPosition(Map<Origin, Long> numbers, boolean isCursor) {
@@ -25,9 +34,15 @@ final class ReaderPosition {
         this.isCursor = isCursor;
     }
 
-    /// The number for each origin.
-    Map<Origin, Long> numbers() {
-        return numbers;
+    /// Returns the position as a cursor. For a reader that has caught up, usually only one number has changed.
+    String encode(CursorCodec codec) {
+        if (encoded == null) {
+            encoded = codec.encode(numbers);
+        } else if (advanced != null) {
+            encoded = new CursorTracker(encoded).advance(new RecordId(advanced.toString(), number(advanced)));
+        }
+        advanced = null;
+        return encoded;
     }
 
     long number(Origin origin) {
@@ -49,6 +64,7 @@ final class ReaderPosition {
     void extend(Origin origin, long begin, long upTo) {
         if (!isCursor && !numbers.containsKey(origin)) {
             numbers.put(origin, begin);
+            encoded = null;
         }
         extend(origin, upTo);
     }
@@ -63,6 +79,10 @@ final class ReaderPosition {
 
     /// The reader has received or skipped all records of this origin up to this number.
     void advance(Origin origin, long number) {
+        if (advanced != null || !numbers.containsKey(origin)) {
+            encoded = null;
+        }
+        advanced = origin;
         numbers.merge(origin, number, Math::max);
         Unread rest = unread.remove(origin);
         if (rest != null) {
@@ -72,6 +92,7 @@ final class ReaderPosition {
 
     /// All records of `from` that follow this number belong to another origin now.
     void move(Origin from, long after, Origin to) {
+        encoded = null;
         long number = number(from);
         Unread rest = unread.remove(from);
         numbers.put(to, Math.max(number, after));
@@ -86,6 +107,7 @@ final class ReaderPosition {
 
     /// The log of this origin does not exist any more.
     void remove(Origin origin) {
+        encoded = null;
         numbers.remove(origin);
         unread.remove(origin);
     }

@@ -93,6 +93,19 @@ class LogReaderTest {
     }
 
     @Test
+    void eachCursorOfAFollowingReaderContinuesAfterItsRecord() throws MalformedException {
+        List<Read> read = new ArrayList<>();
+        collect(subscriptions.open("start", Optional.empty(), ALL, true), read, new AtomicBoolean());
+        for (int clock = 1; clock <= 9; clock++) {
+            append("n" + clock % 3, clock);
+        }
+        List<String> ids = read.stream().map(Read::id).toList();
+        for (int k = 0; k < 9; k++) {
+            assertThat(readIds(read.get(k).cursor())).isEqualTo(ids.subList(k + 1, 9));
+        }
+    }
+
+    @Test
     void aReaderCanContinueInTheMiddleOfARun() throws MalformedException {
         appendRun(origin("n1"), 1, 12, Collections.nCopies(3, RecordCodec.encode("", new byte[1])));
         append("n2", 11);
