@@ -126,6 +126,10 @@ final class Receipts {
     private long bytesAtSend;
     private long bytesAtAnnouncement;
 
+    /// Whether the next announcement contains records that all members have stored. A majority is not announced
+    /// early: members with full logs would trim the records while a slower member still fetches them.
+    private boolean hasCompleteCommit;
+
     /// The logs whose commits the origin has to know immediately, because its clients wait for them.
     private final Set<OriginLog> awaited = new LinkedHashSet<>();
 
@@ -358,7 +362,7 @@ final class Receipts {
         if (!unsent.isEmpty() && logs.hasGrownSince(bytesAtSend)) {
             schedule(true);
         }
-        if (!unannounced.isEmpty() && logs.hasGrownSince(bytesAtAnnouncement)) {
+        if (hasCompleteCommit && logs.hasGrownSince(bytesAtAnnouncement)) {
             announceAt = Math.min(announceAt, context.now() + URGENT_NANOS);
         }
     }
@@ -466,6 +470,7 @@ final class Receipts {
         }
         if (isAnnounced) {
             scheduleAnnouncement(log);
+            hasCompleteCommit |= unannounced.contains(log);
         }
         log.commit(upTo);
         log.committedMembers = members;
@@ -511,6 +516,7 @@ final class Receipts {
 
     private void announce() {
         announceAt = Context.NEVER;
+        hasCompleteCommit = false;
         bytesAtAnnouncement = logs.writtenBytes();
         List<Commit> commits = new ArrayList<>();
         unannounced.forEach(log -> commits.addAll(commits(log)));
