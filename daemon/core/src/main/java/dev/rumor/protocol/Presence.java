@@ -119,7 +119,8 @@ final class Presence {
             return;
         }
         Member own = membership.get(directory.origin());
-        if (own != null && (membership.isAbsent(own) || !own.equals(published))) {
+        // The identity check avoids the first call of the generated equals method, which delays the start.
+        if (own != null && (membership.isAbsent(own) || own != published && !own.equals(published))) {
             publish(own.isActive());
         }
         removeReplaced();

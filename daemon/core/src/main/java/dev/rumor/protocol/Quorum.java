@@ -37,4 +37,16 @@ public record Quorum(Kind kind, int count) {
             case ALL -> activeMembers;
         };
     }
+
+    // The generated methods of records are linked at their first call, which delays the start of a process.
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Quorum that && kind == that.kind && count == that.count;
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * kind.ordinal() + count;
+    }
 }

@@ -50,7 +50,24 @@ final class Sender {
     }
 
     /// Cursors at the same position share one transfer, so that the host reads and encodes the records once.
-    private record Chunk(OriginLog log, Position after, long upTo, boolean isForwarded) {}
+    private record Chunk(OriginLog log, Position after, long upTo, boolean isForwarded) {
+
+        // The generated methods of records are linked at their first call, which delays the start of a process.
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Chunk that
+                    && log == that.log
+                    && after.equals(that.after)
+                    && upTo == that.upTo
+                    && isForwarded == that.isForwarded;
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * log.origin.hashCode() + after.hashCode();
+        }
+    }
 
     private final Context context;
     private final Directory directory;
