@@ -10,6 +10,7 @@ import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -33,12 +34,8 @@ final class GossipEncoder {
                 .write());
     }
 
-    /// Encodes a message once, for use in the bodies to several peers.
-    static JsonValue part(Message message) {
-        return new JsonValue.Raw(fields(message).write());
-    }
-
-    private static JsonValue fields(Message message) {
+    /// @param encodedRuns a cache, so that a run is encoded only once for all peers
+    static JsonValue part(Message message, Map<Run, JsonValue> encodedRuns) {
         return switch (message) {
             case Message.Ping ping -> named("ping", new JsonValue.Fields().put("number", ping.number()));
             case Message.Pong pong -> named("pong", new JsonValue.Fields().put("number", pong.number()));
@@ -54,7 +51,11 @@ final class GossipEncoder {
                         new JsonValue.Fields()
                                 .put("forwarded", JsonValue.of(runs.delivery().isForwarded()))
                                 .put("urgent", JsonValue.of(runs.delivery().isReceiptUrgent()))
-                                .put("runs", list(runs.runs(), GossipEncoder::run)));
+                                .put(
+                                        "runs",
+                                        list(
+                                                runs.runs(),
+                                                run -> encodedRuns.computeIfAbsent(run, GossipEncoder::run))));
             case Message.Fetch fetch ->
                 named("fetch", new JsonValue.Fields().put("missing", list(fetch.missing(), GossipEncoder::missing)));
             case Message.Unavailable unavailable -> named("unavailable", unavailable(unavailable));
@@ -175,9 +176,10 @@ final class GossipEncoder {
                 number(run.first()),
                 Long.toHexString(run.clock()),
                 Long.toHexString(run.end().hash()));
-        return new JsonValue.Fields()
+        return new JsonValue.Raw(new JsonValue.Fields()
                 .put("run", header)
-                .put("records", JsonValue.of(Operation.records(run).map(JsonValue.Text::new)));
+                .put("records", JsonValue.of(Operation.records(run).map(JsonValue.Text::new)))
+                .write());
     }
 
     private static JsonValue missing(Message.Missing missing) {

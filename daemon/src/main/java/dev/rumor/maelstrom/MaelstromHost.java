@@ -7,6 +7,7 @@ import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Quorum;
 import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.storage.MemoryStore;
 import dev.rumor.wire.MalformedException;
@@ -15,7 +16,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.IdentityHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -206,19 +207,38 @@ public final class MaelstromHost {
         for (Event event = events.poll(); event != null; event = events.poll()) {
             handle(event);
         }
-        Map<Message, JsonValue> encoded = new IdentityHashMap<>();
+        Map<Run, JsonValue> encodedRuns = new HashMap<>();
         List<Message> previousParts = List.of();
         JsonValue body = null;
         for (Map.Entry<Long, List<Message>> each : unsent.entrySet()) {
             List<Message> parts = each.getValue();
             if (!haveSameElements(parts, previousParts)) {
-                body = GossipEncoder.body(
-                        parts.stream().map(part -> encoded.computeIfAbsent(part, GossipEncoder::part)));
+                body = GossipEncoder.body(joinRuns(parts).stream().map(part -> GossipEncoder.part(part, encodedRuns)));
                 previousParts = parts;
             }
             out.accept(Envelope.line(name, members.get(each.getKey().intValue()), body));
         }
         unsent.clear();
+    }
+
+    /// Joins consecutive parts with records. Maelstrom parses and logs each copy of a message before it sends the next
+    /// one, so a long message of the hub reaches the last member late.
+    private static List<Message> joinRuns(List<Message> parts) {
+        List<Message> joined = new ArrayList<>();
+        for (Message part : parts) {
+            if (part instanceof Message.Runs next
+                    && !joined.isEmpty()
+                    && joined.getLast() instanceof Message.Runs last
+                    && last.delivery().isForwarded() == next.delivery().isForwarded()
+                    && last.delivery().isReceiptUrgent() == next.delivery().isReceiptUrgent()) {
+                List<Run> runs = new ArrayList<>(last.runs());
+                runs.addAll(next.runs());
+                joined.set(joined.size() - 1, new Message.Runs(last.delivery(), runs));
+            } else {
+                joined.add(part);
+            }
+        }
+        return joined;
     }
 
     /// Compares identities, because most links receive the same objects, and comparing their content costs more

@@ -17,6 +17,7 @@ import dev.rumor.wire.MalformedException;
 import dev.rumor.wire.RunCodec;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -81,7 +82,7 @@ class GossipCodecTest {
 
     @Test
     void messagesForConnectionsAreRejected() {
-        assertThatThrownBy(() -> GossipEncoder.part(new Message.Attach(Message.TreeLink.CHILD)))
+        assertThatThrownBy(() -> GossipEncoder.part(new Message.Attach(Message.TreeLink.CHILD), new HashMap<>()))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 
@@ -130,7 +131,8 @@ class GossipCodecTest {
     }
 
     private static String encode(List<Message> messages) {
-        return GossipEncoder.body(messages.stream().map(GossipEncoder::part)).write();
+        return GossipEncoder.body(messages.stream().map(each -> GossipEncoder.part(each, new HashMap<>())))
+                .write();
     }
 
     private static List<Message> decode(String body) throws MalformedException {

@@ -91,6 +91,21 @@ class MaelstromClusterTest {
     }
 
     @Test
+    void theHubSendsTheRecordsOfAllMembersInOnePart() {
+        MaelstromCluster five = MaelstromCluster.of(5, Duration.ofMillis(600)).init();
+        five.request("n2", "{'type':'broadcast','message':1}");
+        five.request("n3", "{'type':'broadcast','message':2}");
+        five.advance(Duration.ofMillis(600));
+        assertThat(five.gossip())
+                .filteredOn(message -> message.get("dest").asText().equals("n5"))
+                .singleElement()
+                .satisfies(message -> {
+                    assertThat(message.findValues("forwarded")).hasSize(1);
+                    assertThat(message.findValues("run")).hasSize(2);
+                });
+    }
+
+    @Test
     void invalidMessagesOfAPeerAreLoggedAndNotAnswered() {
         MaelstromCluster two = MaelstromCluster.of(2).init();
         for (String body : new String[] {

@@ -14,6 +14,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -67,7 +68,8 @@ class MaelstromProcessTest extends HostContract {
     }
 
     private void ping(String from, String to) {
-        JsonValue ping = GossipEncoder.body(java.util.stream.Stream.of(GossipEncoder.part(new Message.Ping(PING))));
+        JsonValue ping = GossipEncoder.body(
+                java.util.stream.Stream.of(GossipEncoder.part(new Message.Ping(PING), new HashMap<>())));
         inputs.get(to).put(Envelope.line(from, to, ping));
     }
 
