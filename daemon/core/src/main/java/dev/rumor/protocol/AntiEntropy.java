@@ -61,6 +61,10 @@ final class AntiEntropy {
     /// Without connections: whether this node has received records on request since the last comparison.
     private boolean isLate;
 
+    /// Without connections: whether this node has ever received records on request. Until then, the network seems to
+    /// be reliable, and the interval grows faster.
+    private boolean hasMissedRecords;
+
     /// Without connections: when the next comparison can be sent together with records.
     private long nextAddition;
 
@@ -186,7 +190,8 @@ final class AntiEntropy {
         }
         long hash = logs.vectorHash(Long.MAX_VALUE);
         boolean isQuiet = hash == lastHash || !settings.hasConnections();
-        backoff = isQuiet ? Math.min(MAX_BACKOFF, 2 * backoff) : 1;
+        int growth = settings.hasConnections() || hasMissedRecords ? 2 : 4;
+        backoff = isQuiet ? Math.min(MAX_BACKOFF, growth * backoff) : 1;
         equalBackoff = Math.min(MAX_BACKOFF, 2 * equalBackoff);
         lastHash = hash;
         if (settings.hasConnections() || isLate) {
@@ -202,6 +207,7 @@ final class AntiEntropy {
     void arrivedLate() {
         if (!settings.hasConnections() && !isLate) {
             isLate = true;
+            hasMissedRecords = true;
             nextRound = Math.min(
                     nextRound, context.now() + settings.gossip().interval().toNanos() / 2);
         }
