@@ -36,9 +36,9 @@ class GossipGlomersIT {
     @ParameterizedTest
     @CsvSource({
         // Delivery budget in ms, messages per operation, median and maximum latency in ms.
-        "0, 12.6, 110, 150",
-        "600, 1.2, 400, 600",
-        "2000, 0.45, 1000, 2000"
+        "0, 12.0, 110, 150",
+        "600, 1.14, 400, 600",
+        "2000, 0.44, 1000, 2000"
     })
     void broadcastKeepsItsBudgetWithFewMessages(long budgetMillis, double maxMessages, long median, long maximum) {
         for (String blocking : new String[] {"", " --no-blocking"}) {
@@ -47,6 +47,23 @@ class GossipGlomersIT {
             assertThat(result.latencyMillis(0.5)).isLessThan(median);
             assertThat(result.latencyMillis(1)).isLessThan(maximum);
         }
+    }
+
+    /// On a busy machine, messages take longer than the nodes assume.
+    @ParameterizedTest
+    @CsvSource({"600, 1.14", "2000, 0.44"})
+    void slowMessagesCauseNoAdditionalMessages(long budgetMillis, double maxMessages) {
+        RunResult result = run("--nodes 25 --rate 100 --latency 135", budgetMillis, 1);
+        assertThat(result.messagesPerOperation()).isLessThanOrEqualTo(maxMessages);
+        assertThat(result.latencyMillis(1)).isLessThan(budgetMillis);
+    }
+
+    /// Maelstrom's blocking hides a part of the latency, so this test runs without it.
+    @ParameterizedTest
+    @CsvSource({"600, 110", "2000, 150"})
+    void theBudgetHasAMarginForSlowMessages(long budgetMillis, int latencyMillis) {
+        RunResult result = run("--nodes 25 --rate 100 --no-blocking --latency " + latencyMillis, budgetMillis, 1);
+        assertThat(result.latencyMillis(1)).isLessThan(budgetMillis);
     }
 
     @ParameterizedTest

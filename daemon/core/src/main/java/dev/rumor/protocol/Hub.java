@@ -13,8 +13,11 @@ final class Hub {
     /// The assumed time that a message takes. Short budgets assume less.
     private static final long LATENCY_NANOS = Duration.ofMillis(100).toNanos();
 
-    /// Reserved for delays on a busy machine.
-    private static final long MARGIN_NANOS = Duration.ofMillis(50).toNanos();
+    /// Reserved for delays on a busy machine. Short budgets reserve less.
+    private static final long MARGIN_NANOS = Duration.ofMillis(100).toNanos();
+
+    /// See [#membersCollect].
+    private static final long SHORT_BUDGET_NANOS = Duration.ofSeconds(1).toNanos();
 
     private final Context context;
     private final Settings settings;
@@ -27,8 +30,19 @@ final class Hub {
     /// How long before the next message of the hub the members send their records.
     private final long lead;
 
+    /// The part of the budget that is reserved for delays.
+    private final long margin;
+
+    /// Whether the members collect their records too. If collected records miss the message of the hub, the hub must
+    /// send another one to all members. Without connections, messages are expensive, and the margin of a short
+    /// budget is too small to prevent this.
+    private final boolean membersCollect;
+
     /// When this node has last sent records as the hub.
-    private long lastSending;
+    private long lastSending = Context.NEVER;
+
+    /// Whether members have collected records for the last message. They have not for the first one.
+    private boolean canBeLate;
 
     /// When this node will send the records that it has collected as the hub; [Context#NEVER] if there are none.
     private long nextSending = Context.NEVER;
@@ -42,7 +56,8 @@ final class Hub {
         this.links = links;
         this.budget = settings.deliveryBudget().toNanos();
         long latency = Math.min(LATENCY_NANOS, budget / 6);
-        long margin = Math.min(MARGIN_NANOS, budget / 12);
+        this.membersCollect = settings.hasConnections() || budget >= SHORT_BUDGET_NANOS;
+        this.margin = Math.min(MARGIN_NANOS, budget / (membersCollect ? 12 : 24));
         this.period = Math.max(1, Math.min(budget - 2 * latency - margin, budget * 2 / 3));
         this.lead = 2 * latency + margin;
     }
@@ -69,24 +84,36 @@ final class Hub {
     }
 
     /// How long this node collects records before it sends them. The hub sends once per period, and the members
-    /// send shortly before.
+    /// send shortly before, or immediately.
     ///
     /// @param isOwn whether this node has written them
     long wait(boolean isOwn) {
         Link link = link();
+        if (!membersCollect) {
+            return link == null ? period : 0;
+        }
         if (link != null) {
             boolean isKnown = link.periodStart != Context.NEVER;
             return isKnown ? Math.floorMod(link.periodStart - lead - context.now(), period) : 0;
         }
         if (context.now() >= nextSending) {
+            canBeLate = lastSending != Context.NEVER;
             lastSending = nextSending;
             nextSending = Context.NEVER;
         }
-        long elapsed = context.now() - lastSending;
-        boolean isLate = !isOwn && elapsed < period / 2; // these records have missed the last message
-        long wait = isLate ? MARGIN_NANOS : period - elapsed % period;
+        // The first message leaves early, because the members collect records only after they have received one.
+        long wait = lastSending == Context.NEVER ? margin : untilNextSending(isOwn);
         nextSending = Math.min(nextSending, context.now() + wait);
         return wait;
+    }
+
+    private long untilNextSending(boolean isOwn) {
+        long elapsed = context.now() - lastSending;
+        if (canBeLate && !isOwn && elapsed < period / 2) {
+            // These records have missed the last message. Others can follow, so wait as long as the budget allows.
+            return Math.max(margin, budget - period - lead - 2 * margin - elapsed);
+        }
+        return period - elapsed % period;
     }
 
     /// The hub can send more than once per period, if some records reach it too late. All members then use the
@@ -94,7 +121,8 @@ final class Hub {
     void recordsArrived(Link link) {
         long pause = context.now() - link.recordsAt;
         link.recordsAt = context.now();
-        if (link.periodStart == Context.NEVER || context.now() - link.periodStart >= period || pause > link.pause) {
+        boolean isLongest = pause > Math.min(link.pause, period / 2);
+        if (link.periodStart == Context.NEVER || context.now() - link.periodStart >= period || isLongest) {
             link.periodStart = context.now();
             link.pause = pause;
         }

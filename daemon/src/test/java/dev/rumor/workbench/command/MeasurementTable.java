@@ -40,8 +40,8 @@ final class MeasurementTable {
     private static final Limits NONE = new Limits(ANY, ANY, ANY, ANY);
     private static final Limits NO_MESSAGES = new Limits(0, ANY, ANY, ANY);
     private static final Limits WITHOUT_BUDGET = new Limits(ANY, 25.2, 110, 150);
-    private static final Limits WITHIN_600_MS = new Limits(1.2, ANY, 399, 599);
-    private static final Limits WITHIN_2_S = new Limits(0.45, ANY, 999, 1999);
+    private static final Limits WITHIN_600_MS = new Limits(1.14, ANY, 399, 599);
+    private static final Limits WITHIN_2_S = new Limits(0.44, ANY, 999, 1999);
     private static final Limits CHALLENGE_3C = new Limits(4, ANY, ANY, ANY);
     private static final Limits FEW_MESSAGES = new Limits(0.3, ANY, ANY, ANY);
 
@@ -121,7 +121,7 @@ final class MeasurementTable {
                 new Figure(sets, RunResult::duplicates, 0, Statistic.MAXIMUM, 0),
                 new Figure(withPartitions, MeasurementTable::recoveryMillis, 0, Statistic.MAXIMUM, 5000));
         List<Figure> rightColumns = List.of(
-                new Figure(results, each -> each.initDuration().toMillis(), 0, Statistic.MEDIAN, 6000),
+                new Figure(results, each -> each.initDuration().toMillis(), 0, Statistic.MAXIMUM, 4000),
                 new Figure(results, each -> each.residentBytes() / 1048576.0, 0, Statistic.MEDIAN, 70));
         long valid = results.stream().filter(RunResult::isValid).count();
         out.print("| " + row.title() + " | " + valid + " of " + results.size() + (valid < results.size() ? " !" : ""));
