@@ -394,7 +394,7 @@ class RegressionTest {
         receive(run);
         Position later = new Position(20, 1);
         send(new Message.Vector(
-                List.of(new Message.Stored(new Origin("a", 1), later, later, 1, 1)), false, false, false));
+                List.of(new Message.Stored(new Origin("a", 1), later, Position.START, 0, 0)), false, false, false));
         host.handle(new Event.Damaged(PEER, new Gap(Position.START, run.end())));
         TestHost.pass(SECOND, host);
         assertThat(host.sent(Message.Fetch.class).stream()
