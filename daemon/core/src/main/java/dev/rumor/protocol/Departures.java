@@ -1,17 +1,14 @@
 package dev.rumor.protocol;
 
-import dev.rumor.protocol.cluster.Member;
-import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 
-/// Handles the requests of operators to remove a member: this node itself, or another one.
+/// Lets this node leave the cluster.
 ///
 /// Before this node leaves, it accepts no more records and waits until all connected members have stored its
 /// records. Then it publishes its removal, and waits until the peers know about it.
@@ -33,11 +30,11 @@ final class Departures {
     }
 
     private final Context context;
-    private final Directory directory;
+
     private final Links links;
     private final Logs logs;
     private final Presence presence;
-    private final Membership membership;
+
     private final Publisher publisher;
     private final AntiEntropy antiEntropy;
 
@@ -54,29 +51,19 @@ final class Departures {
     private final TreeSet<String> waiting = new TreeSet<>();
 
     Departures(
-            Context context,
-            Directory directory,
-            Links links,
-            Logs logs,
-            Presence presence,
-            Membership membership,
-            Publisher publisher,
-            AntiEntropy antiEntropy) {
+            Context context, Links links, Logs logs, Presence presence, Publisher publisher, AntiEntropy antiEntropy) {
+
         this.context = context;
-        this.directory = directory;
         this.links = links;
         this.logs = logs;
         this.presence = presence;
-        this.membership = membership;
         this.publisher = publisher;
         this.antiEntropy = antiEntropy;
     }
 
-    // --- leaving
-
     void requested(Event.LeaveRequested event) {
-        if (state != State.MEMBER || !directory.isOpen()) {
-            String problem = directory.isOpen() ? "this node is leaving already" : "this node is starting";
+        if (state != State.MEMBER || presence.isStarting()) {
+            String problem = presence.isStarting() ? "this node is starting" : "this node is leaving already";
             context.add(new Effect.Reject(event.request(), problem));
             return;
         }
@@ -159,7 +146,7 @@ final class Departures {
     }
 
     private void complete() {
-        if (membership.all().isEmpty() && !isStopping) {
+        if (presence.isClusterEmpty() && !isStopping) {
             // All members have left at the same time, each of them after the others had stored its records.
             presence.rejoin();
             remain("all other members have left too");
@@ -199,36 +186,5 @@ final class Departures {
 
     long alarm() {
         return Math.min(deadline, nextQuery);
-    }
-
-    // --- removing another member
-
-    void requested(Event.EvictRequested event) {
-        Member member = membership.get(event.name());
-        String problem = problem(event, member);
-        if (problem.isEmpty()) {
-            presence.remove(member, Removal.Reason.EVICTED);
-            context.add(new Effect.Complete(event.request()));
-        } else {
-            context.add(new Effect.Reject(event.request(), problem));
-        }
-    }
-
-    private String problem(Event.EvictRequested event, Member member) {
-        if (!directory.isOpen()) {
-            return "this node is starting";
-        }
-        if (member == null) {
-            List<String> names = new ArrayList<>();
-            membership.all().forEach(each -> names.add(each.name()));
-            return "there is no member '" + event.name() + "'; the members are " + String.join(", ", names);
-        }
-        if (directory.isOwn(member.origin())) {
-            return "'" + event.name() + "' is this node; use leave to remove it";
-        }
-        return event.isForced() || presence.reachesMajority()
-                ? ""
-                : "this node cannot reach a majority of the members, so it removes '" + event.name()
-                        + "' only if you force it";
     }
 }

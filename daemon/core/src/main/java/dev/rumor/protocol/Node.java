@@ -55,7 +55,7 @@ public final class Node implements Links.Listener, Routes.Listener {
         this.branches = new Branches(context, directory, logs, membership, receipts);
         this.publisher = new Publisher(context, settings, directory, logs, receipts);
         this.retention = new Retention(context, settings, logs, membership);
-        this.departures = new Departures(context, directory, links, logs, presence, membership, publisher, antiEntropy);
+        this.departures = new Departures(context, links, logs, presence, publisher, antiEntropy);
     }
 
     /// Handles an event, and returns what the host has to do, in this order. The caller owns the list.
@@ -112,7 +112,7 @@ public final class Node implements Links.Listener, Routes.Listener {
             case Event.StatusRequested request ->
                 receipts.requestStatus(null, request.request(), request.origin(), request.number());
             case Event.LeaveRequested request -> departures.requested(request);
-            case Event.EvictRequested request -> departures.requested(request);
+            case Event.EvictRequested request -> presence.requested(request);
         }
     }
 

@@ -5,7 +5,9 @@ import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Origin;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 
@@ -144,7 +146,7 @@ final class Presence {
         // A process that was paused does not know whether the others were reachable in the meantime.
         long elapsed = Math.min(context.now() - checkedAt, 2 * CHECK_NANOS);
         checkedAt = context.now();
-        nextCheck = context.now() + CHECK_NANOS;
+        nextCheck = checkedAt + CHECK_NANOS - Math.floorMod(checkedAt, CHECK_NANOS); // together with other checks
         if (routes.isSecondRoot()) {
             joinedMillis = context.wallMillis();
             publish(published.isActive());
@@ -181,8 +183,17 @@ final class Presence {
     }
 
     /// Whether this node and the members that it can reach are more than half of the cluster.
-    boolean reachesMajority() {
+    private boolean reachesMajority() {
         return 2 * routes.unreachable().size() < membership.all().size();
+    }
+
+    boolean isStarting() {
+        return !directory.isOpen();
+    }
+
+    /// Whether all members have left, including this node.
+    boolean isClusterEmpty() {
+        return membership.all().isEmpty();
     }
 
     /// This node leaves the cluster, and joins again only after [#rejoin].
@@ -200,11 +211,42 @@ final class Presence {
         membersChanged();
     }
 
-    void remove(Member member, Removal.Reason reason) {
+    private void remove(Member member, Removal.Reason reason) {
         membership.publish(new Removal(member.origin(), reason, context.wallMillis(), 0));
     }
 
     long alarm() {
         return nextCheck;
+    }
+
+    // --- requests of operators
+
+    void requested(Event.EvictRequested event) {
+        Member member = membership.get(event.name());
+        String problem = problem(event, member);
+        if (problem.isEmpty()) {
+            remove(member, Removal.Reason.EVICTED);
+            context.add(new Effect.Complete(event.request()));
+        } else {
+            context.add(new Effect.Reject(event.request(), problem));
+        }
+    }
+
+    private String problem(Event.EvictRequested event, Member member) {
+        if (!directory.isOpen()) {
+            return "this node is starting";
+        }
+        if (member == null) {
+            List<String> names = new ArrayList<>();
+            membership.all().forEach(each -> names.add(each.name()));
+            return "there is no member '" + event.name() + "'; the members are " + String.join(", ", names);
+        }
+        if (directory.isOwn(member.origin())) {
+            return "'" + event.name() + "' is this node; use leave to remove it";
+        }
+        return event.isForced() || reachesMajority()
+                ? ""
+                : "this node cannot reach a majority of the members, so it removes '" + event.name()
+                        + "' only if you force it";
     }
 }
