@@ -5,6 +5,9 @@ import dev.rumor.client.ReadEvent;
 import dev.rumor.host.KeyWatcher;
 import dev.rumor.host.LogReader;
 import java.util.Iterator;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -22,6 +25,13 @@ public final class ListenerSubscription implements AutoCloseable {
     private interface Source<E> {
         void next(BiConsumer<Iterator<E>, Boolean> callback);
     }
+
+    private record Batch(Runnable deliver, Runnable requestNext) {}
+
+    private final Queue<Batch> batches = new ConcurrentLinkedQueue<>();
+
+    /// The number of batches that the listener has not handled completely: at most two.
+    private final AtomicInteger unfinished = new AtomicInteger();
 
     private final AutoCloseable reader;
     private volatile boolean closed;
@@ -48,14 +58,30 @@ public final class ListenerSubscription implements AutoCloseable {
     }
 
     private <E> void requestBatch(Source<E> source, Consumer<E> listener) {
-        source.next((events, isLast) -> Thread.ofVirtual()
-                .name("rumor-subscriber")
-                .start(() -> {
-                    deliver(events, listener);
-                    if (!closed && !isLast) {
-                        requestBatch(source, listener);
-                    }
-                }));
+        source.next((events, isLast) -> received(new Batch(() -> deliver(events, listener), () -> {
+            if (!closed && !isLast) {
+                requestBatch(source, listener);
+            }
+        })));
+    }
+
+    /// Requests the next batch before the listener has handled this one. A listener that is fast enough
+    /// therefore never has to wake the event loop.
+    private void received(Batch batch) {
+        batches.add(batch);
+        if (unfinished.getAndIncrement() == 0) {
+            Thread.ofVirtual().name("rumor-subscriber").start(this::deliverBatches);
+            batch.requestNext.run();
+        }
+    }
+
+    private void deliverBatches() {
+        batches.remove().deliver.run();
+        while (unfinished.decrementAndGet() > 0) {
+            Batch next = batches.remove();
+            next.requestNext.run();
+            next.deliver.run();
+        }
     }
 
     private <E> void deliver(Iterator<E> events, Consumer<E> listener) {
