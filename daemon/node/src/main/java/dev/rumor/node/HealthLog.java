@@ -1,12 +1,10 @@
 package dev.rumor.node;
 
-import static java.util.concurrent.TimeUnit.SECONDS;
-
 import dev.rumor.client.text.Quantity;
 import dev.rumor.host.NodeState;
+import dev.rumor.host.PeriodicChecks;
 import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.Status;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
@@ -27,8 +25,6 @@ import org.slf4j.Logger;
 /// record log that is nearly full. Checks the node every five seconds and reports each change once.
 final class HealthLog implements AutoCloseable {
 
-    private static final Duration INTERVAL = Duration.ofSeconds(5);
-
     /// The number of members that are named in one check. The others are only counted, because all members
     /// become unreachable at once when a network fails.
     private static final int MAX_NAMED = 10;
@@ -47,8 +43,7 @@ final class HealthLog implements AutoCloseable {
     /// @param loop the event loop of the node
     /// @param state returns the current state of the node
     void start(ScheduledExecutorService loop, Supplier<CompletableFuture<NodeState>> state) {
-        timer = loop.scheduleWithFixedDelay(
-                () -> state.get().thenAccept(this::check), INTERVAL.toSeconds(), INTERVAL.toSeconds(), SECONDS);
+        timer = PeriodicChecks.start(loop, () -> state.get().thenAccept(this::check));
     }
 
     void check(NodeState state) {

@@ -8,8 +8,6 @@ import java.net.InetSocketAddress;
 /// One connection to a peer. The core calls it a link.
 final class PeerConnection {
 
-    static final int SILENCE_CHECK_SECONDS = 5;
-
     /// What to do if the peer has sent no data since so many checks.
     enum Silence {
         WAIT(0),
@@ -84,15 +82,18 @@ final class PeerConnection {
         silentChecks = 0;
     }
 
-    /// Called every [#SILENCE_CHECK_SECONDS]. TCP alone can take much longer to detect a dead peer.
+    /// Called every five seconds. TCP alone can take much longer to detect a dead peer.
     ///
     /// While this node does not read from the connection, there is no timeout. The peer still receives pings, so
     /// that it does not close the connection either.
     Silence checkSilence() {
+        // One ping and its answer serve both sides, so the side that has accepted the connection waits longer.
+        int pingChecks = Silence.PING.checks + (target == null ? 1 : 0);
         silentChecks = channel.config().isAutoRead() ? silentChecks + 1 : Silence.PING.checks;
-        return silentChecks >= Silence.CLOSE.checks
-                ? Silence.CLOSE
-                : silentChecks >= Silence.PING.checks ? Silence.PING : Silence.WAIT;
+        if (silentChecks >= Silence.CLOSE.checks) {
+            return Silence.CLOSE;
+        }
+        return silentChecks >= pingChecks || !channel.config().isAutoRead() ? Silence.PING : Silence.WAIT;
     }
 
     String closeReason() {

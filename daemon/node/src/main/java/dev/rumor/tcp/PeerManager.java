@@ -2,6 +2,7 @@ package dev.rumor.tcp;
 
 import dev.rumor.client.Address;
 import dev.rumor.host.DropReason;
+import dev.rumor.host.PeriodicChecks;
 import dev.rumor.host.RateLimitedLog;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
@@ -48,12 +49,7 @@ final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
 
     void start() {
         dialer.start();
-        silenceCheck = channels.loop()
-                .scheduleWithFixedDelay(
-                        this::checkSilence,
-                        PeerConnection.SILENCE_CHECK_SECONDS,
-                        PeerConnection.SILENCE_CHECK_SECONDS,
-                        TimeUnit.SECONDS);
+        silenceCheck = PeriodicChecks.start(channels.loop(), this::checkSilence);
     }
 
     void stop() {

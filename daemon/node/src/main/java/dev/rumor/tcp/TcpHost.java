@@ -17,6 +17,7 @@ import dev.rumor.host.KeyWatcher;
 import dev.rumor.host.LogReader;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.host.NodeState;
+import dev.rumor.host.PeriodicChecks;
 import dev.rumor.host.ProtocolNode;
 import dev.rumor.host.QueueLevel;
 import dev.rumor.host.QueueLevel.Unit;
@@ -96,7 +97,9 @@ public final class TcpHost {
     private static final int STOP_TIMEOUT_SECONDS = 2;
     private static final int SECRET_CHECK_SECONDS = 5;
 
-    private final long startNanos = System.nanoTime();
+    /// The node runs its own checks at multiples of five seconds after this time.
+    private final long startNanos = PeriodicChecks.lastNanoTime();
+
     private final Options options;
     private final Logger log;
     private final EventLoop loop;
@@ -480,7 +483,7 @@ public final class TcpHost {
         }
     }
 
-    /// The clock of the node: nanoseconds since the host was created.
+    /// The clock of the node: nanoseconds since [#startNanos].
     private long now() {
         return System.nanoTime() - startNanos;
     }

@@ -337,7 +337,7 @@ public final class Replica {
 
     /// Updates everything that depends on the members.
     private void update() {
-        nextUpdate = host.nanos() + UPDATE_NANOS;
+        nextUpdate = host.nanos() + UPDATE_NANOS - Math.floorMod(host.nanos(), UPDATE_NANOS);
         if (own != null) {
             publish(members.update(host.status()));
             follower.readNext();
