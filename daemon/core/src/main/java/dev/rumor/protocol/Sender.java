@@ -102,11 +102,15 @@ final class Sender {
     /// @param from the link on which they arrived; null for records of this node
     /// @param isForwarded see [Routes#sends]
     void added(OriginLog log, Position after, Link from, boolean isForwarded) {
+        if (from != null) {
+            from.cursors.remove(log.origin);
+        }
+        if (!isForwarded && !directory.isOwn(log.origin)) {
+            return;
+        }
         List<Cursor> cursors = new ArrayList<>();
         for (Link link : links.all()) {
-            if (link == from) {
-                link.cursors.remove(log.origin);
-            } else if (link.isPositionKnown && routes.sends(link, log.origin, isForwarded)) {
+            if (link != from && link.isPositionKnown && routes.sends(link, log.origin, isForwarded)) {
                 Cursor cursor = link.cursors.get(log.origin);
                 if (cursor == null || cursor.upTo != Long.MAX_VALUE) {
                     cursor = replaceCursor(link, log, cursor == null ? after : cursor.sent, Long.MAX_VALUE);

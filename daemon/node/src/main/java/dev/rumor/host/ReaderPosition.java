@@ -5,6 +5,7 @@ import dev.rumor.client.protocol.CursorTracker;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.wire.CursorCodec;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -30,14 +31,14 @@ final class ReaderPosition {
     /// @param isCursor whether the reader has received records before, so that it gets a gap for all records
     ///     that are missing; otherwise it starts at the oldest available record of a new origin
     ReaderPosition(Map<Origin, Long> numbers, boolean isCursor) {
-        this.numbers = new TreeMap<>(numbers);
+        this.numbers = new HashMap<>(numbers);
         this.isCursor = isCursor;
     }
 
     /// Returns the position as a cursor. For a reader that has caught up, usually only one number has changed.
     String encode(CursorCodec codec) {
         if (encoded == null) {
-            encoded = codec.encode(numbers);
+            encoded = codec.encode(new TreeMap<>(numbers));
         } else if (advanced != null) {
             encoded = new CursorTracker(encoded).advance(new RecordId(advanced.toString(), number(advanced)));
         }

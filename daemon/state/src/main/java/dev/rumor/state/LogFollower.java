@@ -2,7 +2,9 @@ package dev.rumor.state;
 
 import dev.rumor.protocol.log.Origin;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -22,7 +24,7 @@ final class LogFollower {
 
     private final Replica.Host host;
     private final StateMap map;
-    private final TreeMap<Origin, Log> logs = new TreeMap<>();
+    private final Map<Origin, Log> logs = new LinkedHashMap<>();
 
     /// The logs of the current reads.
     private final TreeMap<Long, Origin> reads = new TreeMap<>();
@@ -47,7 +49,7 @@ final class LogFollower {
 
     /// Continues to read all logs, and tries again to read damaged records.
     void readNext() {
-        logs.forEach(this::readNext);
+        new TreeMap<>(logs).forEach(this::readNext);
     }
 
     /// The host can answer immediately, so this is a loop and not a recursion.

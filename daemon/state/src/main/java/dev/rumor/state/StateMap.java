@@ -3,6 +3,7 @@ package dev.rumor.state;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -19,7 +20,7 @@ public final class StateMap {
 
     private final AtomicReference<Entries> entries = new AtomicReference<>(Entries.EMPTY);
     private final EntryIndex index = new EntryIndex();
-    private final TreeMap<Origin, Progress> progress = new TreeMap<>();
+    private final Map<Origin, Progress> progress = new LinkedHashMap<>();
     private final TreeMap<Origin, Presence> presences = new TreeMap<>();
 
     /// The highest timestamp of all applied records.
