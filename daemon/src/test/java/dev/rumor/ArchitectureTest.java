@@ -35,7 +35,8 @@ class ArchitectureTest {
             "wire",
             "storage",
             "host",
-            "tcp",
+            "security",
+"tcp",
             "maelstrom",
             "http",
             "metrics",
@@ -62,13 +63,14 @@ class ArchitectureTest {
         simulation | simulation state protocol
         wire       | wire state protocol proto client
         storage    | storage wire state protocol
-        tcp        | tcp host wire storage protocol client
+        security   | security client
+        tcp        | tcp security host wire storage protocol client
         host       | host wire storage state protocol client
         maelstrom  | maelstrom host wire storage state protocol client
         metrics    | metrics host wire protocol
         settings   | settings client
-        node       | node settings tcp host wire storage state protocol client
-        http       | http node settings tcp host metrics wire storage protocol client
+        node       | node security settings tcp host wire storage state protocol client
+        http       | http security node settings tcp host metrics wire storage protocol client
         simulate   | simulate simulation client
         bench      | bench tcp client
         client     | client proto
@@ -91,7 +93,7 @@ class ArchitectureTest {
         DescribedPredicate<JavaClass> framing = simpleName("Framing").or(simpleName("Decoder"));
         onlyIn(
                         "io.netty..",
-                        resideInAnyPackage("dev.rumor.tcp..", "dev.rumor.http..", "dev.rumor.bench..")
+                        resideInAnyPackage("dev.rumor.tcp..", "dev.rumor.security..", "dev.rumor.http..", "dev.rumor.bench..")
                                 .or(resideInAPackage("dev.rumor.wire").and(framing)))
                 .check(CLASSES);
     }

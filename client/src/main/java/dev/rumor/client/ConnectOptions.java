@@ -6,8 +6,8 @@ import java.time.Duration;
 ///
 /// @param timeout the time limit for the connection and for each answer, 1 ms to 24 h; if a request has its own time
 ///     limit, the client adds the two limits
-/// @param secrets the secret of the cluster; null if the nodes do not encrypt their connections
-public record ConnectOptions(Duration timeout, ClusterSecrets secrets) {
+/// @param credentials null if the nodes do not use security
+public record ConnectOptions(Duration timeout, Credentials credentials) {
 
     public ConnectOptions {
         if (timeout.toMillis() < 1 || timeout.compareTo(Duration.ofHours(24)) > 0) {

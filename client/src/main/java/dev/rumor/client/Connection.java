@@ -84,13 +84,20 @@ final class Connection implements AutoCloseable {
         try {
             socket.setTcpNoDelay(true);
             socket.connect(target, timeoutMillis);
-            if (options.secrets() != null) {
+            if (options.credentials() != null && options.credentials().appliesTo(address)) {
                 socket.setSoTimeout(timeoutMillis);
-                socket = TlsSocket.open(socket, options.secrets());
+                socket = TlsSocket.open(socket, options.credentials());
             }
             socket.getOutputStream().write(PREFACE);
             return new Connection(address, options.timeout(), socket);
-        } catch (IOException e) {
+        } catch (TlsSocket.NotEncryptedException e) {
+            socket.close();
+            if (options.credentials().isLocal()) {
+                // The token belongs to another node, or to an earlier daemon with the same port.
+                return open(address, target, ConnectOptions.of(options.timeout()));
+            }
+            throw e;
+        } catch (IOException | RumorException e) {
             socket.close();
             throw e;
         }

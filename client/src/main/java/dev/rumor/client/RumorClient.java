@@ -77,7 +77,7 @@ public final class RumorClient implements AutoCloseable {
         return connect(address, ConnectOptions.of(timeout));
     }
 
-    /// @throws RumorException if the daemon cannot be reached, or has another secret
+    /// @throws RumorException if the daemon cannot be reached, is not trusted, or refuses the credentials
     public static RumorClient connect(Address address, ConnectOptions options) {
         return new RumorClient(address, options);
     }

@@ -1,5 +1,21 @@
 package dev.rumor.client;
 
+import dev.rumor.client.security.Encoding;
+import dev.rumor.client.security.CertifiedKey;
+import dev.rumor.client.security.Certificates;
+import dev.rumor.client.security.Handshake;
+import dev.rumor.client.security.Token;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.KeyManager;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.List;
+import java.security.cert.CertificateException;
+import java.security.KeyStore;
+import java.nio.charset.StandardCharsets;
+import java.net.SocketException;
+import java.io.EOFException;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
@@ -12,12 +28,12 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 
-/// Encrypts a connection with TLS 1.3, and checks that the node knows the secret of the cluster.
+/// Encrypts a connection with TLS 1.3, and performs the client's part of the [Handshake].
 final class TlsSocket {
 
-    private static final String[] PROTOCOLS = {"TLSv1.3"};
+    private static final String[] PROTOCOLS = {Handshake.TLS_VERSION};
 
-    /// Accepts each certificate, because the node proves with the secret that the certificate is its own.
+    /// Accepts each certificate, because [#authenticate] checks the node before the client sends any request.
     private static final X509TrustManager ANY_CERTIFICATE = new X509TrustManager() {
         @Override
         public void checkClientTrusted(X509Certificate[] chain, String authType) {}
@@ -31,44 +47,93 @@ final class TlsSocket {
         }
     };
 
+    /// The node has closed the connection during the TLS handshake.
+    static final class NotEncryptedException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        NotEncryptedException(IOException cause) {
+            super("it does not use encryption, or has closed the connection during the TLS handshake", cause);
+        }
+    }
+
     /// @param socket a connection on which nothing was sent
-    /// @throws IOException with a sentence for the user if the node does not know the secret
-    static Socket open(Socket socket, ClusterSecrets secrets) throws IOException {
+    /// @throws IOException with a sentence for the user if the node is not trusted
+    /// @throws RumorException if the node refuses the credentials
+    static Socket open(Socket socket, Credentials credentials) throws IOException {
+        Credentials.Loaded loaded = credentials.load();
         // TLS sends a host name without encryption, but not an IP address.
         String host = socket.getInetAddress().getHostAddress();
-        SSLSocket encrypted =
-                (SSLSocket) context().getSocketFactory().createSocket(socket, host, socket.getPort(), true);
+        SSLSocket encrypted = (SSLSocket) context(loaded.certificate()).getSocketFactory().createSocket(socket, host, socket.getPort(), true);
         encrypted.setEnabledProtocols(PROTOCOLS);
         try {
             encrypted.startHandshake();
-        } catch (SSLException e) {
-            throw new IOException("it does not use encryption; omit the secret, or start it with --secret-file", e);
+        } catch (SSLException | SocketException e) {
+            throw new NotEncryptedException(e);
         }
-        byte[] certificate = certificate(encrypted);
-        encrypted.getOutputStream().write(secrets.proof(certificate));
-        byte[] answer = encrypted.getInputStream().readNBytes(ClusterSecrets.PROOF_BYTES);
-        if (!secrets.isAnswer(answer, certificate)) {
-            throw new IOException("it has another secret");
+        try {
+            authenticate(encrypted, loaded);
+        } catch (CertificateException e) {
+            throw new IOException(credentials.isLocal() ? "it needs credentials: use --token-file" : "the node is not trusted: " + e.getMessage(), e);
+        } catch (EOFException e) {
+            throw new IOException("it closed the connection during the handshake", e);
         }
         return encrypted;
     }
 
-    private static SSLContext context() {
-        try {
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, new TrustManager[] {ANY_CERTIFICATE}, new SecureRandom());
-            return context;
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException(e);
+    private static void authenticate(SSLSocket socket, Credentials.Loaded credentials) throws IOException, CertificateException {
+        byte[] greeting = Handshake.greeting(Handshake.CLIENT);
+        byte[] answer = exchange(socket, Handshake.frame(greeting, List.of()));
+        List<Handshake.Proof> proofs = Handshake.proofs(answer, Encoding.KEY_BYTES);
+        byte[] challenge = Arrays.copyOf(answer, Encoding.KEY_BYTES);
+        List<X509Certificate> server = Certificates.remote(socket.getSession());
+        List<X509Certificate> client = Certificates.local(socket.getSession());
+
+        Optional<Token> token = credentials.tokens().stream()
+                .filter(each -> proofs.stream().anyMatch(proof -> each.trust().keys().contains(Encoding.text(proof.key()))))
+                .findFirst()
+                .or(() -> credentials.tokens().stream().findFirst());
+        token.map(Token::trust).orElse(credentials.trust())
+                .verify(server, proofs, Handshake.statement(Handshake.SERVER, greeting, challenge, server, client));
+
+        byte[] statement = Handshake.statement(Handshake.CLIENT, greeting, challenge, server, client);
+        List<Handshake.Proof> own = token.stream().map(each -> each.key().prove(statement)).toList();
+        byte[] refusal = exchange(socket, Handshake.frame(new byte[0], own));
+        if (refusal.length > 0) {
+            throw RumorException.failed("the node refused this client: " + new String(refusal, StandardCharsets.UTF_8));
         }
     }
 
-    private static byte[] certificate(SSLSocket socket) throws IOException {
-        try {
-            return socket.getSession().getPeerCertificates()[0].getEncoded();
-        } catch (CertificateEncodingException e) {
-            throw new IOException(e);
+    private static byte[] exchange(Socket socket, byte[] frame) throws IOException {
+        socket.getOutputStream().write(frame);
+        DataInputStream in = new DataInputStream(socket.getInputStream());
+        int size = in.readUnsignedShort();
+        if (size > Handshake.MAX_MESSAGE_BYTES) {
+            throw Handshake.invalid();
         }
+        byte[] message = new byte[size];
+        in.readFully(message);
+        return message;
+    }
+
+    /// @param own null if the client has no certificate
+    private static SSLContext context(CertifiedKey own) throws IOException {
+        try {
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(own == null ? null : keyManagers(own), new TrustManager[] {ANY_CERTIFICATE}, new SecureRandom());
+            return context;
+        } catch (GeneralSecurityException e) {
+            throw RumorException.failed("cannot use TLS: " + e.getMessage());
+        }
+    }
+
+    private static KeyManager[] keyManagers(CertifiedKey own) throws GeneralSecurityException, IOException {
+        // The store exists only in memory. PKCS #12 would spend time on encrypting the key.
+        KeyStore store = KeyStore.getInstance("JKS");
+        store.load(null, null);
+        store.setKeyEntry("client", own.key(), new char[0], own.chain().toArray(new X509Certificate[0]));
+        KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+        factory.init(store, new char[0]);
+        return factory.getKeyManagers();
     }
 
     private TlsSocket() {}

@@ -1,7 +1,7 @@
 package dev.rumor.client.cli;
 
+import dev.rumor.client.Credentials;
 import dev.rumor.client.Address;
-import dev.rumor.client.ClusterSecrets;
 import dev.rumor.client.ConnectOptions;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
@@ -21,7 +21,7 @@ import picocli.CommandLine.ParameterException;
 final class NodeOptions {
 
     private static final String VARIABLE = "RUMOR_NODE";
-    private static final String SECRET_VARIABLE = "RUMOR_SECRET_FILE";
+    private static final String SECRET_VARIABLE = "RUMOR_TOKEN_FILE";
     private static final Address DEFAULT = new Address("127.0.0.1", Address.DEFAULT_PORT);
 
     /// Picocli collects the values, because the option can be repeated.
@@ -43,7 +43,7 @@ final class NodeOptions {
     CommandSpec addTo(CommandBuilder command) {
         spec = command.option(nodes)
                 .option(
-                        OptionSpec.builder("--secret-file")
+                        OptionSpec.builder("--token-file")
                                 .paramLabel("FILE")
                                 .description("The secret of the cluster, if its daemons have this option. Default: "
                                         + "$RUMOR_SECRET_FILE."),
@@ -75,13 +75,8 @@ final class NodeOptions {
     }
 
     ConnectOptions options() {
-        try {
-            boolean isEncrypted = secretFile != null && !secretFile.isBlank();
-            return new ConnectOptions(timeout, isEncrypted ? ClusterSecrets.read(Path.of(secretFile)) : null);
-        } catch (IOException e) {
-            throw RumorException.failed(e.getMessage());
-        }
-    }
+ return new ConnectOptions(timeout, secretFile == null || secretFile.isBlank() ? null : Credentials.token(Path.of(secretFile)));
+}
 
     /// The environment in which another client command uses the same node.
     Map<String, String> environment() {

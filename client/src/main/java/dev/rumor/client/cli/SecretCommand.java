@@ -1,6 +1,6 @@
 package dev.rumor.client.cli;
 
-import dev.rumor.client.ClusterSecrets;
+import dev.rumor.client.security.ClusterSecrets;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.CommandSpec;
 

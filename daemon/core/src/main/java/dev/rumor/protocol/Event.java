@@ -126,5 +126,10 @@ public sealed interface Event {
     /// An operator removes another member.
     ///
     /// @param isForced whether to remove the member even if this node cannot reach a majority
-    record EvictRequested(long request, String name, boolean isForced) implements Event {}
+    /// @param approval the signature of an admin in Base64; empty if there is none
+    record EvictRequested(long request, String name, boolean isForced, String approval) implements Event {
+        public EvictRequested(long request, String name, boolean isForced) {
+            this(request, name, isForced, "");
+        }
+    }
 }

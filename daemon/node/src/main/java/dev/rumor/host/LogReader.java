@@ -1,5 +1,6 @@
 package dev.rumor.host;
 
+import java.util.function.Predicate;
 import dev.rumor.client.protocol.RecordBatch;
 import dev.rumor.host.ReaderPosition.Unread;
 import dev.rumor.protocol.log.Origin;
@@ -50,11 +51,11 @@ public final class LogReader implements AutoCloseable {
     private boolean closed;
 
     LogReader(
-            Subscriptions subscriptions, ReaderPosition position, Optional<String> topic, long limit, boolean follows) {
+            Subscriptions subscriptions, ReaderPosition position, Predicate<String> topics, long limit, boolean follows) {
         this.subscriptions = subscriptions;
         this.position = position;
         this.merger = new RecordMerger(
-                position, record -> topic.map(record.topic()::equals).orElse(true));
+                position, record -> topics.test(record.topic()));
         this.follows = follows;
         this.remaining = limit;
         this.batch = new BatchBuilder(this::cursor, limit);

@@ -1,5 +1,6 @@
 package dev.rumor.host;
 
+import java.util.function.Predicate;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.log.Origin;
@@ -59,13 +60,18 @@ public final class Subscriptions {
     /// @param follow whether the reader also receives new records; it then ends only at the limit
     /// @throws MalformedException with a sentence for the user if the cursor is invalid
     public LogReader open(String from, Optional<String> topic, long limit, boolean follow) throws MalformedException {
+        return open(from, topic, limit, follow, any -> true);
+    }
+
+    /// @param mayRead selects the topics that the client may read
+    public LogReader open(String from, Optional<String> topic, long limit, boolean follow, Predicate<String> mayRead) throws MalformedException {
         ReaderPosition position = switch (from) {
             case "", FROM_START -> new ReaderPosition(logs.begins(), false);
             case FROM_NOW -> new ReaderPosition(logs.newest(), false);
             default -> new ReaderPosition(cursorCodec.decode(from), true);
         };
         logs.newest().forEach(position::extend);
-        LogReader reader = new LogReader(this, position, topic, limit, follow);
+        LogReader reader = new LogReader(this, position, topic.map(only -> mayRead.and(only::equals)).orElse(mayRead), limit, follow);
         if (!closed) {
             readers.add(reader);
             readers.forEach(LogReader::reduceMemory);

@@ -1,5 +1,8 @@
 package dev.rumor.node;
 
+import dev.rumor.security.NodeSecurity;
+import java.util.stream.Stream;
+import java.util.ArrayList;
 import dev.rumor.client.Address;
 import dev.rumor.host.KeyValues;
 import dev.rumor.protocol.Settings;
@@ -53,11 +56,45 @@ public final class Config {
         dataDir(sources, () -> defaultDataDir(sources, name))
                 .ifPresent(path -> values.put(NodeSettings.DATA_DIR, path));
         Config config = new Config(values, name);
-        if (config.find(NodeSettings.SECRET_FILE).isEmpty()) {
+        config.checkSecurity();
+ if (!config.isSecured()) {
             config.checkOpenAddress(
                     config.get(NodeSettings.LISTEN), "use --secret-file to encrypt all connections, or use --insecure");
         }
         return config;
+    }
+
+    private void checkSecurity() {
+        long tlsFiles = Stream.of(NodeSettings.TLS_CERT, NodeSettings.TLS_KEY, NodeSettings.TLS_CA).filter(each -> find(each).isPresent()).count();
+        if (tlsFiles > 0 && find(NodeSettings.SECRET_FILE).isPresent()) {
+            throw new IllegalArgumentException("secret-file cannot be combined with tls-cert, tls-key and tls-ca");
+        }
+        if (tlsFiles > 0 && tlsFiles < 3) {
+            throw new IllegalArgumentException("tls-cert, tls-key and tls-ca must be used together");
+        }
+        if (!isSecured() && find(NodeSettings.ACCESS_FILE).isPresent()) {
+            throw new IllegalArgumentException("access-file needs secret-file or tls-cert");
+        }
+    }
+
+    /// Whether the node has a secret or a certificate.
+    public boolean isSecured() {
+        return find(NodeSettings.SECRET_FILE).isPresent() || find(NodeSettings.TLS_CERT).isPresent();
+    }
+
+    /// Only for a node that [is secured][#isSecured].
+    NodeSecurity.Options security() {
+        NodeSecurity.Mode mode = find(NodeSettings.SECRET_FILE).isPresent()
+                ? new NodeSecurity.Secret(get(NodeSettings.SECRET_FILE))
+                : new NodeSecurity.Authority(get(NodeSettings.TLS_CERT), get(NodeSettings.TLS_KEY), get(NodeSettings.TLS_CA));
+        Address listen = get(NodeSettings.LISTEN);
+        InetSocketAddress resolved = new InetSocketAddress(listen.host(), listen.port());
+        List<String> hosts = new ArrayList<>(List.of("localhost", "127.0.0.1", "::1", name));
+        find(NodeSettings.ADVERTISE).ifPresent(each -> hosts.add(each.host()));
+        if (!resolved.isUnresolved()) {
+            HostAddresses.advertised(listen, resolved).forEach(each -> hosts.add(each.host()));
+        }
+        return new NodeSecurity.Options(name, get(NodeSettings.CLUSTER), mode, find(NodeSettings.ACCESS_FILE), dataDir(), hosts);
     }
 
     private static long retainHard(ConfigSources sources) {

@@ -1,5 +1,6 @@
 package dev.rumor.node;
 
+import dev.rumor.security.NodeSecurity;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.Address;
 import dev.rumor.client.KeyChange;
@@ -28,7 +29,6 @@ import dev.rumor.storage.DataDirectory;
 import dev.rumor.storage.DurableStore;
 import dev.rumor.storage.MemoryStore;
 import dev.rumor.storage.Store;
-import dev.rumor.tcp.SecretFile;
 import dev.rumor.tcp.TcpHost;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -94,7 +94,7 @@ public final class Rumor implements AutoCloseable {
         HealthLog health = new HealthLog(log, InstantSource.system());
         health.start(host.loop(), host::state);
         this.ended = host.ended().whenComplete((done, failure) -> health.close());
-        if (config.find(NodeSettings.SECRET_FILE).isEmpty()) {
+        if (!config.isSecured()) {
             Config.warnIfReachable(address(), log);
         }
         warnIfHeapIsSmall();
@@ -156,12 +156,12 @@ public final class Rumor implements AutoCloseable {
             NodeObserver observer,
             UnaryOperator<Settings> adjust)
             throws IOException {
-        Optional<Path> secretFile = config.find(NodeSettings.SECRET_FILE);
+        NodeSecurity security = config.isSecured() ? NodeSecurity.open(config.security()) : null;
         return TcpHost.start(new TcpHost.Options(
                 config.name(),
                 config.get(NodeSettings.CLUSTER),
                 config.get(NodeSettings.LISTEN),
-                secretFile.isPresent() ? SecretFile.open(secretFile.get()) : null,
+                security,
                 config.get(NodeSettings.SEEDS),
                 config.maxPayload(),
                 config.keys(),

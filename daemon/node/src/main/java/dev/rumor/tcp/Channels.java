@@ -1,5 +1,6 @@
 package dev.rumor.tcp;
 
+import dev.rumor.security.NodeSecurity;
 import dev.rumor.host.DropCounter;
 import dev.rumor.wire.Framing;
 import io.netty.bootstrap.Bootstrap;
@@ -38,18 +39,18 @@ final class Channels {
     private final EventLoop loop;
     private final EventLoops.Transport transport;
     private final DropCounter drops;
-    private final Encryption encryption;
+    private final NodeSecurity security;
     private final FlushQueue flushQueue;
     private final PendingConnections pendingAccepted;
     private final PendingConnections pendingConnected;
     private final ChannelGroup all;
 
-    /// @param encryption null if the node does not use encryption
-    Channels(EventLoop loop, EventLoops.Transport transport, DropCounter drops, Encryption encryption) {
+    /// @param security null if the node does not use security
+    Channels(EventLoop loop, EventLoops.Transport transport, DropCounter drops, NodeSecurity security) {
         this.loop = loop;
         this.transport = transport;
         this.drops = drops;
-        this.encryption = encryption;
+        this.security = security;
         this.flushQueue = new FlushQueue(loop);
         this.pendingAccepted = new PendingConnections(PendingConnections.MAX_PENDING, drops);
         this.pendingConnected = new PendingConnections(Integer.MAX_VALUE, drops);
@@ -68,9 +69,9 @@ final class Channels {
         return drops;
     }
 
-    /// Null if the node does not use encryption.
-    Encryption encryption() {
-        return encryption;
+    /// Null if the node does not use security.
+    NodeSecurity security() {
+        return security;
     }
 
     FlushQueue flushQueue() {
@@ -101,8 +102,8 @@ final class Channels {
                 .handler(initializer(channel -> {
                     configure(channel);
                     pendingConnected.add(channel);
-                    if (encryption != null) {
-                        channel.pipeline().addLast(encryption.connect(channel));
+                    if (security != null) {
+                        AuthenticationHandler.addTo(channel, security, false);
                     }
                 }));
         ChannelFuture connecting = bootstrap.connect(address);

@@ -136,7 +136,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> {
     /// @param description the text for the log
     /// @param next runs after the reply
     private void changeMembership(LongFunction<Event> event, Reply success, String description, Runnable next) {
-        if (options.secret() == null && !Sockets.isSameHost(channel.localAddress(), channel.remoteAddress())) {
+        if (options.security() == null && !Sockets.isSameHost(channel.localAddress(), channel.remoteAddress())) {
             reply(new Reply.Failed(success.id(), Code.INVALID, REMOTE_CHANGE, 0));
             return;
         }

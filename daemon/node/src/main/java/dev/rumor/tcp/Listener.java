@@ -48,7 +48,7 @@ final class Listener {
                     channels.add(channel);
                     channel.pipeline()
                             .addLast(new ProtocolDetector(
-                                    channels.encryption(), channels::dataReceived, peers, clients, channels.drops()));
+                                    channels.security(), channels::dataReceived, peers, clients, channels.drops()));
                 }));
         ChannelFuture bound = bootstrap.bind(Sockets.resolve(address));
         server = bound.channel();

@@ -1,5 +1,6 @@
 package dev.rumor.tcp;
 
+import dev.rumor.security.Identity;
 import dev.rumor.wire.Backpressure;
 import dev.rumor.wire.Framing;
 import io.netty.channel.Channel;
@@ -62,6 +63,13 @@ final class PeerConnection {
 
     ConnectionLimits.LimitedConnection limits() {
         return limits;
+    }
+
+    /// The identity key that the peer has proved on this connection. It is known before the first message arrives.
+    /// Empty without security.
+    byte[] key() {
+        Identity peer = AuthenticationHandler.identity(channel);
+        return peer == null ? new byte[0] : peer.keys().getFirst().clone();
     }
 
     String member() {

@@ -1,5 +1,7 @@
 package dev.rumor.tcp;
 
+import dev.rumor.security.Identity;
+import dev.rumor.security.NodeSecurity;
 import dev.rumor.client.Address;
 import dev.rumor.host.DropReason;
 import dev.rumor.host.PeriodicChecks;
@@ -159,11 +161,27 @@ final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
 
     @Override
     public void received(PeerConnection connection, Message message, int bytes) {
+        if (options.security() != null && !hasCertifiedName(connection, message)) {
+            String why = "it uses a name or a cluster that its certificate does not contain";
+            channels.drops().add(DropReason.AUTHENTICATION_FAILED, "refused " + connection + ": " + why);
+            close(connection, why);
+            return;
+        }
         if (!connection.isAccepted()) {
             channels.dataReceived(connection.channel);
         }
         options.observer().messageReceived(message, bytes);
         host.handle(new Event.Received(connection.number, message));
+    }
+
+    private boolean hasCertifiedName(PeerConnection connection, Message message) {
+        NodeSecurity security = options.security();
+        Identity peer = AuthenticationHandler.identity(connection.channel);
+        return switch (message) {
+            case Message.Hello hello -> security.mayUseName(peer, hello.cluster(), hello.origin().name());
+            case Message.DirectoryQuery query -> security.mayUseName(peer, query.cluster(), query.origin().name());
+            default -> true;
+        };
     }
 
     /// Posts the event, because the writability can change during a write, while the host performs an effect.

@@ -1,5 +1,7 @@
 package dev.rumor.tcp;
 
+import dev.rumor.security.Identity;
+import dev.rumor.security.NodeSecurity;
 import dev.rumor.host.DropCounter;
 import dev.rumor.host.DropReason;
 import dev.rumor.protocol.message.Message;
@@ -31,7 +33,12 @@ final class ProtocolDetector extends ByteToMessageDecoder {
         \r
         %s\
         """;
-    private static final String NEEDS_SECRET = "this node uses encryption: use --secret-file";
+    private static final String NEEDS_SECRET = "this node uses encryption: use --secret-file or --tls-cert";
+    private static final String NEEDS_TOKEN = "this node needs credentials: use --token-file, or run the command on its host as a user who can read its"
+ + " data directory (set RUMOR_DATA_DIR if it is not the default)";
+
+    /// The first byte of a TLS connection.
+    private static final int TLS_HANDSHAKE = 22;
 
     /// A node does not send its name without encryption.
     private static final String UNKNOWN_NAME = "unknown";
@@ -40,7 +47,7 @@ final class ProtocolDetector extends ByteToMessageDecoder {
             "This port is for Rumor nodes and clients, not for HTTP. Set --http to serve HTTP on another port.\n";
 
     /// Null if the connection needs no encryption, or is encrypted already.
-    private final Encryption encryption;
+    private final NodeSecurity security;
 
     private final Consumer<Channel> onPreface;
     private final Consumer<Channel> peers;
@@ -48,15 +55,15 @@ final class ProtocolDetector extends ByteToMessageDecoder {
     private final DropCounter drops;
     private boolean refused;
 
-    /// @param encryption null if the node does not use encryption
+    /// @param security null if the node does not use encryption
     /// @param onPreface called when the first four bytes are valid
     ProtocolDetector(
-            Encryption encryption,
+            NodeSecurity security,
             Consumer<Channel> onPreface,
             Consumer<Channel> peers,
             Consumer<Channel> clients,
             DropCounter drops) {
-        this.encryption = encryption;
+        this.security = security;
         this.onPreface = onPreface;
         this.peers = peers;
         this.clients = clients;
@@ -72,16 +79,21 @@ final class ProtocolDetector extends ByteToMessageDecoder {
         if (in.readableBytes() < Framing.PREFACE_BYTES) {
             return;
         }
-        if (encryption != null && Encryption.isEncrypted(in)) {
+        if (security != null && in.getByte(in.readerIndex()) == TLS_HANDSHAKE) {
             ChannelPipeline pipeline = context.pipeline();
-            pipeline.addLast(encryption.accept(context.channel()));
+            AuthenticationHandler.addTo(context.channel(), security, true);
             pipeline.addLast(new ProtocolDetector(null, onPreface, peers, clients, drops));
             pipeline.remove(this); // passes the first bytes to the next handler
             return;
         }
         String preface = in.readString(Framing.PREFACE_BYTES, StandardCharsets.ISO_8859_1);
         boolean isKnown = preface.equals(Framing.PEER_PREFACE) || preface.equals(Framing.CLIENT_PREFACE);
-        if (isKnown && encryption == null) {
+        Identity other = AuthenticationHandler.identity(context.channel());
+        if (isKnown && other != null && other.isPeer() != preface.equals(Framing.PEER_PREFACE)) {
+            in.skipBytes(in.readableBytes());
+            refused = true;
+            exceptionCaught(context, new SSLException("its credentials are for a " + (other.isPeer() ? "node" : "client")));
+        } else if (isKnown && security == null) {
             passTo(preface.equals(Framing.PEER_PREFACE) ? peers : clients, context);
         } else {
             in.skipBytes(in.readableBytes());
@@ -107,7 +119,7 @@ final class ProtocolDetector extends ByteToMessageDecoder {
         Channels.closeWithMessage(
                 channel,
                 preface.equals(Framing.CLIENT_PREFACE)
-                        ? ClientConnections.failure(Reply.Failed.Code.INVALID, NEEDS_SECRET)
+                        ? ClientConnections.failure(Reply.Failed.Code.INVALID, NEEDS_TOKEN)
                         : Unpooled.wrappedBuffer(PeerCodec.encode(new Message.Refusal(
                                 Message.Refusal.Reason.WRONG_PROTOCOL, NEEDS_SECRET, UNKNOWN_NAME))));
     }

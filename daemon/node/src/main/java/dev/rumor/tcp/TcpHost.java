@@ -1,5 +1,7 @@
 package dev.rumor.tcp;
 
+import dev.rumor.security.NodeSecurity;
+import java.util.function.Predicate;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.Address;
 import dev.rumor.client.KeyChange;
@@ -66,7 +68,7 @@ public final class TcpHost {
 
     /// @param cluster name of the cluster, to which cursors belong
     /// @param listen the address for peers and clients; with port 0, the system chooses the port
-    /// @param secret null if the node does not use encryption
+    /// @param security null if the node does not use security
     /// @param seeds addresses of nodes through which this node joins the cluster
     /// @param maxPayload maximum size of a payload that clients can broadcast at this node, in bytes
     /// @param keys the limits for keys and values
@@ -76,7 +78,7 @@ public final class TcpHost {
             String name,
             String cluster,
             Address listen,
-            SecretFile secret,
+            NodeSecurity security,
             List<Address> seeds,
             int maxPayload,
             KeyValues.Options keys,
@@ -95,7 +97,7 @@ public final class TcpHost {
 
     private static final String STOPPED = "the node has stopped";
     private static final int STOP_TIMEOUT_SECONDS = 2;
-    private static final int SECRET_CHECK_SECONDS = 5;
+    private static final int RELOAD_SECONDS = 5;
 
     /// The node runs its own checks at multiples of five seconds after this time.
     private final long startNanos = PeriodicChecks.lastNanoTime();
@@ -141,7 +143,7 @@ public final class TcpHost {
         this.warnings = new RateLimitedLog(log::warn, this::now);
         this.drops = new DropCounter(new RateLimitedLog(log::warn, this::now));
         this.channels = new Channels(
-                loop, loops.transport, drops, options.secret() == null ? null : new Encryption(options.secret()));
+                loop, loops.transport, drops, options.security());
         this.listener = new Listener(channels);
         this.store = options.store().apply(event -> post(() -> handle(event)), this::post);
         this.backpressure = new Backpressure(
@@ -162,7 +164,8 @@ public final class TcpHost {
         TcpHost host = new TcpHost(options, EventLoops.acquire());
         try {
             host.address = host.listener.bind(options.listen(), host.peers::accepted, host.clients::accepted);
-            host.node = options.node().apply(host.address);
+            host.saveLocalToken();
+host.node = options.node().apply(host.address);
             Event.Started started = host.store.open(System.currentTimeMillis());
             host.keys = new KeyValues(
                     options.keys(), host.store, host.subscriptions, host.requests, host.loop, host.keyNode());
@@ -173,6 +176,13 @@ public final class TcpHost {
             host.store.close();
             EventLoops.release();
             throw failed;
+        }
+    }
+
+    private void saveLocalToken() throws IOException {
+        if (options.security() != null) {
+            String host = address.getAddress().isAnyLocalAddress() ? "127.0.0.1" : options.listen().host();
+            options.security().saveLocalToken(new Address(host, address.getPort()));
         }
     }
 
@@ -209,13 +219,9 @@ public final class TcpHost {
         handle(started);
         listener.startAccepting();
         peers.start();
-        if (options.secret() != null) {
-            Future<?> secretCheck = loop.scheduleWithFixedDelay(
-                    () -> Thread.startVirtualThread(() -> options.secret().refresh(log)),
-                    SECRET_CHECK_SECONDS,
-                    SECRET_CHECK_SECONDS,
-                    TimeUnit.SECONDS);
-            ended.whenComplete((done, problem) -> secretCheck.cancel(false));
+        if (options.security() != null) {
+            Future<?> reload = loop.scheduleWithFixedDelay(() -> Thread.startVirtualThread(() -> options.security().refresh(log)), 0, RELOAD_SECONDS, TimeUnit.SECONDS);
+            ended.whenComplete((done, problem) -> reload.cancel(false));
         }
     }
 
@@ -224,6 +230,11 @@ public final class TcpHost {
     /// The address on which the host listens.
     public InetSocketAddress address() {
         return address;
+    }
+
+    /// Empty if the node does not use security.
+    public Optional<NodeSecurity> security() {
+        return Optional.ofNullable(options.security());
     }
 
     public ScheduledExecutorService loop() {
@@ -295,9 +306,14 @@ public final class TcpHost {
 
     /// Opens a reader with [Subscriptions#open].
     public CompletableFuture<LogReader> openReader(String from, Optional<String> topic, long limit, boolean follow) {
+        return openReader(from, topic, limit, follow, any -> true);
+    }
+
+    /// @param mayRead selects the topics that the client may read; runs on the event loop
+    public CompletableFuture<LogReader> openReader(String from, Optional<String> topic, long limit, boolean follow, Predicate<String> mayRead) {
         return onLoop(() -> {
             try {
-                return subscriptions.open(from, topic, limit, follow);
+                return subscriptions.open(from, topic, limit, follow, mayRead);
             } catch (MalformedException invalid) {
                 throw new CompletionException(invalid);
             }

@@ -1,5 +1,8 @@
 package dev.rumor.node;
 
+import dev.rumor.client.security.ClusterSecrets;
+import dev.rumor.client.security.Token;
+import dev.rumor.client.Credentials;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -7,7 +10,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.rumor.client.Address;
-import dev.rumor.client.ClusterSecrets;
 import dev.rumor.client.ConnectOptions;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
@@ -34,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SecretTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
+ private static final Token TOKEN = Token.generate("ops", Token.Trust.ofKeys(List.of()));
 
     @TempDir
     private Path directory;
@@ -56,19 +59,22 @@ class SecretTest {
     }
 
     private static RumorClient connect(Address address, Path secret) throws IOException {
-        return RumorClient.connect(address, new ConnectOptions(TIMEOUT, ClusterSecrets.read(secret)));
+        Token token = TOKEN.withTrust(Token.Trust.ofKeys(ClusterSecrets.read(secret).publicKeys()));
+ Path tokenFile = Files.writeString(secret.resolveSibling("ops.token"), token.encode());
+ return RumorClient.connect(address, new ConnectOptions(TIMEOUT, Credentials.token(tokenFile)));
     }
 
     private Rumor startSecured(String name, Rumor... seed) throws IOException {
+Path access = Files.write(directory.resolve(name + ".access"), List.of("ops admin", "ops token " + TOKEN.id()));
         return nodes.start(
                 name,
                 seed.length == 0
-                        ? Map.of("secret-file", file.toString())
+                        ? Map.of("secret-file", file.toString(), "access-file", access.toString())
                         : Map.of("secret-file", file.toString(), "seeds", TestNodes.address(seed[0])));
     }
 
     @Test
-    void nodesAndClientsWithTheSecretWorkTogether() throws IOException {
+    void nodesWithTheSecretAndClientsWithATokenWorkTogether() throws IOException {
         Rumor first = startSecured("n1");
         startSecured("n2", first);
         startSecured("n3", first);
@@ -81,28 +87,27 @@ class SecretTest {
     }
 
     @Test
-    void aClientWithoutTheSecretLearnsWhatItNeeds() throws IOException {
+    void aClientWithoutATokenLearnsWhatItNeeds() throws IOException {
         Rumor node = startSecured("n1");
         try (RumorClient client = RumorClient.connect(node.address(), TIMEOUT)) {
             assertThatThrownBy(client::status)
                     .isInstanceOf(RumorException.class)
-                    .hasMessageContaining("this node uses encryption: use --secret-file");
+                    .hasMessageContaining("this node needs credentials: use --token-file");
         }
         assertThat(node.host().dropCount(DropReason.AUTHENTICATION_FAILED)).isEqualTo(1);
     }
 
     @Test
-    void aClientWithAnotherSecretIsRefused() throws IOException {
+    void aClientRefusesANodeWithAnotherSecret() throws IOException {
         Rumor node = startSecured("n1");
         Path other = secretFile("other", ClusterSecrets.generate());
         assertThatThrownBy(() -> connect(node.address(), other))
                 .isInstanceOf(RumorException.class)
-                .hasMessage("cannot reach " + node.address() + ": it has another secret");
-        await().until(() -> node.host().dropCount(DropReason.AUTHENTICATION_FAILED) == 1);
+                .hasMessageContaining("the node is not trusted: the token is for another cluster");
     }
 
     @Test
-    void aClientWithASecretDoesNotUseANodeWithoutEncryption() throws IOException {
+    void aClientWithATokenDoesNotUseANodeWithoutEncryption() throws IOException {
         Rumor open = nodes.start("n1");
         assertThatThrownBy(() -> connect(open.address(), file))
                 .isInstanceOf(RumorException.class)
@@ -119,26 +124,7 @@ class SecretTest {
         assertThat(node.members()).hasSize(1);
     }
 
-    /// Both sides change their files one after the other. At each time, they have one secret in common.
-    @Test
-    void aSecretCanBeReplacedInSteps() throws IOException {
-        ClusterSecrets old = ClusterSecrets.read(secretFile("1", "a".repeat(32)));
-        ClusterSecrets both = ClusterSecrets.read(secretFile("2", "a".repeat(32), "b".repeat(32)));
-        ClusterSecrets reversed = ClusterSecrets.read(secretFile("3", "b".repeat(32), "a".repeat(32)));
-        ClusterSecrets replaced = ClusterSecrets.read(secretFile("4", "b".repeat(32)));
-        List<ClusterSecrets> steps = List.of(old, both, reversed, replaced);
-        for (int k = 1; k < steps.size(); k++) {
-            assertThat(accepts(steps.get(k - 1), steps.get(k))).isTrue();
-            assertThat(accepts(steps.get(k), steps.get(k - 1))).isTrue();
-        }
-        assertThat(accepts(old, replaced)).isFalse();
-    }
-
-    private static boolean accepts(ClusterSecrets node, ClusterSecrets client) {
-        byte[] certificate = new byte[100];
-        byte[] answer = node.answer(client.proof(certificate), certificate);
-        return answer != null && client.isAnswer(answer, certificate);
-    }
+    
 
     @Test
     void theNetworkTrafficDoesNotContainTheData() throws Exception {

@@ -1,0 +1,80 @@
+package dev.rumor.client;
+
+import dev.rumor.client.security.CertifiedKey;
+import dev.rumor.client.security.Certificates;
+import dev.rumor.client.security.Token;
+import java.util.List;
+import java.security.cert.CertificateException;
+import java.nio.file.Path;
+import java.io.IOException;
+/// Identifies a client to nodes that use security, and lets the client recognise these nodes. The client reads the
+/// files for each new connection, so you can replace them while it runs.
+///
+/// ```java
+/// var options = new ConnectOptions(Duration.ofSeconds(10), Credentials.token(Path.of("billing.token")));
+/// ```
+public final class Credentials {
+
+    /// @param tokens the client uses the first token that trusts the node
+    /// @param certificate null if the client has tokens
+    /// @param trust null if the client has tokens
+    record Loaded(List<Token> tokens, CertifiedKey certificate, Token.Trust trust) {}
+
+    private interface Source {
+        Loaded load() throws IOException;
+    }
+
+    private final Source source;
+    private final boolean isLocal;
+
+    private Credentials(Source source, boolean isLocal) {
+        this.source = source;
+        this.isLocal = isLocal;
+    }
+
+    /// @param file the output of `rumor token`, or the file `local.token` in the data directory of the node
+    public static Credentials token(Path file) {
+        return new Credentials(() -> new Loaded(List.of(Token.read(file)), null, null), false);
+    }
+
+    /// All files have the PEM format.
+    ///
+    /// @param certificate has the subject alternative name `URI:rumor://CLUSTER/client/NAME`
+    /// @param authorities the authorities that issue the certificates of the nodes
+    public static Credentials certificate(Path certificate, Path key, Path authorities) {
+        return new Credentials(() -> readCertificate(certificate, key, authorities), false);
+    }
+
+    private static Loaded readCertificate(Path certificate, Path key, Path authorities) throws IOException {
+        CertifiedKey own = CertifiedKey.read(certificate, key);
+        try {
+            String cluster = Certificates.owner(own.chain().get(0)).cluster();
+            return new Loaded(List.of(), own, new Token.Trust(List.of(), Certificates.read(authorities), cluster));
+        } catch (CertificateException e) {
+            throw new IOException("cannot use " + certificate + ": " + e.getMessage(), e);
+        }
+    }
+
+    /// For the command line: the tokens of the nodes on this host. They are optional, so the client also connects to
+    /// nodes without security.
+    public static Credentials local(List<Token> tokens) {
+        return new Credentials(() -> new Loaded(tokens, null, null), true);
+    }
+
+    boolean isLocal() {
+        return isLocal;
+    }
+
+    /// Local tokens apply only to the ports of their nodes.
+    boolean appliesTo(Address address) {
+        return !isLocal || load().tokens().stream().flatMap(each -> each.node().stream()).anyMatch(node -> node.port() == address.port());
+    }
+
+    Loaded load() {
+        try {
+            return source.load();
+        } catch (IOException e) {
+            throw RumorException.failed(e.getMessage());
+        }
+    }
+}

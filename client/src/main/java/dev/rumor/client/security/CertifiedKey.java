@@ -1,0 +1,72 @@
+package dev.rumor.client.security;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.Base64;
+import java.util.List;
+import java.security.cert.X509Certificate;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.security.Signature;
+import java.security.PrivateKey;
+import java.security.KeyFactory;
+import java.security.GeneralSecurityException;
+import java.nio.file.Path;
+import java.io.IOException;
+/// A private key for TLS and its certificate.
+///
+/// @param chain the certificate of the key, followed by the certificates of intermediate authorities
+public record CertifiedKey(PrivateKey key, List<X509Certificate> chain) {
+
+    private static final Pattern PEM = Pattern.compile("-----BEGIN PRIVATE KEY-----([^-]*)-----END PRIVATE KEY-----");
+
+    /// @throws IOException with a sentence for the user
+    public static CertifiedKey read(Path certificateFile, Path keyFile) throws IOException {
+        List<X509Certificate> chain = Certificates.read(certificateFile);
+        Matcher block = PEM.matcher(CredentialFiles.read(keyFile, "key"));
+        if (!block.find()) {
+            throw new IOException("the file " + keyFile + " contains no unencrypted key in PKCS #8 format;"
+                    + " convert it with 'openssl pkey -in FILE'");
+        }
+        String mismatch = "the key " + keyFile + " does not belong to the certificate " + certificateFile;
+        try {
+            PrivateKey key = KeyFactory.getInstance(chain.get(0).getPublicKey().getAlgorithm())
+                    .generatePrivate(new PKCS8EncodedKeySpec(Base64.getMimeDecoder().decode(block.group(1))));
+            CertifiedKey result = new CertifiedKey(key, chain);
+            byte[] sample = Encoding.hash("key check");
+            if (!verify(chain.get(0), sample, result.sign(sample))) {
+                throw new IOException(mismatch);
+            }
+            return result;
+        } catch (GeneralSecurityException | IllegalArgumentException e) {
+            throw new IOException(mismatch + ", or is not an RSA, EC or EdDSA key", e);
+        }
+    }
+
+    public byte[] sign(byte[] statement) throws GeneralSecurityException {
+        Signature signer = algorithm(chain.get(0));
+        signer.initSign(key);
+        signer.update(statement);
+        return signer.sign();
+    }
+
+    public static boolean verify(X509Certificate certificate, byte[] statement, byte[] signature) throws GeneralSecurityException {
+        Signature verifier = algorithm(certificate);
+        verifier.initVerify(certificate.getPublicKey());
+        verifier.update(statement);
+        return verifier.verify(signature);
+    }
+
+    private static Signature algorithm(X509Certificate certificate) throws GeneralSecurityException {
+        return Signature.getInstance(switch (certificate.getPublicKey().getAlgorithm()) {
+            case "RSA" -> "SHA256withRSA";
+            case "EC" -> "SHA256withECDSA";
+            default -> "EdDSA";
+        });
+    }
+
+    /// Omits the key, so that it never appears in a log.
+    @Override
+    public String toString() {
+        return chain.get(0).getSubjectX500Principal().toString();
+    }
+}

@@ -1,0 +1,37 @@
+package dev.rumor.client.security;
+
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.charset.StandardCharsets;
+import java.io.InputStream;
+import java.io.IOException;
+/// Reads small text files with credentials.
+public final class CredentialFiles {
+
+    private static final int MAX_BYTES = 4 << 20;
+
+    /// @param kind the kind of the file for error messages, such as `token`
+    /// @throws IOException with a sentence for the user
+    public static String read(Path file, String kind) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] bytes = in.readNBytes(MAX_BYTES + 1);
+            if (bytes.length > MAX_BYTES) {
+                throw new IOException("it is larger than " + MAX_BYTES + " bytes");
+            }
+            return new String(bytes, StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new IOException("cannot read the " + kind + " file " + file + ": " + reason(e), e);
+        }
+    }
+
+    public static String reason(IOException e) {
+        if (e instanceof NoSuchFileException) {
+            return "it does not exist";
+        }
+        return e instanceof AccessDeniedException ? "permission denied" : e.getMessage();
+    }
+
+    private CredentialFiles() {}
+}

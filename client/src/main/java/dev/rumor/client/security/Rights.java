@@ -1,0 +1,140 @@
+package dev.rumor.client.security;
+
+import dev.rumor.client.protocol.KeyBatch;
+import dev.rumor.client.KeyChange;
+import dev.rumor.client.KeyEvent;
+import java.util.stream.Stream;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Iterator;
+/// The operations that a client may use. Every known client may also query the status, the members and receipts.
+///
+/// @param name the name of the client
+public record Rights(String name, List<Rule> rules) {
+
+    /// The rights of all clients of a node without security.
+    public static final Rights ALL = admin("anonymous");
+
+    public enum Action {
+        WRITE,
+        READ,
+        SET,
+        GET,
+        METRICS,
+        /// Includes all other actions.
+        ADMIN;
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /// @param text a topic, or the prefix of topics or keys
+    public record Rule(Action action, String text, boolean isPrefix) {}
+
+    public static Rights admin(String name) {
+        return new Rights(name, List.of(new Rule(Action.ADMIN, "", true)));
+    }
+
+    /// @throws IllegalArgumentException with a sentence for the user
+    public static String parseName(String name) {
+        if (!name.matches("[\\w.-]{1,64}")) {
+            throw new IllegalArgumentException("the name of a client must be 1 to 64 of A-Z a-z 0-9 . _ -");
+        }
+        return name;
+    }
+
+    /// Parses words such as `write orders.* get billing/ metrics`.
+    ///
+    /// @throws IllegalArgumentException with a sentence for the user, which does not repeat the words: the user may
+    ///     have passed a file with a secret by mistake
+    public static List<Rule> parseRules(List<String> words) {
+        List<Rule> rules = new ArrayList<>();
+        for (Iterator<String> rest = words.iterator(); rest.hasNext(); ) {
+            String word = rest.next();
+            Action action = Stream.of(Action.values()).filter(each -> each.toString().equals(word)).findFirst()
+                    .orElseThrow(() -> new IllegalArgumentException("unknown right: use write TOPIC, read TOPIC, set PREFIX, get PREFIX, metrics or admin"));
+            if (action == Action.METRICS || action == Action.ADMIN) {
+                rules.add(new Rule(action, "", true));
+            } else if (rest.hasNext()) {
+                rules.add(parseRule(action, rest.next()));
+            } else {
+                throw new IllegalArgumentException("'" + action + "' needs a topic or a prefix; use * for all");
+            }
+        }
+        return rules;
+    }
+
+    private static Rule parseRule(Action action, String pattern) {
+        boolean hasStar = pattern.endsWith("*");
+        String text = hasStar ? pattern.substring(0, pattern.length() - 1) : pattern;
+        if (text.contains("*")) {
+            throw new IllegalArgumentException("* is allowed only at the end of a topic or a prefix");
+        }
+        return new Rule(action, text, hasStar || action == Action.SET || action == Action.GET);
+    }
+
+    /// @param subject a topic or a key; empty for [Action#METRICS] and [Action#ADMIN]
+    public boolean allows(Action action, String subject) {
+        for (Rule rule : rules) {
+            boolean matches = rule.isPrefix() ? subject.startsWith(rule.text()) : subject.equals(rule.text());
+            if (rule.action() == Action.ADMIN || rule.action() == action && matches) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    public boolean isAdmin() {
+        return allows(Action.ADMIN, "");
+    }
+
+    /// Returns a sentence for the user if the action is not allowed.
+    public Optional<String> denial(Action action, String subject) {
+        return allows(action, subject)
+                ? Optional.empty()
+                : Optional.of("permission denied: client '" + name + "' lacks the right '" + action + "'"
+                        + (subject.isEmpty() ? "" : " for '" + subject.substring(0, Math.min(subject.length(), 512)) + "'"));
+    }
+
+    /// A read of all topics needs the right for at least one topic. Filter the records with [#mayRead].
+    public Optional<String> readDenial(Optional<String> topic) {
+        return topic.isPresent() ? denial(Action.READ, topic.get()) : prefixDenial(Action.READ, "");
+    }
+
+    /// A list or a watch needs the right for some keys with the prefix. Filter the result with [#filter].
+    public Optional<String> watchDenial(String prefix) {
+        return prefixDenial(Action.GET, prefix);
+    }
+
+    private Optional<String> prefixDenial(Action action, String prefix) {
+        return rules.stream().anyMatch(each -> each.action() == action && each.text().startsWith(prefix)) ? Optional.empty() : denial(action, prefix);
+    }
+
+    /// A change with a condition also needs the right `get`, because its result depends on the current value.
+    public Optional<String> changeDenial(KeyChange change) {
+        return denial(Action.SET, change.key()).or(() -> change.expected().flatMap(expected -> denial(Action.GET, change.key())));
+    }
+
+    public boolean mayRead(String topic) {
+        return allows(Action.READ, topic);
+    }
+
+    /// Removes the events of keys that the client may not get.
+    public KeyBatch filter(KeyBatch batch) {
+        return allows(Action.GET, "") ? batch : new KeyBatch(batch.events().stream().filter(this::maySee).toList(), batch.isLast());
+    }
+
+    private boolean maySee(KeyEvent event) {
+        if (event instanceof KeyEvent.Changed changed) {
+            return allows(Action.GET, changed.value().key());
+        }
+        if (event instanceof KeyEvent.Conflict conflict) {
+            return allows(Action.GET, conflict.winner().key());
+        }
+        return event instanceof KeyEvent.Live || event instanceof KeyEvent.Reset;
+    }
+}

@@ -1,0 +1,75 @@
+package dev.rumor.security;
+
+import dev.rumor.client.security.Rights;
+import dev.rumor.client.security.CredentialFiles;
+import java.util.stream.Stream;
+import java.util.Optional;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
+import java.nio.file.Path;
+import java.io.IOException;
+/// The content of an access file. Each line has the name of a client, followed by rights or by the id of a token.
+///
+/// ```
+/// billing  write orders.*  get billing/
+/// billing  token ID
+/// ```
+final class AccessRules {
+
+    static final AccessRules NONE = new AccessRules();
+
+    private final Map<String, List<Rights.Rule>> rules = new HashMap<>();
+    private final Map<String, String> namesByKey = new HashMap<>();
+    private final Map<String, String> namesByBearerHash = new HashMap<>();
+
+    private AccessRules() {}
+
+    /// @throws IOException with a sentence for the user
+    static AccessRules read(Path file) throws IOException {
+        AccessRules access = new AccessRules();
+        List<String> lines = CredentialFiles.read(file, "access").lines().toList();
+        for (int k = 0; k < lines.size(); k++) {
+            List<String> words = Stream.of(lines.get(k).strip().split("\\s+")).takeWhile(word -> !word.isEmpty() && !word.startsWith("#")).toList();
+            try {
+                if (!words.isEmpty()) {
+                    access.add(Rights.parseName(words.getFirst()), words.subList(1, words.size()));
+                }
+            } catch (IllegalArgumentException invalid) {
+                throw new IOException("invalid access file " + file + ", line " + (k + 1) + ": " + invalid.getMessage(), invalid);
+            }
+        }
+        access.rules.replaceAll((name, all) -> List.copyOf(all));
+        return access;
+    }
+
+    private void add(String name, List<String> words) {
+        List<Rights.Rule> own = rules.computeIfAbsent(name, unused -> new ArrayList<>());
+        if (words.isEmpty() || !words.getFirst().equals("token")) {
+            own.addAll(Rights.parseRules(words));
+            return;
+        }
+        if (words.size() != 2 || !words.getLast().matches("[\\w-]{43}\\.[\\w-]{43}")) {
+            throw new IllegalArgumentException("expected 'NAME token ID' as printed by 'rumor token'");
+        }
+        String[] id = words.getLast().split("\\.");
+        String other = namesByKey.put(id[0], name);
+        if (other != null && !other.equals(name)) {
+            throw new IllegalArgumentException("the token already belongs to '" + other + "'");
+        }
+        namesByBearerHash.put(id[1], name);
+    }
+
+    Optional<Rights> ofName(String name) {
+        return Optional.ofNullable(rules.get(name)).map(all -> new Rights(name, all));
+    }
+
+    Optional<Rights> ofKey(String publicKey) {
+        return Optional.ofNullable(namesByKey.get(publicKey)).flatMap(this::ofName);
+    }
+
+    Optional<Rights> ofBearerHash(String hash) {
+        return Optional.ofNullable(namesByBearerHash.get(hash)).flatMap(this::ofName);
+    }
+}

@@ -1,0 +1,270 @@
+package dev.rumor.security;
+
+import dev.rumor.client.security.Encoding;
+import dev.rumor.client.security.Rights;
+import dev.rumor.client.security.CertifiedKey;
+import dev.rumor.client.security.Certificates;
+import dev.rumor.client.security.Handshake;
+import dev.rumor.client.security.Token;
+import dev.rumor.client.Address;
+import io.netty.handler.ssl.SslContext;
+import org.slf4j.Logger;
+import javax.net.ssl.SSLSession;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import java.util.Comparator;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.ArrayList;
+import java.util.List;
+import java.time.Duration;
+import java.time.Instant;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.security.GeneralSecurityException;
+import java.nio.file.Path;
+import java.io.IOException;
+/// The credentials of one node, and its decisions about peers and clients. All methods can be called from any
+/// thread. Their results can change with each [#refresh].
+public final class NodeSecurity {
+
+    /// With a secret, this file in the data directory contains the certificate of the HTTPS server.
+    public static final String HTTPS_CERTIFICATE_FILE = "https.crt";
+
+    private static final Duration EXPIRY_WARNING = Duration.ofDays(14);
+    private static final Duration WARNING_INTERVAL = Duration.ofHours(1);
+    private static final Rights LOCAL = Rights.admin("local");
+
+    /// How the nodes of a cluster recognise each other.
+    public sealed interface Mode {}
+
+    public record Secret(Path file) implements Mode {}
+
+    public record Authority(Path certificate, Path key, Path authorities) implements Mode {}
+
+    /// @param dataDir empty for an ephemeral node
+    /// @param hosts the host names and IP addresses for a new self-signed HTTPS certificate
+    public record Options(String name, String cluster, Mode mode, Optional<Path> accessFile, Optional<Path> dataDir, List<String> hosts) {}
+
+    private final Options options;
+    private final NodeKey key;
+    private final Reloaded<TlsMaterial> tls;
+    private final Reloaded<AccessRules> access;
+    private final Token localToken;
+    private final byte[] localKey;
+    private final String localBearerHash;
+    private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+    private Instant nextWarning = Instant.MIN;
+
+    private NodeSecurity(Options options) throws IOException {
+        this.options = options;
+        Optional<Path> directory = options.dataDir();
+        Optional<Path> accessFile = options.accessFile();
+        key = directory.isPresent() ? NodeKey.open(directory.get()) : NodeKey.generate();
+        tls = switch (options.mode()) {
+            case Secret(Path file) -> {
+                CertifiedKey https = directory.isPresent() ? SelfSigned.open(directory.get(), options.hosts()) : SelfSigned.generate(options.hosts());
+                yield new Reloaded<>(List.of(file), "secret", () -> TlsMaterial.ofSecret(file, https));
+            }
+            case Authority files -> new Reloaded<>(List.of(files.certificate(), files.key(), files.authorities()), "TLS",
+                    () -> TlsMaterial.ofAuthority(files, options.cluster(), options.name(), key));
+        };
+        access = new Reloaded<>(accessFile.stream().toList(), "access", () -> accessFile.isPresent() ? AccessRules.read(accessFile.get()) : AccessRules.NONE);
+        Token.Trust self = Token.Trust.ofKeys(List.of(Encoding.text(key.publicKey())));
+        localToken = savedLocalToken().filter(saved -> saved.trust().equals(self)).orElseGet(() -> Token.generate(LOCAL.name(), self));
+        localKey = localToken.key().publicKey();
+        localBearerHash = Token.bearerHash(localToken.bearer());
+    }
+
+    /// @throws IOException with a sentence for the user if a file is missing or invalid
+    public static NodeSecurity open(Options options) throws IOException {
+        return new NodeSecurity(options);
+    }
+
+    // --- this node
+
+    /// The identity key.
+    public NodeKey key() {
+        return key;
+    }
+
+    public boolean hasAuthority() {
+        return options.mode() instanceof Authority;
+    }
+
+    /// Binds the identity key to the current certificate, see [#isAdmitted]. Empty with a secret. The bytes change
+    /// only at a start and when the TLS files change.
+    public byte[] admission() {
+        return tls.get().admission().clone();
+    }
+
+    /// For the port of peers and clients. The connection is not authenticated until [Authentication] has ended.
+    public SslContext tcpContext(boolean isServer) {
+        return isServer ? tls.get().accepting() : tls.get().connecting();
+    }
+
+    /// Call this method for each new connection. With an authority, clients may send a certificate.
+    public SslContext httpsContext() {
+        return tls.get().https();
+    }
+
+    public X509Certificate httpsCertificate() {
+        return tls.get().httpsChain().getFirst();
+    }
+
+    List<Handshake.Proof> prove(byte[] statement) {
+        return Stream.concat(Stream.of(key), tls.get().secrets().stream()).map(each -> new Handshake.Proof(each.publicKey(), each.sign(statement))).toList();
+    }
+
+    /// An admin token that only this node accepts.
+    public Token localToken() {
+        return localToken;
+    }
+
+    private Optional<Token> savedLocalToken() {
+        try {
+            return options.dataDir().isEmpty() ? Optional.empty() : Optional.of(Token.read(options.dataDir().get().resolve(Token.LOCAL_FILE)));
+        } catch (IOException missingOrDamaged) {
+            return Optional.empty();
+        }
+    }
+
+    /// Writes the local token to the data directory. An unchanged file is kept, so the node can start on a full disk.
+    ///
+    /// @param address the address at which programs on this host reach the node
+    public void saveLocalToken(Address address) throws IOException {
+        String text = localToken.withNode(address).encode();
+        if (options.dataDir().isPresent() && !savedLocalToken().map(Token::encode).equals(Optional.of(text))) {
+            PrivateFiles.write(options.dataDir().get().resolve(Token.LOCAL_FILE), text);
+        }
+    }
+
+    // --- peers
+
+    /// Whether a trusted authority has certified that this identity key belongs to this node of the cluster. Always
+    /// true with a secret.
+    public boolean isAdmitted(String name, byte[] identityKey, byte[] admission) {
+        return !hasAuthority() || Admission.isValid(admission, tls.get().authorities(), options.cluster(), name, identityKey);
+    }
+
+    /// Whether an authenticated peer may use this name. Always true with a secret.
+    public boolean mayUseName(Identity peer, String cluster, String name) {
+        try {
+            return !hasAuthority() || Certificates.owner(peer.chain().getFirst()).equals(new Certificates.Owner(cluster, Certificates.NODE, name));
+        } catch (CertificateException invalid) {
+            return false;
+        }
+    }
+
+    /// Whether a token with the right `admin` in the access file has signed the statement. The local token does not
+    /// count, because other nodes do not accept it.
+    ///
+    /// @param approval the public key of the token, followed by the signature
+    public boolean isSignedByAdmin(byte[] statement, byte[] approval) {
+        if (approval.length != Handshake.PROOF_BYTES) {
+            return false;
+        }
+        Handshake.Proof proof = Handshake.Proof.decode(approval, 0);
+        return access.get().ofKey(Encoding.text(proof.key())).filter(Rights::isAdmin).isPresent() && NodeKey.verify(proof.key(), statement, proof.signature());
+    }
+
+    /// Returns a sentence for the user if this node does not accept the peer or client.
+    public Optional<String> refusal(Identity other) {
+        try {
+            if (!other.isPeer()) {
+                verifyClient(other);
+            } else if (hasAuthority()) {
+                verifyCertificate(other, Certificates.NODE);
+            } else if (other.keys().stream().skip(1).noneMatch(this::isKeyOfSecret)) {
+                return Optional.of("it has another secret");
+            }
+            return Optional.empty();
+        } catch (GeneralSecurityException refused) {
+            return Optional.of(refused.getMessage());
+        }
+    }
+
+    private boolean isKeyOfSecret(byte[] publicKey) {
+        return tls.get().secrets().stream().anyMatch(each -> Arrays.equals(each.publicKey(), publicKey));
+    }
+
+    private String verifyCertificate(Identity other, String role) throws CertificateException {
+        return Certificates.verify(other.chain(), tls.get().authorities(), other.time(), options.cluster(), role);
+    }
+
+    // --- clients
+
+    /// The current rights of a client; empty if it is not accepted.
+    public Optional<Rights> rights(Identity client) {
+        try {
+            return client.isPeer() ? Optional.empty() : Optional.of(verifyClient(client));
+        } catch (GeneralSecurityException refused) {
+            return Optional.empty();
+        }
+    }
+
+    /// The current rights of an HTTP client. Only hashes are compared, so the time reveals nothing about a token.
+    public Optional<Rights> rightsOfBearer(String bearer) {
+        String hash = Token.bearerHash(bearer);
+        return hash.equals(localBearerHash) ? Optional.of(LOCAL) : access.get().ofBearerHash(hash);
+    }
+
+    /// The current rights of the client certificate of an HTTPS connection; empty if there is none.
+    public Optional<Rights> rightsOfCertificate(SSLSession session) {
+        return rights(new Identity(false, List.of(), Certificates.remote(session), Instant.now()));
+    }
+
+    private Rights verifyClient(Identity client) throws GeneralSecurityException {
+        if (!client.keys().isEmpty()) {
+            byte[] token = client.keys().getFirst();
+            return Arrays.equals(token, localKey) ? LOCAL : access.get().ofKey(Encoding.text(token)).orElseThrow(() -> unknown("the token"));
+        }
+        if (!hasAuthority()) {
+            throw new GeneralSecurityException("the client has no token");
+        }
+        String name = verifyCertificate(client, Certificates.CLIENT);
+        return access.get().ofName(name).orElseThrow(() -> unknown("client '" + name + "'"));
+    }
+
+    private GeneralSecurityException unknown(String client) {
+        return new GeneralSecurityException(client + (options.accessFile().isPresent() ? " is not in the access file" : " is unknown, because the node has no --access-file"));
+    }
+
+    // --- changes
+
+    /// Calls the listener after secrets, certificates or rights have changed, on the thread of [#refresh].
+    public void onChange(Runnable listener) {
+        listeners.add(listener);
+    }
+
+    /// Reads all files again, and warns if the certificate expires soon. Must not run on an event loop.
+    public synchronized void refresh(Logger log) {
+        boolean hasNewTls = tls.refresh(log);
+        if (access.refresh(log) || hasNewTls) {
+            listeners.forEach(Runnable::run);
+        }
+        Instant now = Instant.now();
+        if (expiresSoon(now) && now.isAfter(nextWarning)) {
+            nextWarning = now.plus(WARNING_INTERVAL);
+            log.warn("the certificate of this node or of its authority is valid only until {}: replace the files;"
+                    + " no restart is needed", expiry().orElseThrow());
+        }
+    }
+
+    /// The time at which the certificate of this node, or of one of its issuers, expires. Empty with a secret.
+    public Optional<Instant> expiry() {
+        TlsMaterial current = tls.get();
+        List<X509Certificate> chain = new ArrayList<>(current.httpsChain());
+        current.authorities().stream()
+                .filter(each -> each.getSubjectX500Principal().equals(current.httpsChain().getLast().getIssuerX500Principal()))
+                .max(Comparator.comparing(X509Certificate::getNotAfter))
+                .ifPresent(chain::add);
+        return hasAuthority() ? Optional.of(Certificates.validUntil(chain)) : Optional.empty();
+    }
+
+    /// Tools renew a certificate when a third of its lifetime is left, so the warning starts in the last quarter.
+    private boolean expiresSoon(Instant now) {
+        Instant begin = httpsCertificate().getNotBefore().toInstant();
+        return expiry().filter(end -> now.isAfter(end.minus(EXPIRY_WARNING)) && now.isAfter(end.minus(Duration.between(begin, end).dividedBy(4)))).isPresent();
+    }
+}

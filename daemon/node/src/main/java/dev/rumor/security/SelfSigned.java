@@ -1,0 +1,80 @@
+package dev.rumor.security;
+
+import dev.rumor.client.security.CertifiedKey;
+import dev.rumor.client.security.Certificates;
+import java.util.Date;
+import java.util.Base64;
+import java.util.List;
+import java.time.Instant;
+import java.security.spec.ECGenParameterSpec;
+import java.security.KeyPairGenerator;
+import java.security.KeyPair;
+import java.security.SecureRandom;
+import java.security.GeneralSecurityException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.math.BigInteger;
+import java.io.IOException;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.operator.OperatorCreationException;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.bouncycastle.util.IPAddress;
+
+/// Creates the P-256 keys and certificates of a node that has no certificate authority.
+final class SelfSigned {
+
+    /// The certificate never expires, because the clocks of the hosts can be wrong.
+    private static final Date BEGIN = Date.from(Instant.EPOCH);
+
+    private static final Date END = Date.from(Instant.parse("9999-12-31T23:59:59Z"));
+
+    /// Reads the certificate for HTTPS from the data directory, or creates it.
+    static CertifiedKey open(Path directory, List<String> hosts) throws IOException {
+        Path certificate = directory.resolve(NodeSecurity.HTTPS_CERTIFICATE_FILE);
+        Path key = directory.resolve("https.key");
+        if (Files.exists(certificate)) {
+            return CertifiedKey.read(certificate, key);
+        }
+        CertifiedKey created = generate(hosts);
+        PrivateFiles.write(key, pem("PRIVATE KEY", created.key().getEncoded()));
+        PrivateFiles.write(certificate, pem("CERTIFICATE", Certificates.encode(created.chain())));
+        return created;
+    }
+
+    static String pem(String type, byte[] bytes) {
+        String text = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(bytes);
+        return "-----BEGIN " + type + "-----\n" + text + "\n-----END " + type + "-----\n";
+    }
+
+    /// @param hosts the host names and IP addresses for which the certificate is valid; may be empty
+    static CertifiedKey generate(List<String> hosts) throws IOException {
+        try {
+            KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
+            generator.initialize(new ECGenParameterSpec("secp256r1"));
+            KeyPair keys = generator.generateKeyPair();
+            BigInteger number = new BigInteger(Long.SIZE, new SecureRandom());
+            // Clients that trust the certificates of several nodes look them up by this name.
+            X500Name name = new X500Name("CN=rumor " + number.toString(16));
+            JcaX509v3CertificateBuilder builder = new JcaX509v3CertificateBuilder(name, number, BEGIN, END, name, keys.getPublic());
+            if (!hosts.isEmpty()) {
+                builder.addExtension(Extension.subjectAlternativeName, false, names(hosts));
+            }
+            byte[] encoded = builder.build(new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate())).getEncoded();
+            return new CertifiedKey(keys.getPrivate(), Certificates.decode(encoded));
+        } catch (GeneralSecurityException | OperatorCreationException e) {
+            throw new IOException("cannot create a certificate: " + e.getMessage(), e);
+        }
+    }
+
+    private static GeneralNames names(List<String> hosts) {
+        return new GeneralNames(hosts.stream().distinct()
+                .map(each -> new GeneralName(IPAddress.isValid(each) ? GeneralName.iPAddress : GeneralName.dNSName, each))
+                .toArray(GeneralName[]::new));
+    }
+
+    private SelfSigned() {}
+}

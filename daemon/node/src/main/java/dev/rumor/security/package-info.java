@@ -1,0 +1,3 @@
+/// The keys and certificates of a node, the authentication of peers and clients, and the access file. Start with
+/// [dev.rumor.security.NodeSecurity].
+package dev.rumor.security;
