@@ -89,3 +89,15 @@ groups:
           description: >-
             Records, broadcasts, frames or connections are dropped or refused at {{ $labels.node }}, for the reason
             {{ $labels.reason }}. Dropped records are requested again, and refused clients receive an error.
+
+      # Reduce the time if your certificates are valid for less than a month.
+      - alert: RumorCertificateExpires
+        expr: |
+          ((rumor_certificate_expiry_timestamp_seconds > 0) - time())
+          * on (job, instance) group_left (node, cluster) rumor_node_info
+          < 7 * 24 * 3600
+        labels:
+          severity: warning
+        annotations:
+          summary: "the certificate of {{ $labels.node }} expires in less than 7 days"
+          description: Replace the certificate of {{ $labels.node }} or of its authority. No restart is needed.

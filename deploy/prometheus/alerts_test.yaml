@@ -175,3 +175,23 @@ tests:
               description: n1 refuses broadcasts and does not store records of other members until there is space.
       - eval_time: 4m
         alertname: RumorDiskFull
+
+  - name: a certificate that expires soon causes an alert until it is replaced
+    interval: 15s
+    input_series:
+      - series: rumor_node_info{job="rumor",instance="a:7500",node="n1",cluster="default"}
+        values: 1x20
+      - series: rumor_certificate_expiry_timestamp_seconds{job="rumor",instance="a:7500"}
+        values: 0x4 86400x8 8640000x8
+    alert_rule_test:
+      - eval_time: 1m
+        alertname: RumorCertificateExpires
+      - eval_time: 2m
+        alertname: RumorCertificateExpires
+        exp_alerts:
+          - exp_labels: {severity: warning, job: rumor, instance: "a:7500", node: n1, cluster: default}
+            exp_annotations:
+              summary: the certificate of n1 expires in less than 7 days
+              description: Replace the certificate of n1 or of its authority. No restart is needed.
+      - eval_time: 4m
+        alertname: RumorCertificateExpires

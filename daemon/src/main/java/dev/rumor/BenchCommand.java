@@ -1,5 +1,6 @@
 package dev.rumor;
 
+import java.util.Set;
 import ch.qos.logback.classic.Level;
 import dev.rumor.bench.BenchCluster;
 import dev.rumor.bench.BenchPlan;
@@ -47,12 +48,17 @@ import picocli.CommandLine.Spec;
             "'idle' starts a daemon with the default settings. It reports the memory of the daemon, and the response "
                     + "time of commands. An empty Java program shows the share of the JVM.",
             "",
-            "Rumor and the program that it is compared with run in turn. Run nothing else at the same time.",
+            "'security' runs 'paced' and 'flood' on nodes with a secret and on nodes without security. It is not "
+ + "part of 'all'.",
+ "",
+ "Rumor and the program that it is compared with run in turn. Run nothing else at the same time.",
             ""
         })
 final class BenchCommand implements Callable<Integer> {
 
     private static final String ALL = "all";
+private static final String SECURITY = "security";
+private static final Set<LoadType> SECURITY_LOADS = Set.of(LoadType.PACED, LoadType.FLOOD);
 
     /// The script `rumor` sets this property to its own path.
     private static final String LAUNCHER = "rumor.launcher";
@@ -67,7 +73,7 @@ final class BenchCommand implements Callable<Integer> {
             OPTIONS.add(Setting.size("payload", BenchPlan.MIN_PAYLOAD + "B", "1MiB", "100B", "Size of each record."));
 
     private static final Setting<String> LOAD = OPTIONS.add(Setting.choice(
-            "load", "LOAD", List.of("paced", "quiet", "flood", "keys", "idle", ALL), ALL, "Loads to measure."));
+            "load", "LOAD", List.of("paced", "quiet", "flood", "keys", "idle", SECURITY, ALL), ALL, "Loads to measure."));
 
     private static final Setting<Integer> RATE = OPTIONS.add(
             Setting.number("rate", 1, 100_000, 100, "Records per second of the paced load, each from a random node."));
@@ -148,7 +154,9 @@ final class BenchCommand implements Callable<Integer> {
         boolean showsProgress = stdio.showsProgress(false);
         try {
             Consumer<String> progress = showsProgress ? step -> stdio.writeError(ERASE_LINE + step) : step -> {};
-            return new Benchmark(plan, RumorCluster::start, netty, idle, progress).run();
+            BenchCluster.Starter measured = plan.security() ? RumorCluster::startSecured : RumorCluster::start;
+ BenchCluster.Starter reference = plan.security() ? RumorCluster::start : netty;
+ return new Benchmark(plan, measured, reference, idle, progress).run();
         } finally {
             if (showsProgress) {
                 stdio.writeError(ERASE_LINE);
@@ -164,8 +172,9 @@ final class BenchCommand implements Callable<Integer> {
 
     private static BenchPlan plan(ConfigSources options) {
         String load = options.get(LOAD);
+boolean security = load.equals(SECURITY);
         List<LoadType> loads = Stream.of(LoadType.values())
-                .filter(each -> load.equals(ALL) || load.equals(each.key()))
+                .filter(each -> load.equals(ALL) || load.equals(each.key()) || security && SECURITY_LOADS.contains(each))
                 .toList();
         return new BenchPlan(
                 options.get(NODES),
@@ -175,6 +184,6 @@ final class BenchCommand implements Callable<Integer> {
                 options.get(DURATION),
                 options.get(ROUNDS),
                 loads,
-                options.get(DISK));
+                options.get(DISK), security);
     }
 }

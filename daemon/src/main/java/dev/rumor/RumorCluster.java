@@ -1,5 +1,8 @@
 package dev.rumor;
 
+import dev.rumor.client.security.ClusterSecrets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import dev.rumor.bench.BenchCluster;
 import dev.rumor.bench.BenchPlan;
 import dev.rumor.bench.LoadType;
@@ -44,10 +47,19 @@ final class RumorCluster implements BenchCluster {
 
     /// Nodes on disk use a temporary directory, which [#close] removes.
     static RumorCluster start(BenchPlan plan, Receiver receiver) throws IOException, InterruptedException {
-        RumorCluster started = new RumorCluster(receiver);
+        return start(plan, receiver, false);
+ }
+
+ /// Starts nodes that share a secret.
+ static RumorCluster startSecured(BenchPlan plan, Receiver receiver) throws IOException, InterruptedException {
+ return start(plan, receiver, true);
+ }
+
+ private static RumorCluster start(BenchPlan plan, Receiver receiver, boolean isSecured) throws IOException, InterruptedException {
+ RumorCluster started = new RumorCluster(receiver);
         Runtime.getRuntime().addShutdownHook(started.shutdownHook);
         try {
-            started.start(plan);
+            started.start(plan, isSecured);
             started.subscribeWhenConnected(plan.loads().contains(LoadType.KEYS));
             return started;
         } catch (IllegalStateException | UncheckedIOException failed) {
@@ -60,12 +72,16 @@ final class RumorCluster implements BenchCluster {
     }
 
     /// Synchronized with [#stop], so that a signal during the start stops all nodes.
-    private synchronized void start(BenchPlan plan) throws IOException {
+    private synchronized void start(BenchPlan plan, boolean isSecured) throws IOException {
+ Path secret = isSecured ? Files.writeString(directory.path().resolve("secret"), ClusterSecrets.generate()) : null;
         for (int k = 1; k <= plan.nodes(); k++) {
             String name = "n" + k;
             Map<String, String> settings = new HashMap<>(
                     Map.of("name", name, "listen", "127.0.0.1:0", "retain-bytes", plan.retainBytes() + "B"));
-            if (plan.disk()) {
+            if (isSecured) {
+settings.put("secret-file", secret.toString());
+}
+if (plan.disk()) {
                 settings.put("data-dir", directory.path().resolve(name).toString());
             } else {
                 settings.put("ephemeral", "true");

@@ -1,5 +1,6 @@
 package dev.rumor.client;
 
+import java.io.OutputStream;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.rumor.proto.client.v2.ClientReply;
@@ -42,13 +43,17 @@ final class Connection implements AutoCloseable {
     private final Duration timeout;
     private final Socket socket;
     private final DataInputStream in;
+private final OutputStream out;
     private final ReentrantLock sendLock = new ReentrantLock();
 
-    private Connection(Address address, Duration timeout, Socket socket) throws IOException {
+    /// @param socket the TCP connection; [#close] uses it, because a TLS socket waits for blocked writers
+ /// @param data the same socket, or the TLS socket on top of it
+ private Connection(Address address, Duration timeout, Socket socket, Socket data) throws IOException {
         this.address = address;
         this.timeout = timeout;
         this.socket = socket;
-        this.in = new DataInputStream(new BufferedInputStream(socket.getInputStream(), BUFFER_BYTES));
+        this.in = new DataInputStream(new BufferedInputStream(data.getInputStream(), BUFFER_BYTES));
+this.out = data.getOutputStream();
     }
 
     /// Tries all IP addresses of the host in turn, each for at most `timeout`.
@@ -84,12 +89,13 @@ final class Connection implements AutoCloseable {
         try {
             socket.setTcpNoDelay(true);
             socket.connect(target, timeoutMillis);
+Socket data = socket;
             if (options.credentials() != null && options.credentials().appliesTo(address)) {
                 socket.setSoTimeout(timeoutMillis);
-                socket = TlsSocket.open(socket, options.credentials());
+                data = TlsSocket.open(socket, options.credentials());
             }
-            socket.getOutputStream().write(PREFACE);
-            return new Connection(address, options.timeout(), socket);
+            data.getOutputStream().write(PREFACE);
+            return new Connection(address, options.timeout(), socket, data);
         } catch (TlsSocket.NotEncryptedException e) {
             socket.close();
             if (options.credentials().isLocal()) {
@@ -111,7 +117,7 @@ final class Connection implements AutoCloseable {
         request.writeTo(CodedOutputStream.newInstance(frame, Integer.BYTES, size));
         sendLock.lock();
         try {
-            socket.getOutputStream().write(frame);
+            out.write(frame);
         } finally {
             sendLock.unlock();
         }

@@ -1,5 +1,9 @@
 package dev.rumor.client;
 
+import dev.rumor.client.security.Approval;
+import dev.rumor.client.security.Token;
+import dev.rumor.proto.client.v2.EvictReply;
+import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.rumor.client.protocol.ProtobufMapper;
 import dev.rumor.proto.client.v2.BroadcastReply;
@@ -353,10 +357,26 @@ public final class RumorClient implements AutoCloseable {
     /// records.
     ///
     /// @param force evict the member even if the daemon cannot reach a majority of the members
+    /// @return false if the other members accept the eviction only after a majority of them has evicted the member
+    ///     too; with security, this is the case unless the client has an admin token from the access file
     /// @throws RumorException if the member is unknown, or if the daemon cannot reach a majority
-    public void evict(String name, boolean force) {
+    public boolean evict(String name, boolean force) {
         EvictRequest.Builder evict = EvictRequest.newBuilder().setName(name).setForce(force);
-        request(ClientRequest.newBuilder().setEvict(evict), Duration.ZERO, AnsweredCase.EVICT);
+        Credentials credentials = options.credentials();
+        if (credentials != null && !credentials.isLocal()) {
+            credentials.load().tokens().forEach(token -> evict.setApproval(approve(token, name)));
+        }
+        return !evict(evict).getNeedsMajority();
+    }
+
+    private ByteString approve(Token token, String name) {
+        String origin = evict(EvictRequest.newBuilder().setName(name).setPreview(true)).getOrigin();
+        // A compromised node must not obtain an approval for another member.
+        return origin.startsWith(name + "~") ? ByteString.copyFrom(Approval.sign(token, status().cluster(), origin)) : ByteString.EMPTY;
+    }
+
+    private EvictReply evict(EvictRequest.Builder evict) {
+        return request(ClientRequest.newBuilder().setEvict(evict), Duration.ZERO, AnsweredCase.EVICT).getEvict();
     }
 
     private ClientReply request(ClientRequest.Builder request, Duration extraTime, AnsweredCase expected) {

@@ -11,6 +11,7 @@ import java.util.List;
 /// @param duration of each measurement
 /// @param rounds that are measured, after one for warming up
 /// @param disk whether the nodes of Rumor store their records on disk
+/// @param security whether to compare Rumor with a secret to Rumor without security, and not to bare Netty
 public record BenchPlan(
         int nodes,
         int payload,
@@ -19,7 +20,7 @@ public record BenchPlan(
         Duration duration,
         int rounds,
         List<LoadType> loads,
-        boolean disk) {
+        boolean disk, boolean security) {
 
     /// Each record begins with its id and the time when it was sent.
     public static final int MIN_PAYLOAD = 16;

@@ -77,7 +77,7 @@ public final class BenchReport {
     public void printResults(List<Round> rounds, Output out) {
         Table table = new Table();
         for (LoadType load : plan.loads()) {
-            table.row(load.name(), "RUMOR", load.reference, "RATIO");
+            table.row(load.name(), plan.security() ? "SECURED" : "RUMOR", plan.security() ? "INSECURE" : load.reference, "RATIO");
             for (Metric each : Metric.of(load)) {
                 table.row(
                         each.label,
@@ -88,7 +88,7 @@ public final class BenchReport {
         }
         table.print(out);
         out.println("");
-        out.println("Median of the rounds (smallest-largest). Ratio: Rumor divided by the other program.");
+        out.println("Median of the rounds (smallest-largest). Ratio: " + (plan.security() ? "secured divided by insecure." : "Rumor divided by the other program."));
         if (!plan.clusterLoads().isEmpty()) {
             out.println("Each record arrived exactly once at each node, in the order of its origin.");
         }
@@ -128,7 +128,7 @@ public final class BenchReport {
                                         "rumor",
                                         json(rounds, round -> round.rumor().get(each)))
                                 .put(
-                                        load.referenceKey,
+                                        plan.security() ? "insecure" : load.referenceKey,
                                         json(rounds, round -> round.reference().get(each)))
                                 .put("ratio", json(rounds, round -> ratio(round, each))));
             }

@@ -16,7 +16,7 @@ class PrometheusTest {
     void promtoolAcceptsTheConfiguration() {
         assertThat(ExternalTool.required("promtool")
                         .run("", "check", "config", "--lint=all", "--lint-fatal", "deploy/prometheus/prometheus.yaml"))
-                .contains("is valid prometheus config file syntax", "6 rules found");
+                .contains("is valid prometheus config file syntax", "7 rules found");
     }
 
     @Test

@@ -25,7 +25,8 @@ public final class ClientCommands {
         commands.put("leave", () -> new LeaveCommand(stdio).spec());
         commands.put("evict", () -> new EvictCommand(stdio).spec());
         commands.put("secret", () -> new SecretCommand(stdio).spec());
-        return commands;
+        commands.put("token", () -> new TokenCommand(stdio, System.getenv()).spec());
+return commands;
     }
 
     private ClientCommands() {}

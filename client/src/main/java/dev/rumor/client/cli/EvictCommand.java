@@ -21,11 +21,17 @@ public final class EvictCommand implements Callable<Integer> {
                 + "code 1) if it cannot reach a majority of the members, because then it may itself be "
                 + "disconnected.",
         "",
-        "With --json, prints an object with the key evicted (the name).",
+        "With security, use an admin token from the access file. With the local token or a certificate, repeat the "
+ + "command on a majority of the other members.",
+ "",
+ "With --json, prints an object with the key evicted (the name), and needs_majority if you must repeat it.",
         ""
     };
 
-    private CommandSpec spec;
+    private static final String NEEDS_MAJORITY = " is not yet evicted on all members: repeat this command on a majority of the other members,"
+ + " or use --token-file with an admin token from the access file";
+
+private CommandSpec spec;
     private String name;
     private boolean force;
     private boolean yes;
@@ -63,8 +69,12 @@ public final class EvictCommand implements Callable<Integer> {
                 stdio.printError("cancelled: " + name + " was not evicted");
                 return ExitCode.FAILED.number();
             }
-            client.evict(name, force);
-            stdio.out().println(json ? new JsonObject().put("evicted", name) : name + " was evicted");
+            JsonObject result = new JsonObject().put("evicted", name);
+            if (client.evict(name, force)) {
+                stdio.out().println(json ? result : name + " was evicted");
+            } else {
+                stdio.out().println(json ? result.put("needs_majority", true) : name + NEEDS_MAJORITY);
+            }
             stdio.out().flush();
             return ExitCode.DONE.number();
         }

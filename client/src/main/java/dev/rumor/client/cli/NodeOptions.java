@@ -1,5 +1,6 @@
 package dev.rumor.client.cli;
 
+import java.util.HashMap;
 import dev.rumor.client.Credentials;
 import dev.rumor.client.Address;
 import dev.rumor.client.ConnectOptions;
@@ -17,11 +18,11 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 
-/// The options that every client command has: the node to connect to, the secret of its cluster, and the timeout.
+/// The options that every client command has: the node to connect to, the credentials, and the timeout.
 final class NodeOptions {
 
     private static final String VARIABLE = "RUMOR_NODE";
-    private static final String SECRET_VARIABLE = "RUMOR_TOKEN_FILE";
+    
     private static final Address DEFAULT = new Address("127.0.0.1", Address.DEFAULT_PORT);
 
     /// Picocli collects the values, because the option can be repeated.
@@ -36,19 +37,13 @@ final class NodeOptions {
             .build();
 
     private Duration timeout;
-    private String secretFile = System.getenv(SECRET_VARIABLE);
+    private final CredentialOptions credentials = new CredentialOptions(System.getenv());
     private CommandSpec spec;
 
     /// Adds these options after the command's own options.
     CommandSpec addTo(CommandBuilder command) {
-        spec = command.option(nodes)
-                .option(
-                        OptionSpec.builder("--token-file")
-                                .paramLabel("FILE")
-                                .description("The secret of the cluster, if its daemons have this option. Default: "
-                                        + "$RUMOR_SECRET_FILE."),
-                        text -> text,
-                        value -> secretFile = value)
+        credentials.addTo(command.option(nodes));
+ spec = command
                 .option(
                         OptionSpec.builder("--timeout")
                                 .paramLabel("DURATION")
@@ -75,16 +70,18 @@ final class NodeOptions {
     }
 
     ConnectOptions options() {
- return new ConnectOptions(timeout, secretFile == null || secretFile.isBlank() ? null : Credentials.token(Path.of(secretFile)));
+ try {
+ return new ConnectOptions(timeout, credentials.credentials());
+ } catch (IllegalArgumentException invalid) {
+ throw new ParameterException(spec.commandLine(), invalid.getMessage());
+ }
 }
 
     /// The environment in which another client command uses the same node.
     Map<String, String> environment() {
-        return Map.of(
-                VARIABLE,
-                addresses().stream().map(Address::toString).collect(Collectors.joining(",")),
-                SECRET_VARIABLE,
-                secretFile == null ? "" : secretFile);
+        Map<String, String> all = new HashMap<>(credentials.environment());
+ all.put(VARIABLE, addresses().stream().map(Address::toString).collect(Collectors.joining(",")));
+ return all;
     }
 
     Duration timeout() {
@@ -101,7 +98,7 @@ final class NodeOptions {
         String value = System.getenv(VARIABLE);
         try {
             return value == null || value.isBlank()
-                    ? List.of(DEFAULT)
+                    ? credentials.localNodes(DEFAULT)
                     : Stream.of(value.split(",", -1))
                             .map(String::strip)
                             .map(Address::parse)

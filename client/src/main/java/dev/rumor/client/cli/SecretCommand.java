@@ -10,8 +10,8 @@ final class SecretCommand implements Callable<Integer> {
         "Print a new secret for a cluster.",
         "",
         "Save it in a file that only the daemon can read, copy the file to all hosts, and start the daemons with "
-                + "--secret-file FILE. They then encrypt all connections, and accept only nodes and clients that have "
-                + "the secret:",
+                + "--secret-file FILE. They then encrypt all connections, and accept only nodes that have the secret. "
+ + "Clients need a token, see 'rumor token'.",
         "",
         "  umask 077; rumor secret > cluster.secret",
         ""

@@ -9,8 +9,14 @@ public enum DropReason {
     UNKNOWN_PROTOCOL,
     /// The first bytes are an HTTP request, which belongs to the port of the HTTP server.
     UNEXPECTED_HTTP,
-    /// The other side does not use encryption, or does not know the secret of the cluster.
+    /// The other side does not use encryption, or has no valid secret, certificate or token.
     AUTHENTICATION_FAILED,
+    /// The secret, the authority, the token or a right of an open connection was removed.
+    CREDENTIALS_REVOKED,
+    /// A client lacks the right for a request.
+    PERMISSION_DENIED,
+    /// A new connection replaced one of the address that has the most connections.
+    ADDRESS_LIMIT,
     /// No handshake arrived in time.
     HANDSHAKE_TIMEOUT,
     /// Too many connections have not completed their handshake.

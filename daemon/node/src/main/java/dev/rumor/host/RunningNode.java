@@ -1,5 +1,6 @@
 package dev.rumor.host;
 
+import java.time.Instant;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import java.util.function.ToLongFunction;
 /// @param queues queries the sizes of the queues on the event loop
 /// @param loop the event loop; its tasks must not block
 /// @param dropCount number of refused or closed connections since the start
+/// @param certificateExpiry empty if the node has no certificate from an authority
 /// @param ended completes when the node has ended
 public record RunningNode(
         String name,
@@ -25,5 +27,5 @@ public record RunningNode(
         Supplier<CompletableFuture<NodeState>> state,
         Supplier<CompletableFuture<List<QueueLevel>>> queues,
         ScheduledExecutorService loop,
-        ToLongFunction<DropReason> dropCount,
+        ToLongFunction<DropReason> dropCount, Supplier<Optional<Instant>> certificateExpiry,
         CompletableFuture<Void> ended) {}

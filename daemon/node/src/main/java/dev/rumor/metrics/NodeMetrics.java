@@ -1,5 +1,6 @@
 package dev.rumor.metrics;
 
+import java.time.Instant;
 import dev.rumor.host.DropReason;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.host.QueueLevel.Unit;
@@ -108,7 +109,8 @@ public final class NodeMetrics implements NodeObserver, MeterBinder {
         node.dataDir()
                 .ifPresent(directory -> meters.gauge(
                         "disk", "bytes", "Size of the files in the data directory.", () -> sizeOf(directory)));
-        poller = new StatusPoller(node, status, clock);
+        meters.gauge("certificate.expiry.timestamp", "seconds", "Time at which the certificate of the node or of its authority expires; 0 without --tls-cert.", () -> node.certificateExpiry().get().orElse(Instant.EPOCH).getEpochSecond());
+poller = new StatusPoller(node, status, clock);
         meters.gauge(
                 "loop.silence",
                 "seconds",

@@ -1,5 +1,7 @@
 package dev.rumor.node;
 
+import dev.rumor.client.security.Token;
+import java.nio.file.Files;
 import dev.rumor.security.NodeSecurity;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.Address;
@@ -106,7 +108,7 @@ public final class Rumor implements AutoCloseable {
                 host::state,
                 host::queues,
                 host.loop(),
-                host::dropCount,
+                host::dropCount, () -> host.security().flatMap(NodeSecurity::expiry),
                 ended));
     }
 
@@ -133,6 +135,10 @@ public final class Rumor implements AutoCloseable {
         DataDirectory directory = DataDirectory.open(config.dataDir().get(), config.name());
         try {
             Config named = config.with(NodeSettings.NAME, nodeName(directory, config));
+ if (!config.isSecured()) {
+ // Otherwise, commands on this host would first try to connect with TLS.
+ Files.deleteIfExists(directory.path().resolve(Token.LOCAL_FILE));
+ }
             BiFunction<Consumer<Event>, Executor, Store> store = (post, loop) ->
                     new DurableStore(directory, config.get(NodeSettings.RETAIN_BYTES), post, loop, observer);
             return new Rumor(named, startHost(named, store, observer, adjust), observer);

@@ -1,5 +1,7 @@
 package dev.rumor.tcp;
 
+import dev.rumor.host.DropReason;
+import dev.rumor.security.Identity;
 import dev.rumor.security.NodeSecurity;
 import dev.rumor.host.DropCounter;
 import dev.rumor.wire.Framing;
@@ -140,6 +142,21 @@ final class Channels {
     void handshakeCompleted(Channel channel) {
         pendingAccepted.remove(channel);
         pendingConnected.remove(channel);
+    }
+
+    /// Applies changed secrets, authorities and rights to the open connections.
+    void closeRevoked() {
+        for (Channel each : all) {
+            Identity other = AuthenticationHandler.identity(each);
+            ClientHandler client = each.pipeline().get(ClientHandler.class);
+            if (client != null) {
+                client.updateRights();
+            } else if (other != null && security.refusal(other).isPresent()) {
+                drops.add(DropReason.CREDENTIALS_REVOKED, "closed the connection to " + Sockets.text(each.remoteAddress()) + ": it was opened with credentials that are no longer accepted");
+                // This skips the TLS handler, which would continue to read while it waits to send its last message.
+                each.pipeline().firstContext().close();
+            }
+        }
     }
 
     /// Lets the kernel close the connection to a peer that does not acknowledge data for 15 seconds. Clients

@@ -1,5 +1,9 @@
 package dev.rumor.tcp;
 
+import dev.rumor.security.NodeSecurity;
+import dev.rumor.client.security.Approval;
+import dev.rumor.client.security.Rights;
+import java.util.Base64;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.Receipts;
 import dev.rumor.host.ApiMapper;
@@ -69,6 +73,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> {
     private long unansweredBytes;
     private boolean closing;
     private Channel channel;
+ private Rights rights = Rights.ALL;
 
     /// @param readQueue runs the reads of all clients
     ClientHandler(
@@ -90,6 +95,20 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> {
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
         channel = context.channel();
+        if (options.security() != null) {
+            updateRights();
+        }
+    }
+
+    /// Looks up the rights of the client, and closes the connection if the client or one of its reads is no longer
+    /// permitted. The failure is temporary, because the client may already have new credentials.
+    void updateRights() {
+        Optional<Rights> current = options.security().rights(AuthenticationHandler.identity(channel));
+        current.ifPresent(found -> rights = found);
+        if (current.isEmpty() || reads.stream().anyMatch(each -> Permissions.denial(rights, each).isPresent())) {
+            String why = "the credentials or rights of client '" + rights.name() + "' were revoked";
+            close(DropReason.CREDENTIALS_REVOKED, why, Code.REFUSED, why);
+        }
     }
 
     long unansweredBytes() {
@@ -106,6 +125,21 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> {
         connection.frameReceived();
         Request request = ClientCodec.decodeRequest(frame.nioBuffer());
         options.observer().requestReceived(request, Framing.LENGTH_BYTES + frame.readableBytes());
+        Permissions.denial(rights, request).ifPresentOrElse(this::deny, () -> serve(request));
+        updateReading();
+    }
+
+    private void deny(Reply.Failed failure) {
+        channels.drops().add(DropReason.PERMISSION_DENIED, "refused a request from " + Sockets.text(channel.remoteAddress()) + ": " + failure.text());
+        fail(failure);
+    }
+
+    /// The reply waits for those of earlier broadcasts, so it counts towards the limit for unanswered requests.
+    private void fail(Reply.Failed failure) {
+        enqueue(RECORD_OVERHEAD_BYTES + failure.text().length()).complete(failure);
+    }
+
+    private void serve(Request request) {
         switch (request) {
             case Request.Broadcast broadcast -> broadcast(broadcast);
             case Request.Read read -> addRead(read);
@@ -121,15 +155,27 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> {
                         new Reply.Left(leave.id(), options.name()),
                         "left the cluster",
                         host::close);
-            case Request.Evict evict ->
-                changeMembership(
-                        number -> new Event.EvictRequested(number, evict.name(), evict.force()),
-                        new Reply.Evicted(evict.id(), evict.name()),
-                        "evicted '" + evict.name() + "'",
-                        () -> {});
-            case Request.Faulty faulty -> enqueue(0).complete(faulty.answer());
+            case Request.Evict evict -> evict(evict);
+            case Request.Faulty faulty -> fail(faulty.answer());
         }
-        updateReading();
+    }
+
+    private void evict(Request.Evict request) {
+        String name = request.name();
+        String origin = host.stateNow().status().members().stream()
+                .filter(each -> each.member().name().equals(name))
+                .map(each -> each.member().origin().toString())
+                .findFirst()
+                .orElse("");
+        NodeSecurity security = options.security();
+        boolean isApproved = security != null && security.isSignedByAdmin(Approval.statement(options.cluster(), origin), Base64.getDecoder().decode(request.approval()));
+        Reply success = new Reply.Evicted(request.id(), name, origin, security != null && !isApproved);
+        if (request.isPreview()) {
+            reply(success);
+            return;
+        }
+        String approval = isApproved ? request.approval() : "";
+        changeMembership(number -> new Event.EvictRequested(number, name, request.force(), approval), success, "evicted '" + name + "'", () -> {});
     }
 
     /// @param success the reply if the node makes the change
@@ -137,13 +183,14 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> {
     /// @param next runs after the reply
     private void changeMembership(LongFunction<Event> event, Reply success, String description, Runnable next) {
         if (options.security() == null && !Sockets.isSameHost(channel.localAddress(), channel.remoteAddress())) {
-            reply(new Reply.Failed(success.id(), Code.INVALID, REMOTE_CHANGE, 0));
+            deny(new Reply.Failed(success.id(), Code.INVALID, REMOTE_CHANGE, 0));
             return;
         }
         host.requests().changeMembership(event, new Callback<>() {
             @Override
             public void succeeded(Void none) {
-                log.info("{}, as requested by client {}", description, Sockets.text(channel.remoteAddress()));
+                String name = options.security() == null ? "" : "'" + rights.name() + "' at ";
+ log.info("{}, as requested by client {}{}", description, name, Sockets.text(channel.remoteAddress()));
                 reply(success);
                 next.run();
             }
@@ -212,7 +259,8 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> {
             Runnable cancel = host.keys().get(request.key(), request.after(), replying(id, value -> {
                 isAnswered[0] = true;
                 waitingGets.remove(id);
-                return new Reply.Value(id, value);
+                // The rights can change while the request waits.
+ return Permissions.denial(rights, request).map(Reply.class::cast).orElse(new Reply.Value(id, value));
             }));
             if (!isAnswered[0]) {
                 waitingGets.put(id, cancel);
@@ -310,11 +358,11 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> {
         if (request instanceof Request.Watch watch) {
             KeyWatcher watcher = host.keys().watch(watch.prefix(), watch.after(), watch.follows());
             return stream(
-                    () -> watcher.next(batch -> sendBatch(new Reply.Keys(watch.id(), batch), batch.isLast())),
+                    () -> watcher.next(batch -> sendBatch(new Reply.Keys(watch.id(), rights.filter(batch)), batch.isLast())),
                     watcher::close);
         }
         Request.Read read = (Request.Read) request;
-        LogReader reader = host.subscriptions().open(read.from(), read.topic(), read.limit(), read.follows());
+        LogReader reader = host.subscriptions().open(read.from(), read.topic(), read.limit(), read.follows(), topic -> rights.mayRead(topic));
         return stream(
                 () -> reader.next(batch -> sendBatch(new Reply.Records(read.id(), batch), batch.isLast())),
                 reader::close);
@@ -426,7 +474,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> {
         Throwable cause = Sockets.cause(thrown);
         String remote = Sockets.text(channel.remoteAddress());
         switch (cause) {
-            case MalformedException malformed -> closeInvalid(remote, malformed.getMessage());
+            case MalformedException malformed -> closeInvalid( malformed.getMessage());
             case IOException broken -> {
                 log.debug("client {}: {}", remote, broken.getMessage());
                 context.close();
@@ -439,16 +487,17 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> {
     }
 
     /// Closes the connection, because the position of the next request in the byte stream is unknown.
-    private void closeInvalid(String remote, String why) {
+    private void closeInvalid(String why) {
+        close(DropReason.INVALID_CLIENT_REQUEST, "invalid request: " + why, Code.INVALID, why);
+    }
+
+    private void close(DropReason reason, String logText, Code code, String why) {
         if (!closing) {
-            channels.drops()
-                    .add(
-                            DropReason.INVALID_CLIENT_REQUEST,
-                            "closed the connection to client " + remote + ": invalid request: " + why);
+            channels.drops().add(reason, "closed the connection to client " + Sockets.text(channel.remoteAddress()) + ": " + logText);
             closing = true;
             cancelReads();
             host.post(this::resume);
-            Channels.closeWithMessage(channel, ClientConnections.failure(Code.INVALID, why));
+            Channels.closeWithMessage(channel, ClientConnections.failure(code, why));
         }
     }
 

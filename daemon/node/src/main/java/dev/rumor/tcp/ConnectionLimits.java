@@ -37,6 +37,7 @@ final class ConnectionLimits {
     private final int maxConnections;
     private final long maxBytes;
     private final DropCounter drops;
+private final AddressShares shares = new AddressShares();
 
     /// The oldest connection comes first.
     private final Set<LimitedConnection> connections = new LinkedHashSet<>();
@@ -76,8 +77,23 @@ final class ConnectionLimits {
     LimitedConnection add(Channel channel, Consumer<String> onClose) {
         LimitedConnection connection = new LimitedConnection(channel, onClose);
         connections.add(connection);
+shares.add(channel);
         channel.closeFuture().addListener(closed -> connection.remove());
         return connection;
+    }
+
+    /// If the limit is reached and another address has more than its share, closes the connection of that address
+    /// that has been idle for longest.
+    void makeRoomFor(Channel channel) {
+        // A node can exceed the limit with the connections that it opens itself.
+        while (isFull() && shares.largest() > shares.count(channel) + 1) {
+            int largest = shares.largest();
+            connections.stream()
+                    .filter(each -> shares.count(each.channel) == largest)
+                    .max(Comparator.comparingLong(LimitedConnection::idleNanos))
+                    .orElseThrow()
+                    .close(DropReason.ADDRESS_LIMIT, "its address uses " + largest + " of " + maxConnections + " connections, and another address has connected");
+        }
     }
 
     /// Finds the connection to close when a new one exceeds the limit: the oldest connection that never sent a
@@ -229,6 +245,7 @@ final class ConnectionLimits {
         private void remove() {
             updateMemory(0, 0);
             connections.remove(this);
+shares.remove(channel);
         }
     }
 }

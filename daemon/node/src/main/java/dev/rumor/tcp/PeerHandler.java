@@ -90,7 +90,7 @@ final class PeerHandler extends SimpleChannelInboundHandler<ByteBuf> {
             case SSLException unknown ->
                 drops.add(
                         DropReason.AUTHENTICATION_FAILED,
-                        "closed the connection to " + connection + ": " + unknown.getMessage());
+                        "closed the connection to " + connection + ": " + Sockets.tlsReason(unknown));
             case IOException broken -> log.debug("{}: {}", connection, broken.getMessage());
             default -> log.error("internal error, closing the connection to {}", connection, cause);
         }

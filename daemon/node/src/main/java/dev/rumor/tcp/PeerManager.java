@@ -137,6 +137,7 @@ final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
     // --- events for the node
 
     void accepted(Channel channel) {
+connections.limits().makeRoomFor(channel);
         if (connections.limits().isFull()) {
             String why = "too many peers are connected: the limit is " + PeerConnections.MAX_PEERS;
             channels.drops()

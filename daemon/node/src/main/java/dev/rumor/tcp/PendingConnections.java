@@ -9,10 +9,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /// Connections that have not completed their handshake. They are closed after five seconds. If there are too
-/// many, the connection that has been silent for longest is closed. A host that opens many connections therefore
-/// loses mostly its own.
-///
-/// There is no limit per IP address, because a whole network of containers can share one address.
+/// many, the address with the most connections loses the one that has been silent for longest. A host that opens
+/// many connections therefore loses its own.
 final class PendingConnections {
 
     /// Maximum number of accepted connections without a handshake.
@@ -22,6 +20,7 @@ final class PendingConnections {
 
     private final int limit;
     private final DropCounter drops;
+private final AddressShares shares = new AddressShares();
 
     /// The timeouts of the connections. The connection that has been silent for longest comes first.
     private final Map<Channel, Future<?>> timeouts = new LinkedHashMap<>();
@@ -33,8 +32,8 @@ final class PendingConnections {
 
     void add(Channel channel) {
         if (timeouts.size() >= limit) {
-            close(
-                    timeouts.keySet().iterator().next(),
+            int largest = shares.largest();
+close(timeouts.keySet().stream().filter(each -> shares.count(each) == largest).findFirst().orElseThrow(),
                     DropReason.TOO_MANY_HANDSHAKES,
                     "too many connections without a handshake: the limit is " + limit);
         }
@@ -48,7 +47,8 @@ final class PendingConnections {
                                         "no handshake within " + HANDSHAKE_SECONDS + " s"),
                                 HANDSHAKE_SECONDS,
                                 TimeUnit.SECONDS));
-        channel.closeFuture().addListener(closed -> remove(channel));
+        shares.add(channel);
+channel.closeFuture().addListener(closed -> remove(channel));
     }
 
     /// Marks the connection as active, so that silent connections are closed first.
@@ -63,12 +63,15 @@ final class PendingConnections {
         Future<?> timeout = timeouts.remove(channel);
         if (timeout != null) {
             timeout.cancel(false);
+shares.remove(channel);
         }
     }
 
     private void close(Channel channel, DropReason reason, String why) {
         drops.add(reason, "closed the connection to " + Sockets.text(channel.remoteAddress()) + ": " + why);
-        channel.close();
+        // A TLS connection can take a moment to close.
+remove(channel);
+channel.close();
     }
 
     int size() {

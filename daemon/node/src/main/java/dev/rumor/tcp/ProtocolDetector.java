@@ -81,7 +81,8 @@ final class ProtocolDetector extends ByteToMessageDecoder {
         }
         if (security != null && in.getByte(in.readerIndex()) == TLS_HANDSHAKE) {
             ChannelPipeline pipeline = context.pipeline();
-            AuthenticationHandler.addTo(context.channel(), security, true);
+            onPreface.accept(context.channel());
+AuthenticationHandler.addTo(context.channel(), security, true);
             pipeline.addLast(new ProtocolDetector(null, onPreface, peers, clients, drops));
             pipeline.remove(this); // passes the first bytes to the next handler
             return;
@@ -91,7 +92,6 @@ final class ProtocolDetector extends ByteToMessageDecoder {
         Identity other = AuthenticationHandler.identity(context.channel());
         if (isKnown && other != null && other.isPeer() != preface.equals(Framing.PEER_PREFACE)) {
             in.skipBytes(in.readableBytes());
-            refused = true;
             exceptionCaught(context, new SSLException("its credentials are for a " + (other.isPeer() ? "node" : "client")));
         } else if (isKnown && security == null) {
             passTo(preface.equals(Framing.PEER_PREFACE) ? peers : clients, context);
@@ -145,11 +145,12 @@ final class ProtocolDetector extends ByteToMessageDecoder {
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable thrown) {
         Throwable cause = Sockets.cause(thrown);
-        if (cause instanceof SSLException) {
+        if (cause instanceof SSLException && !refused) {
             drops.add(
                     DropReason.AUTHENTICATION_FAILED,
-                    "refused " + Sockets.text(context.channel().remoteAddress()) + ": " + cause.getMessage());
-        }
+                    "refused " + Sockets.text(context.channel().remoteAddress()) + ": " + Sockets.tlsReason(cause));
+}
+refused = true;
         context.close();
     }
 }

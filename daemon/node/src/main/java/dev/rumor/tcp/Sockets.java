@@ -13,6 +13,8 @@ import java.net.UnknownHostException;
 /// Converts socket addresses, and describes socket errors in messages for users.
 public final class Sockets {
 
+ private static final int MAX_REASON_LENGTH = 300;
+
     /// Resolves the address to listen on.
     ///
     /// @throws IOException if the host is unknown; the message is for users
@@ -49,6 +51,12 @@ public final class Sockets {
                 ? "the connection was closed"
                 : message.replaceFirst("^\\S+ failed with error\\(-?\\d+\\): ", "")
                         .replaceFirst(": \\S*/\\S+$", "");
+    }
+
+    /// The message of a TLS error. It is shortened, because it can contain the data of the other side.
+    static String tlsReason(Throwable cause) {
+        String message = String.valueOf(cause.getMessage());
+        return message.length() > MAX_REASON_LENGTH ? message.substring(0, MAX_REASON_LENGTH) + "..." : message;
     }
 
     /// The address with an IP address instead of a host name. Does not query a name server.

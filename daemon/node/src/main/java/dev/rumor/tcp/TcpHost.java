@@ -220,7 +220,8 @@ host.node = options.node().apply(host.address);
         listener.startAccepting();
         peers.start();
         if (options.security() != null) {
-            Future<?> reload = loop.scheduleWithFixedDelay(() -> Thread.startVirtualThread(() -> options.security().refresh(log)), 0, RELOAD_SECONDS, TimeUnit.SECONDS);
+            options.security().onChange(() -> post(channels::closeRevoked));
+Future<?> reload = loop.scheduleWithFixedDelay(() -> Thread.startVirtualThread(() -> options.security().refresh(log)), 0, RELOAD_SECONDS, TimeUnit.SECONDS);
             ended.whenComplete((done, problem) -> reload.cancel(false));
         }
     }

@@ -1,5 +1,6 @@
 package dev.rumor.wire;
 
+import java.util.Base64;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.UnsafeByteOperations;
@@ -103,7 +104,8 @@ public final class ClientCodec {
             return invalid(id, invalid.getMessage(), 0);
         }
         List<byte[]> encoded = new ArrayList<>(records.size());
-        long totalBytes = 0;
+        List<String> topics = records.stream().map(NewRecord::getTopic).toList();
+long totalBytes = 0;
         int largest = 0;
         for (int k = 0; k < records.size(); k++) {
             ByteString topic = records.get(k).getTopicBytes();
@@ -130,7 +132,7 @@ public final class ClientCodec {
             encoded.add(RecordCodec.encode(topic, payload));
         }
         int largestBytes = records.get(largest).getPayload().size();
-        return new Request.Broadcast(id, new Run.Draft(encoded), largestBytes, largest, wait);
+        return new Request.Broadcast(id, new Run.Draft(encoded), topics, largestBytes, largest, wait);
     }
 
     private static Request write(long id, WriteRequest request) {
@@ -174,7 +176,7 @@ public final class ClientCodec {
 
     private static Request evict(long id, EvictRequest request) {
         return Origin.isName(request.getName())
-                ? new Request.Evict(id, request.getName(), request.getForce())
+                ? new Request.Evict(id, request.getName(), request.getForce(), Base64.getEncoder().encodeToString(request.getApproval().toByteArray()), request.getPreview())
                 : invalid(id, "invalid member name: must be 1 to 64 of A-Z a-z 0-9 . _ -", 0);
     }
 
@@ -235,7 +237,7 @@ public final class ClientCodec {
             case Reply.Receipts receipts -> message.setReceipts(ProtobufMapper.toProtobuf(receipts.receipts()));
             case Reply.Left left -> message.setLeave(LeaveReply.newBuilder().setName(left.name()));
             case Reply.Evicted evicted ->
-                message.setEvict(EvictReply.newBuilder().setName(evicted.name()));
+                message.setEvict(EvictReply.newBuilder().setName(evicted.name()).setOrigin(evicted.origin()).setNeedsMajority(evicted.needsMajority()));
             case Reply.Records records -> message.setRead(ProtobufMapper.toProtobuf(records.batch()));
             case Reply.Members members -> message.setMembers(ProtobufMapper.membersToProtobuf(members.members()));
             case Reply.Status status -> message.setStatus(ProtobufMapper.toProtobuf(status.status()));

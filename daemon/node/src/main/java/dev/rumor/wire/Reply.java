@@ -22,7 +22,7 @@ public sealed interface Reply {
     record Failed(long id, Code code, String text, int record) implements Reply {
 
         public enum Code {
-            /// The request is malformed, or a value is out of range.
+            /// The request is malformed, a value is out of range, or the client lacks a right.
             INVALID,
             /// The node cannot process the request now, because it has reached a limit or is stopping.
             REFUSED,
@@ -63,7 +63,9 @@ public sealed interface Reply {
     record Left(long id, String name) implements Reply {}
 
     /// The member was evicted.
-    record Evicted(long id, String name) implements Reply {}
+    ///
+    /// @param needsMajority whether other members accept the eviction only if a majority repeats it
+    record Evicted(long id, String name, String origin, boolean needsMajority) implements Reply {}
 
     record Members(long id, List<Member> members) implements Reply {}
 

@@ -19,7 +19,8 @@ public sealed interface Request {
     /// @param draft the encoded records
     /// @param largestPayloadBytes the size of the largest payload, to check `--max-payload`
     /// @param largestIndex the index of the record with the largest payload
-    record Broadcast(long id, Run.Draft draft, int largestPayloadBytes, int largestIndex, Wait waitFor)
+    /// @param topics the topic of each record, to check the rights of the client
+    record Broadcast(long id, Run.Draft draft, List<String> topics, int largestPayloadBytes, int largestIndex, Wait waitFor)
             implements Request {}
 
     /// Return which members have stored a record.
@@ -69,7 +70,9 @@ public sealed interface Request {
     /// Remove a member that will not return.
     ///
     /// @param force whether to evict the member even if this node cannot reach a majority of the members
-    record Evict(long id, String name, boolean force) implements Request {}
+    /// @param approval the signature of an admin in Base64; may be empty
+    /// @param isPreview whether to return only the origin of the member
+    record Evict(long id, String name, boolean force, String approval, boolean isPreview) implements Request {}
 
     /// An invalid request. The connection remains usable.
     record Faulty(Reply.Failed answer) implements Request {

@@ -280,7 +280,7 @@ class NodeMetricsTest {
                 },
                 () -> CompletableFuture.completedFuture(List.of(queue)),
                 loop,
-                reason -> 7,
+                reason -> 7, Optional::empty,
                 ended));
     }
 

@@ -155,8 +155,8 @@ class ClientCodecTest {
         assertThat(decode(leave(86_400_000))).isEqualTo(new Request.Leave(ID, Duration.ofDays(1)));
         assertInvalid(leave(0), "the time to wait must be 1 to 86400000 ms, not 0", 0);
         assertInvalid(leave(86_400_001), "the time to wait must be 1 to 86400000 ms, not 86400001", 0);
-        assertThat(decode(evict("n3", true))).isEqualTo(new Request.Evict(ID, "n3", true));
-        assertThat(decode(evict("n3", false))).isEqualTo(new Request.Evict(ID, "n3", false));
+        assertThat(decode(evict("n3", true))).isEqualTo(new Request.Evict(ID, "n3", true, "", false));
+        assertThat(decode(evict("n3", false))).isEqualTo(new Request.Evict(ID, "n3", false, "", false));
         assertInvalid(evict("", true), "invalid member name: must be 1 to 64 of A-Z a-z 0-9 . _ -", 0);
         assertInvalid(evict("x".repeat(65), true), "invalid member name: must be 1 to 64 of A-Z a-z 0-9 . _ -", 0);
     }

@@ -76,7 +76,7 @@ class ReplyTest {
                 new Reply.Members(4, List.of(member)),
                 new Reply.Status(5, status),
                 new Reply.Left(7, "web-1"),
-                new Reply.Evicted(8, "db"));
+                new Reply.Evicted(8, "db", "", false));
         assertThat(replies).extracting(reply -> (Object) reply.getClass()).containsExactlyInAnyOrder((Object[])
                 Reply.class.getPermittedSubclasses());
         Map<String, byte[]> frames = new LinkedHashMap<>();

@@ -1,0 +1,149 @@
+package dev.rumor.client.cli;
+
+import dev.rumor.client.security.Rights;
+import dev.rumor.client.security.CredentialFiles;
+import dev.rumor.client.security.ClusterSecrets;
+import dev.rumor.client.security.Certificates;
+import dev.rumor.client.security.Token;
+import dev.rumor.client.RumorException;
+import java.util.concurrent.Callable;
+import java.util.Map;
+import java.util.List;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.io.IOException;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+
+final class TokenCommand implements Callable<Integer> {
+
+    private static final String[] DESCRIPTION = {
+        "Print a new token for a client.",
+        "",
+        "Save it in a file that only the client can read, and pass the file with --token-file. A daemon accepts the "
+                + "token if its access file has a line with the id of the token. The command adds this line to "
+                + "--access-file, or else prints it to standard error.",
+        "",
+        "  rumor token --as web --allow 'read * get *' \\",
+        "    --secret-file cluster.secret --access-file access > web.token",
+        "",
+        "The token lets the client recognise the daemons, so the command needs --secret-file or --tls-ca. The token "
+                + "does not contain the secret.",
+        ""
+    };
+
+    private final Stdio stdio;
+    private final Map<String, String> environment;
+    private CommandSpec spec;
+    private String name;
+    private String rights;
+    private Path accessFile;
+    private Path renewed;
+    private String secretFile;
+    private String authorities;
+    private String cluster;
+
+    TokenCommand(Stdio stdio, Map<String, String> environment) {
+        this.stdio = stdio;
+        this.environment = environment;
+        this.cluster = environment.get("RUMOR_CLUSTER");
+    }
+
+    CommandSpec spec() {
+        spec = new CommandBuilder("token", this, DESCRIPTION)
+                .option(option("--as", "NAME", "Name of the client."), Rights::parseName, value -> name = value)
+                .option(option("--allow", "RIGHTS", "Any of: write TOPIC, read TOPIC, set PREFIX, get PREFIX, metrics, admin."), TokenCommand::parseRights, value -> rights = value)
+                .option(option("--access-file", "FILE", "Add the client to this file."), Path::of, value -> accessFile = value)
+                .option(option("--secret-file", "FILE", "The secret of the cluster. Default: $RUMOR_SECRET_FILE."), text -> text, value -> secretFile = value)
+                .option(option("--tls-ca", "FILE", "The authorities of the cluster. Default: $RUMOR_TLS_CA."), text -> text, value -> authorities = value)
+                .option(option("--cluster", "NAME", "The cluster, for --tls-ca. Default: $RUMOR_CLUSTER, or default."), text -> text, value -> cluster = value)
+                .option(option("--renew", "FILE", "Update this token file for a new secret or authority. The id of the token "
+ + "remains the same."), Path::of, value -> renewed = value)
+                .spec();
+        return spec;
+    }
+
+    private static OptionSpec.Builder option(String name, String label, String description) {
+        return OptionSpec.builder(name).paramLabel(label).description(description);
+    }
+
+    private static String parseRights(String text) {
+        List<String> words = List.of(text.strip().split("\\s+"));
+        Rights.parseRules(words);
+        if (words.stream().anyMatch(word -> word.startsWith("#"))) {
+            throw new IllegalArgumentException("a topic or a prefix cannot start with #, which starts a comment");
+        }
+        return String.join(" ", words);
+    }
+
+    @Override
+    public Integer call() {
+        if (renewed == null ? name == null : name != null || rights != null || accessFile != null) {
+            throw new ParameterException(spec.commandLine(), "use either --as NAME, or --renew FILE without --allow and --access-file");
+        }
+        try {
+            if (renewed == null) {
+                create();
+            } else {
+                renew();
+            }
+            return ExitCode.DONE.number();
+        } catch (IOException e) {
+            throw RumorException.failed(e.getMessage());
+        }
+    }
+
+    private Token.Trust trust(String defaultCluster) throws IOException {
+        if (secretFile == null && authorities == null) {
+            secretFile = environment.get("RUMOR_SECRET_FILE");
+            authorities = environment.get("RUMOR_TLS_CA");
+        }
+        if ((secretFile == null) == (authorities == null)) {
+            throw new ParameterException(spec.commandLine(), "use either --secret-file or --tls-ca, as for the daemons");
+        }
+        return secretFile != null
+                ? Token.Trust.ofKeys(ClusterSecrets.read(Path.of(secretFile)).publicKeys())
+                : new Token.Trust(List.of(), Certificates.read(Path.of(authorities)), cluster == null ? defaultCluster : cluster);
+    }
+
+    private void create() throws IOException {
+        Token token = Token.generate(name, trust("default"));
+        String lines = (rights == null ? "" : name + " " + rights + "\n") + name + " token " + token.id() + "\n";
+        if (accessFile == null) {
+            stdio.writeError("# Add this to the access file of each daemon:\n" + lines);
+        } else {
+            append(lines);
+        }
+        stdio.out().println(token.encode().strip());
+        stdio.out().flush();
+    }
+
+    private void append(String lines) throws IOException {
+        String before = Files.exists(accessFile) ? CredentialFiles.read(accessFile, "access") : "";
+        String separator = before.isEmpty() || before.endsWith("\n") ? "" : "\n";
+        try {
+            Files.writeString(accessFile, separator + lines, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        } catch (IOException e) {
+            throw new IOException("cannot write " + accessFile + ": " + CredentialFiles.reason(e), e);
+        }
+    }
+
+    /// Renames a copy, so that the permissions remain the same and a running client never reads a partial file.
+    private void renew() throws IOException {
+        Token token = Token.read(renewed);
+        String previous = token.trust().cluster();
+        String text = token.withTrust(trust(previous.isEmpty() ? "default" : previous)).encode();
+        try {
+            Path file = renewed.toRealPath();
+            Path copy = file.resolveSibling(file.getFileName() + ".new");
+            Files.copy(file, copy, StandardCopyOption.COPY_ATTRIBUTES, StandardCopyOption.REPLACE_EXISTING);
+            Files.writeString(copy, text, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.SYNC);
+            Files.move(copy, file, StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            throw new IOException("cannot write " + renewed + ": " + CredentialFiles.reason(e), e);
+        }
+    }
+}
