@@ -1,5 +1,9 @@
 package dev.rumor.wire;
 
+import dev.rumor.tcp.TlsPipe;
+import org.junit.jupiter.api.io.TempDir;
+import java.nio.file.Path;
+import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
@@ -11,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /// Decodes generated frames. The decoder must return a message or throw a [MalformedException]. The node must
-/// handle each message without an exception, and the memory use must be limited.
+/// handle each message without an exception, and the memory use must be limited. The frames arrive through TLS.
 class GeneratedFramesIT {
 
     private static final int PEER_FRAMES = 1_500_000;
@@ -38,8 +42,8 @@ class GeneratedFramesIT {
     }
 
     @Test
-    void aNodeHandlesAnyFrameOfAPeer() {
-        FrameGenerator generator = FrameGenerator.forPeers(SEED);
+    void aNodeHandlesAnyFrameOfAPeer(@TempDir Path directory) throws IOException {
+TlsPipe generator = new TlsPipe(FrameGenerator.forPeers(SEED), directory);
         long before = usedMemory();
         FuzzedNode node = new FuzzedNode();
         for (int k = 0; k < PEER_FRAMES; k++) {
@@ -53,8 +57,8 @@ class GeneratedFramesIT {
     }
 
     @Test
-    void anyFrameOfAClientIsDecodedOrRefused() {
-        FrameGenerator generator = FrameGenerator.forClients(SEED);
+    void anyFrameOfAClientIsDecodedOrRefused(@TempDir Path directory) throws IOException {
+TlsPipe generator = new TlsPipe(FrameGenerator.forClients(SEED), directory);
         long before = usedMemory();
         for (int k = 0; k < CLIENT_FRAMES; k++) {
             decode(k, generator.next(), ClientCodec::decodeRequest, RoundTrip::checkClientFrame);

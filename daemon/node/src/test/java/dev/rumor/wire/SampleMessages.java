@@ -14,7 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /// One message of each type, with a value in each field.
-final class SampleMessages {
+public final class SampleMessages {
     static final Origin ORIGIN = new Origin("web-1", 0x7afe0001);
     static final Origin OTHER = new Origin("db", 7);
     static final long MILLIS = 1_763_600_000_123L;
@@ -29,7 +29,7 @@ final class SampleMessages {
     private static final Position EARLY = new Position(FIRST, -2);
     private static final Position LATE = new Position(FIRST + 41, 0x0123456789abcdefL);
 
-    static final List<Message> ALL = List.of(
+    public static final List<Message> ALL = List.of(
             new Message.DirectoryQuery("rumor", 2, ORIGIN),
             new Message.DirectoryStatus(LATE, true),
             new Message.Hello("rumor", 2, ORIGIN, -3, MILLIS, true, 77, "0.1.0"),

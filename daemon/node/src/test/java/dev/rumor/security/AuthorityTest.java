@@ -1,0 +1,116 @@
+package dev.rumor.security;
+
+import dev.rumor.wire.Framing;
+import dev.rumor.wire.PeerCodec;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.message.Message;
+import dev.rumor.node.Rumor;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import dev.rumor.host.DropReason;
+import dev.rumor.client.security.Encoding;
+import dev.rumor.client.security.CertifiedKey;
+import dev.rumor.client.RumorClient;
+import dev.rumor.client.Credentials;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslContext;
+import java.util.Arrays;
+import java.util.List;
+import java.time.Duration;
+import java.time.Instant;
+import java.nio.file.Path;
+import java.net.Socket;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+/// Nodes and clients with certificates.
+class AuthorityTest extends SecuredNodes {
+
+    private TestAuthority authority;
+    private Rumor node;
+
+    @BeforeEach
+    void startNode() throws Exception {
+        authority = new TestAuthority();
+        write("ca", authority.pem());
+        write("access", "web write *", "n1 admin");
+        node = startWithCertificate("n1", authority, "ca");
+    }
+
+    private RumorClient connect(Path pem) {
+        return connect(node, Credentials.certificate(pem, pem, file("ca")));
+    }
+
+    private NodeSecurity peer(TestAuthority issuer, String name) throws Exception {
+        Path pem = issuer.issue(file("peer.pem"), "default/node/" + name);
+        return credentials(name, new NodeSecurity.Authority(pem, pem, write("peer.ca", issuer.pem(), authority.pem())));
+    }
+
+    @Test
+    void aClientNeedsAValidClientCertificateAndALineInTheAccessFile() throws Exception {
+        Path pem = file("client.pem");
+        connect(authority.issue(pem, "default/client/web")).broadcast("a", DATA);
+        assertThatThrownBy(() -> connect(file("n1.pem"))).hasMessageContaining("not for a client");
+        assertThatThrownBy(() -> connect(authority.issue(pem, "default/client/x"))).hasMessageContaining("client 'x' is not in the access file");
+        assertThatThrownBy(() -> connect(authority.issue(pem, "other/client/web"))).hasMessageContaining("the node is not trusted");
+        assertThatThrownBy(() -> connect(new TestAuthority().issue(pem, "default/client/web"))).hasMessageContaining("not from a trusted authority");
+        assertThatThrownBy(() -> connect(authority.issue(pem, "default/client/web", Instant.now().minusSeconds(60)))).hasMessageContaining("is valid only from");
+    }
+
+    @Test
+    void aPeerNeedsANodeCertificateOfThisCluster() throws Exception {
+        NodeSecurity stranger = peer(new TestAuthority(), "n2");
+        assertThatThrownBy(() -> authenticate(openTls(node, stranger.tcpContext(false)), stranger)).hasMessageContaining("it refused this node: the certificate is not from a trusted");
+        for (String owner : List.of("default/client/web", "other/node/n2")) {
+            Path pem = authority.issue(file("other.pem"), owner);
+            CertifiedKey key = CertifiedKey.read(pem, pem);
+            SslContext context = SslContextBuilder.forClient().keyManager(key.key(), key.chain()).trustManager(InsecureTrustManagerFactory.INSTANCE).build();
+            assertThatThrownBy(() -> authenticate(openTls(node, context), stranger)).hasMessageContaining("not for a node of cluster 'default'");
+        }
+    }
+
+    @Test
+    void aPeerCannotUseAnotherName() throws Exception {
+        NodeSecurity peer = peer(authority, "n2");
+        byte[] query = PeerCodec.encode(new Message.DirectoryQuery("default", 2, new Origin("n3", 1)));
+        for (byte[] frame : List.of(hello("default", "n3"), hello("other", "n2"), query)) {
+            Socket socket = authenticate(openTls(node, peer.tcpContext(false)), peer);
+            send(socket, Encoding.utf8(Framing.PEER_PREFACE), frame);
+            awaitClose(socket);
+        }
+        awaitDrops(node, DropReason.AUTHENTICATION_FAILED, 3);
+        assertThat(log()).contains("that its certificate does not contain");
+    }
+
+    @Test
+    void anAdmissionBindsOneKeyToOneName() throws Exception {
+        NodeSecurity own = security(node);
+        NodeSecurity peer = peer(authority, "n2");
+        NodeSecurity stranger = peer(new TestAuthority(), "n2");
+        byte[] key = peer.key().publicKey();
+        assertThat(own.isAdmitted("n2", key, peer.admission())).isTrue();
+        assertThat(own.isAdmitted("n3", key, peer.admission())).isFalse();
+        assertThat(own.isAdmitted("n2", stranger.key().publicKey(), peer.admission())).isFalse();
+        assertThat(own.isAdmitted("n2", stranger.key().publicKey(), stranger.admission())).isFalse();
+        for (int size = 0; size < peer.admission().length; size++) {
+            assertThat(own.isAdmitted("n2", key, Arrays.copyOf(peer.admission(), size))).isFalse();
+        }
+    }
+
+    @Test
+    void aNodeKeepsItsCertificateUntilTheNewOneIsUsableAndWarnsBeforeItExpires() throws Exception {
+        byte[] admission = security(node).admission();
+        authority.issue(file("n1.pem"), "default/node/n2");
+        reload(node);
+        assertThat(security(node).admission()).isEqualTo(admission);
+        assertThat(log()).contains("for node 'n2', not for 'n1'").doesNotContain("valid only until");
+
+        Instant end = Instant.ofEpochSecond(Instant.now().getEpochSecond()).plus(Duration.ofDays(2));
+        authority.issue(file("n1.pem"), "default/node/n1", end);
+        reload(node);
+        assertThat(security(node).expiry()).contains(end);
+        assertThat(log()).contains("valid only until " + end);
+    }
+}

@@ -1,0 +1,199 @@
+package dev.rumor.security;
+
+import io.netty.buffer.ByteBufUtil;
+import dev.rumor.wire.SampleMessages;
+import dev.rumor.wire.FrameGenerator;
+import dev.rumor.wire.Framing;
+import dev.rumor.wire.PeerCodec;
+import dev.rumor.node.Rumor;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import dev.rumor.host.DropReason;
+import dev.rumor.client.security.Encoding;
+import dev.rumor.client.security.ClusterSecrets;
+import dev.rumor.client.security.Certificates;
+import dev.rumor.client.security.Handshake;
+import dev.rumor.client.security.Token;
+import dev.rumor.client.Wait;
+import io.netty.buffer.Unpooled;
+import io.netty.buffer.ByteBuf;
+import javax.net.ssl.SSLSocket;
+import java.util.Arrays;
+import java.util.List;
+import java.security.cert.X509Certificate;
+import java.nio.ByteBuffer;
+import java.net.Socket;
+import java.io.DataInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import dev.rumor.wire.MalformedException;
+import dev.rumor.wire.ClientCodec;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.rumor.proto.client.v2.ClientRequest;
+import dev.rumor.proto.client.v2.EvictRequest;
+import dev.rumor.proto.client.v2.LeaveRequest;
+
+/// Attacks on a secured cluster. Each attack is refused, logged and counted, and the cluster continues to work.
+class StrangerIT extends SecuredNodes {
+
+    private static final byte[] PEER = Encoding.utf8(Framing.PEER_PREFACE);
+    private static final byte[] CLIENT = Encoding.utf8(Framing.CLIENT_PREFACE);
+
+    private Token admin;
+    private Rumor node;
+    private NodeSecurity stranger;
+
+    @BeforeEach
+    void startCluster() throws IOException {
+        admin = addToken("ops", "admin");
+        node = startWithSecret("n1", "secret");
+        startWithSecret("n2", "secret");
+        stranger = credentials("n2", new NodeSecurity.Secret(write("other", ClusterSecrets.generate())));
+        awaitCluster();
+        node.broadcast("before", DATA).join();
+    }
+
+    @AfterEach
+    void theClusterIsUnaffected() throws IOException {
+        assertThat(connect(node, admin).broadcast("after", DATA, Wait.all(TIMEOUT)).reached()).isTrue();
+        for (Rumor each : nodes.all()) {
+            assertThat(each.members()).hasSameSizeAs(nodes.all());
+            assertThat(each.status().records()).isEqualTo(2);
+        }
+    }
+
+    /// The frames include a hello in the name of a member, a refusal, and forged receipts, commits, member entries,
+    /// removals and runs.
+    @Test
+    void forgedMessagesOfAPeerAreRefused() throws IOException {
+        ByteArrayOutputStream frames = new ByteArrayOutputStream();
+        frames.writeBytes(hello("default", "n2"));
+        SampleMessages.ALL.forEach(each -> frames.writeBytes(PeerCodec.encode(each)));
+        frames.writeBytes(hello("\033[2J", "n2"));
+        attack(Handshake.PEER, PEER, frames.toByteArray());
+        assertThat(log()).doesNotContain("\033");
+    }
+
+    @Test
+    void adminRequestsAreRefused() throws IOException {
+        attack(Handshake.CLIENT, CLIENT, adminRequests());
+    }
+
+    private static byte[] adminRequests() {
+        ByteBuf frames = Unpooled.buffer();
+        for (ClientRequest.Builder each : List.of(
+                ClientRequest.newBuilder().setEvict(EvictRequest.newBuilder().setName("n2").setForce(true)),
+                ClientRequest.newBuilder().setLeave(LeaveRequest.newBuilder()))) {
+            byte[] request = each.build().toByteArray();
+            frames.writeInt(request.length).writeBytes(request);
+        }
+        return ByteBufUtil.getBytes(frames);
+    }
+
+    /// Sends the frames without TLS, without a handshake, without proofs, and with the proofs of unknown keys.
+    private void attack(byte role, byte[] preface, byte[] frames) throws IOException {
+        for (Socket socket : List.of(openTcp(node), openTls(node, stranger.tcpContext(false)))) {
+            send(socket, preface, frames);
+            awaitClose(socket);
+        }
+        for (int count : new int[] {0, 1, 2}) {
+            SSLSocket socket = openTls(node, stranger.tcpContext(false));
+            List<Handshake.Proof> proofs = stranger.prove(greet(socket, role)).subList(0, count);
+            send(socket, Handshake.frame(new byte[0], proofs), preface, frames);
+            awaitClose(socket);
+        }
+        assertThat(node.host().dropCount(DropReason.AUTHENTICATION_FAILED)).isEqualTo(5);
+        assertThat(log()).contains("refused 127.0.0.1:");
+    }
+
+    /// Returns the statement that the node expects to be signed.
+    private static byte[] greet(SSLSocket socket, byte role) throws IOException {
+        byte[] greeting = Handshake.greeting(role);
+        send(socket, Handshake.frame(greeting, List.of()));
+        byte[] challenge = Arrays.copyOf(receive(socket), Encoding.KEY_BYTES);
+        return Handshake.statement(role, greeting, challenge, Certificates.remote(socket.getSession()), Certificates.local(socket.getSession()));
+    }
+
+    @Test
+    void proofsCannotBeRelayedOrReflected() throws IOException {
+        // The admin has connected to the attacker, which forwards the random values but has its own certificate.
+        SSLSocket relayed = openTls(node, stranger.tcpContext(false));
+        byte[] greeting = Handshake.greeting(Handshake.CLIENT);
+        send(relayed, Handshake.frame(greeting, List.of()));
+        byte[] challenge = Arrays.copyOf(receive(relayed), Encoding.KEY_BYTES);
+        List<X509Certificate> own = Certificates.local(relayed.getSession());
+        byte[] statement = Handshake.statement(Handshake.CLIENT, greeting, challenge, own, own);
+        send(relayed, Handshake.frame(new byte[0], List.of(admin.key().prove(statement))), CLIENT, adminRequests());
+        awaitClose(relayed);
+
+        SSLSocket reflected = openTls(node, stranger.tcpContext(false));
+        send(reflected, Handshake.frame(Handshake.greeting(Handshake.PEER), List.of()));
+        send(reflected, Handshake.frame(new byte[0], Handshake.proofs(receive(reflected), Encoding.KEY_BYTES)));
+        awaitClose(reflected);
+        assertThat(node.host().dropCount(DropReason.AUTHENTICATION_FAILED)).isEqualTo(2);
+        assertThat(log()).contains("its signature is not valid for this connection");
+    }
+
+    @Test
+    void aMemberIsNotAClientAndAClientIsNotAMember() throws IOException {
+        NodeSecurity member = security(nodes.all().getLast());
+        Socket asClient = authenticate(openTls(node, member.tcpContext(false)), member);
+        send(asClient, CLIENT, adminRequests());
+        awaitClose(asClient);
+
+        Socket asPeer = signIn(admin);
+        send(asPeer, PEER, hello("default", "n3"));
+        awaitClose(asPeer);
+        assertThat(node.host().dropCount(DropReason.AUTHENTICATION_FAILED)).isEqualTo(2);
+        assertThat(log()).contains("its credentials are for a node");
+    }
+
+    private Socket signIn(Token token) throws IOException {
+        SSLSocket socket = openTls(node, stranger.tcpContext(false));
+        send(socket, Handshake.frame(new byte[0], List.of(token.key().prove(greet(socket, Handshake.CLIENT)))));
+        assertThat(receive(socket)).isEmpty();
+        return socket;
+    }
+
+    @Test
+    void generatedRequestsOfAClientWithoutRightsChangeNothing() throws IOException {
+        Token token = addToken("nobody", "");
+        reload(node);
+        Socket socket = signIn(token);
+        send(socket, CLIENT);
+        DataInputStream replies = new DataInputStream(socket.getInputStream());
+        FrameGenerator generator = FrameGenerator.forClients(1);
+        for (int k = 0; k < 2_000; k++) {
+            byte[] frame = generator.next();
+            try {
+                ClientCodec.decodeRequest(ByteBuffer.wrap(frame));
+            } catch (MalformedException wouldCloseTheConnection) {
+                continue;
+            }
+            if (frame.length > 0) {
+                send(socket, ByteBuffer.allocate(Integer.BYTES).putInt(frame.length).array(), frame);
+                replies.skipNBytes(replies.readInt());
+            }
+        }
+        assertThat(node.host().dropCount(DropReason.PERMISSION_DENIED)).isGreaterThan(50);
+    }
+
+    @Test
+    void stalledHandshakesAreLimitedAndDoNotBlockMembersOrClients() throws IOException {
+        for (int k = 0; k < 1_100; k++) {
+            send(openTcp(node), new byte[] {22, 3, 3, 1});
+        }
+        SSLSocket stalled = openTls(node, stranger.tcpContext(false));
+        greet(stalled, Handshake.PEER);
+        connect(node, admin).status();
+        startWithSecret("n3", "secret");
+        awaitCluster();
+        awaitClose(stalled);
+        assertThat(node.host().dropCount(DropReason.TOO_MANY_HANDSHAKES) + node.host().dropCount(DropReason.HANDSHAKE_TIMEOUT)).isGreaterThanOrEqualTo(1_100);
+        assertThat(log()).contains("no handshake within 5 s");
+    }
+}

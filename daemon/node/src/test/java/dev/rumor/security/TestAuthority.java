@@ -1,0 +1,52 @@
+package dev.rumor.security;
+
+import dev.rumor.client.security.CertifiedKey;
+import dev.rumor.client.security.Certificates;
+import java.util.Date;
+import java.util.List;
+import java.time.Duration;
+import java.time.Instant;
+import java.security.KeyPairGenerator;
+import java.security.KeyPair;
+import java.nio.file.Path;
+import java.math.BigInteger;
+import java.io.IOException;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+
+/// Issues certificates for tests.
+final class TestAuthority {
+
+    private final CertifiedKey root;
+
+    TestAuthority() throws IOException {
+        root = SelfSigned.generate(List.of());
+    }
+
+    String pem() {
+        return SelfSigned.pem("CERTIFICATE", Certificates.encode(root.chain()));
+    }
+
+    /// Writes a key and its certificate to one file.
+    ///
+    /// @param owner for example `default/node/n1`
+    Path issue(Path file, String owner) throws Exception {
+        return issue(file, owner, Instant.now().plus(Duration.ofDays(90)));
+    }
+
+    Path issue(Path file, String owner, Instant end) throws Exception {
+        KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
+        generator.initialize(256);
+        KeyPair keys = generator.generateKeyPair();
+        byte[] certificate = new JcaX509v3CertificateBuilder(root.chain().getFirst(), BigInteger.ONE, Date.from(end.minus(Duration.ofDays(100))), Date.from(end), new X500Name("CN=test"), keys.getPublic())
+                .addExtension(Extension.subjectAlternativeName, false, new GeneralNames(new GeneralName(GeneralName.uniformResourceIdentifier, "rumor://" + owner)))
+                .build(new JcaContentSignerBuilder("SHA256withECDSA").build(root.key()))
+                .getEncoded();
+        PrivateFiles.write(file, SelfSigned.pem("CERTIFICATE", certificate) + SelfSigned.pem("PRIVATE KEY", keys.getPrivate().getEncoded()));
+        return file;
+    }
+}
