@@ -72,7 +72,7 @@ public final class NodeSettings {
     public static final Setting<Boolean> INSECURE = NETWORK.add(Setting.flag(
             "insecure",
             "Allow addresses that other hosts can reach, without encryption and authentication. Anyone who can reach"
-                    + " the port can read and broadcast records and evict members."));
+                    + " the port can read and broadcast records."));
 
     // --- records
 
