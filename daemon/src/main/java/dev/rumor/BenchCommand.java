@@ -1,6 +1,5 @@
 package dev.rumor;
 
-import java.util.Set;
 import ch.qos.logback.classic.Level;
 import dev.rumor.bench.BenchCluster;
 import dev.rumor.bench.BenchPlan;
@@ -20,6 +19,7 @@ import dev.rumor.settings.SettingGroup;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -49,16 +49,16 @@ import picocli.CommandLine.Spec;
                     + "time of commands. An empty Java program shows the share of the JVM.",
             "",
             "'security' runs 'paced' and 'flood' on nodes with a secret and on nodes without security. It is not "
- + "part of 'all'.",
- "",
- "Rumor and the program that it is compared with run in turn. Run nothing else at the same time.",
+                    + "part of 'all'.",
+            "",
+            "Rumor and the program that it is compared with run in turn. Run nothing else at the same time.",
             ""
         })
 final class BenchCommand implements Callable<Integer> {
 
     private static final String ALL = "all";
-private static final String SECURITY = "security";
-private static final Set<LoadType> SECURITY_LOADS = Set.of(LoadType.PACED, LoadType.FLOOD);
+    private static final String SECURITY = "security";
+    private static final Set<LoadType> SECURITY_LOADS = Set.of(LoadType.PACED, LoadType.FLOOD);
 
     /// The script `rumor` sets this property to its own path.
     private static final String LAUNCHER = "rumor.launcher";
@@ -73,7 +73,11 @@ private static final Set<LoadType> SECURITY_LOADS = Set.of(LoadType.PACED, LoadT
             OPTIONS.add(Setting.size("payload", BenchPlan.MIN_PAYLOAD + "B", "1MiB", "100B", "Size of each record."));
 
     private static final Setting<String> LOAD = OPTIONS.add(Setting.choice(
-            "load", "LOAD", List.of("paced", "quiet", "flood", "keys", "idle", SECURITY, ALL), ALL, "Loads to measure."));
+            "load",
+            "LOAD",
+            List.of("paced", "quiet", "flood", "keys", "idle", SECURITY, ALL),
+            ALL,
+            "Loads to measure."));
 
     private static final Setting<Integer> RATE = OPTIONS.add(
             Setting.number("rate", 1, 100_000, 100, "Records per second of the paced load, each from a random node."));
@@ -155,8 +159,8 @@ private static final Set<LoadType> SECURITY_LOADS = Set.of(LoadType.PACED, LoadT
         try {
             Consumer<String> progress = showsProgress ? step -> stdio.writeError(ERASE_LINE + step) : step -> {};
             BenchCluster.Starter measured = plan.security() ? RumorCluster::startSecured : RumorCluster::start;
- BenchCluster.Starter reference = plan.security() ? RumorCluster::start : netty;
- return new Benchmark(plan, measured, reference, idle, progress).run();
+            BenchCluster.Starter reference = plan.security() ? RumorCluster::start : netty;
+            return new Benchmark(plan, measured, reference, idle, progress).run();
         } finally {
             if (showsProgress) {
                 stdio.writeError(ERASE_LINE);
@@ -172,9 +176,10 @@ private static final Set<LoadType> SECURITY_LOADS = Set.of(LoadType.PACED, LoadT
 
     private static BenchPlan plan(ConfigSources options) {
         String load = options.get(LOAD);
-boolean security = load.equals(SECURITY);
+        boolean security = load.equals(SECURITY);
         List<LoadType> loads = Stream.of(LoadType.values())
-                .filter(each -> load.equals(ALL) || load.equals(each.key()) || security && SECURITY_LOADS.contains(each))
+                .filter(each ->
+                        load.equals(ALL) || load.equals(each.key()) || security && SECURITY_LOADS.contains(each))
                 .toList();
         return new BenchPlan(
                 options.get(NODES),
@@ -184,6 +189,7 @@ boolean security = load.equals(SECURITY);
                 options.get(DURATION),
                 options.get(ROUNDS),
                 loads,
-                options.get(DISK), security);
+                options.get(DISK),
+                security);
     }
 }

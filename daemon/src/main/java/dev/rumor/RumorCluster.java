@@ -1,8 +1,5 @@
 package dev.rumor;
 
-import dev.rumor.client.security.ClusterSecrets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import dev.rumor.bench.BenchCluster;
 import dev.rumor.bench.BenchPlan;
 import dev.rumor.bench.LoadType;
@@ -11,6 +8,7 @@ import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.ReadEvent;
 import dev.rumor.client.ReadOptions;
+import dev.rumor.client.security.ClusterSecrets;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.node.Config;
 import dev.rumor.node.NodeSettings;
@@ -21,6 +19,8 @@ import dev.rumor.protocol.message.Message;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -48,15 +48,16 @@ final class RumorCluster implements BenchCluster {
     /// Nodes on disk use a temporary directory, which [#close] removes.
     static RumorCluster start(BenchPlan plan, Receiver receiver) throws IOException, InterruptedException {
         return start(plan, receiver, false);
- }
+    }
 
- /// Starts nodes that share a secret.
- static RumorCluster startSecured(BenchPlan plan, Receiver receiver) throws IOException, InterruptedException {
- return start(plan, receiver, true);
- }
+    /// Starts nodes that share a secret.
+    static RumorCluster startSecured(BenchPlan plan, Receiver receiver) throws IOException, InterruptedException {
+        return start(plan, receiver, true);
+    }
 
- private static RumorCluster start(BenchPlan plan, Receiver receiver, boolean isSecured) throws IOException, InterruptedException {
- RumorCluster started = new RumorCluster(receiver);
+    private static RumorCluster start(BenchPlan plan, Receiver receiver, boolean isSecured)
+            throws IOException, InterruptedException {
+        RumorCluster started = new RumorCluster(receiver);
         Runtime.getRuntime().addShutdownHook(started.shutdownHook);
         try {
             started.start(plan, isSecured);
@@ -73,15 +74,16 @@ final class RumorCluster implements BenchCluster {
 
     /// Synchronized with [#stop], so that a signal during the start stops all nodes.
     private synchronized void start(BenchPlan plan, boolean isSecured) throws IOException {
- Path secret = isSecured ? Files.writeString(directory.path().resolve("secret"), ClusterSecrets.generate()) : null;
+        Path secret =
+                isSecured ? Files.writeString(directory.path().resolve("secret"), ClusterSecrets.generate()) : null;
         for (int k = 1; k <= plan.nodes(); k++) {
             String name = "n" + k;
             Map<String, String> settings = new HashMap<>(
                     Map.of("name", name, "listen", "127.0.0.1:0", "retain-bytes", plan.retainBytes() + "B"));
             if (isSecured) {
-settings.put("secret-file", secret.toString());
-}
-if (plan.disk()) {
+                settings.put("secret-file", secret.toString());
+            }
+            if (plan.disk()) {
                 settings.put("data-dir", directory.path().resolve(name).toString());
             } else {
                 settings.put("ephemeral", "true");

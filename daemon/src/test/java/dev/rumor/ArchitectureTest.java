@@ -36,7 +36,7 @@ class ArchitectureTest {
             "storage",
             "host",
             "security",
-"tcp",
+            "tcp",
             "maelstrom",
             "http",
             "metrics",
@@ -93,7 +93,11 @@ class ArchitectureTest {
         DescribedPredicate<JavaClass> framing = simpleName("Framing").or(simpleName("Decoder"));
         onlyIn(
                         "io.netty..",
-                        resideInAnyPackage("dev.rumor.tcp..", "dev.rumor.security..", "dev.rumor.http..", "dev.rumor.bench..")
+                        resideInAnyPackage(
+                                        "dev.rumor.tcp..",
+                                        "dev.rumor.security..",
+                                        "dev.rumor.http..",
+                                        "dev.rumor.bench..")
                                 .or(resideInAPackage("dev.rumor.wire").and(framing)))
                 .check(CLASSES);
     }

@@ -1,6 +1,5 @@
 package dev.rumor.client;
 
-import java.io.OutputStream;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.rumor.proto.client.v2.ClientReply;
@@ -10,6 +9,7 @@ import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -43,17 +43,17 @@ final class Connection implements AutoCloseable {
     private final Duration timeout;
     private final Socket socket;
     private final DataInputStream in;
-private final OutputStream out;
+    private final OutputStream out;
     private final ReentrantLock sendLock = new ReentrantLock();
 
     /// @param socket the TCP connection; [#close] uses it, because a TLS socket waits for blocked writers
- /// @param data the same socket, or the TLS socket on top of it
- private Connection(Address address, Duration timeout, Socket socket, Socket data) throws IOException {
+    /// @param data the same socket, or the TLS socket on top of it
+    private Connection(Address address, Duration timeout, Socket socket, Socket data) throws IOException {
         this.address = address;
         this.timeout = timeout;
         this.socket = socket;
         this.in = new DataInputStream(new BufferedInputStream(data.getInputStream(), BUFFER_BYTES));
-this.out = data.getOutputStream();
+        this.out = data.getOutputStream();
     }
 
     /// Tries all IP addresses of the host in turn, each for at most `timeout`.
@@ -89,7 +89,7 @@ this.out = data.getOutputStream();
         try {
             socket.setTcpNoDelay(true);
             socket.connect(target, timeoutMillis);
-Socket data = socket;
+            Socket data = socket;
             if (options.credentials() != null && options.credentials().appliesTo(address)) {
                 socket.setSoTimeout(timeoutMillis);
                 data = TlsSocket.open(socket, options.credentials());

@@ -1,11 +1,8 @@
 package dev.rumor.client;
 
-import dev.rumor.client.security.CertifiedKey;
 import dev.rumor.client.security.Certificates;
+import dev.rumor.client.security.CertifiedKey;
 import dev.rumor.client.security.Token;
-import java.util.List;
-import java.security.cert.CertificateException;
-import java.nio.file.Path;
 import java.io.IOException;
 /// Identifies a client to nodes that use security, and lets the client recognise these nodes. The client reads the
 /// files for each new connection, so you can replace them while it runs.
@@ -13,6 +10,10 @@ import java.io.IOException;
 /// ```java
 /// var options = new ConnectOptions(Duration.ofSeconds(10), Credentials.token(Path.of("billing.token")));
 /// ```
+import java.nio.file.Path;
+import java.security.cert.CertificateException;
+import java.util.List;
+
 public final class Credentials {
 
     /// @param tokens the client uses the first token that trusts the node
@@ -67,7 +68,10 @@ public final class Credentials {
 
     /// Local tokens apply only to the ports of their nodes.
     boolean appliesTo(Address address) {
-        return !isLocal || load().tokens().stream().flatMap(each -> each.node().stream()).anyMatch(node -> node.port() == address.port());
+        return !isLocal
+                || load().tokens().stream()
+                        .flatMap(each -> each.node().stream())
+                        .anyMatch(node -> node.port() == address.port());
     }
 
     Loaded load() {

@@ -1,16 +1,16 @@
 package dev.rumor.client;
 
-import dev.rumor.client.security.Approval;
-import dev.rumor.client.security.Token;
-import dev.rumor.proto.client.v2.EvictReply;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.rumor.client.protocol.ProtobufMapper;
+import dev.rumor.client.security.Approval;
+import dev.rumor.client.security.Token;
 import dev.rumor.proto.client.v2.BroadcastReply;
 import dev.rumor.proto.client.v2.BroadcastRequest;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientReply.AnsweredCase;
 import dev.rumor.proto.client.v2.ClientRequest;
+import dev.rumor.proto.client.v2.EvictReply;
 import dev.rumor.proto.client.v2.EvictRequest;
 import dev.rumor.proto.client.v2.GetReply;
 import dev.rumor.proto.client.v2.GetRequest;
@@ -370,13 +370,17 @@ public final class RumorClient implements AutoCloseable {
     }
 
     private ByteString approve(Token token, String name) {
-        String origin = evict(EvictRequest.newBuilder().setName(name).setPreview(true)).getOrigin();
+        String origin =
+                evict(EvictRequest.newBuilder().setName(name).setPreview(true)).getOrigin();
         // A compromised node must not obtain an approval for another member.
-        return origin.startsWith(name + "~") ? ByteString.copyFrom(Approval.sign(token, status().cluster(), origin)) : ByteString.EMPTY;
+        return origin.startsWith(name + "~")
+                ? ByteString.copyFrom(Approval.sign(token, status().cluster(), origin))
+                : ByteString.EMPTY;
     }
 
     private EvictReply evict(EvictRequest.Builder evict) {
-        return request(ClientRequest.newBuilder().setEvict(evict), Duration.ZERO, AnsweredCase.EVICT).getEvict();
+        return request(ClientRequest.newBuilder().setEvict(evict), Duration.ZERO, AnsweredCase.EVICT)
+                .getEvict();
     }
 
     private ClientReply request(ClientRequest.Builder request, Duration extraTime, AnsweredCase expected) {

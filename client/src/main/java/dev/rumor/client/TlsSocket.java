@@ -1,27 +1,26 @@
 package dev.rumor.client;
 
-import dev.rumor.client.security.Encoding;
-import dev.rumor.client.security.CertifiedKey;
 import dev.rumor.client.security.Certificates;
+import dev.rumor.client.security.CertifiedKey;
+import dev.rumor.client.security.Encoding;
 import dev.rumor.client.security.Handshake;
 import dev.rumor.client.security.Token;
-import javax.net.ssl.KeyManagerFactory;
-import javax.net.ssl.KeyManager;
-import java.util.Arrays;
-import java.util.Optional;
-import java.util.List;
-import java.security.cert.CertificateException;
-import java.security.KeyStore;
-import java.nio.charset.StandardCharsets;
-import java.net.SocketException;
-import java.io.EOFException;
 import java.io.DataInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.Socket;
+import java.net.SocketException;
+import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.security.SecureRandom;
-import java.security.cert.CertificateEncodingException;
+import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
@@ -63,7 +62,8 @@ final class TlsSocket {
         Credentials.Loaded loaded = credentials.load();
         // TLS sends a host name without encryption, but not an IP address.
         String host = socket.getInetAddress().getHostAddress();
-        SSLSocket encrypted = (SSLSocket) context(loaded.certificate()).getSocketFactory().createSocket(socket, host, socket.getPort(), true);
+        SSLSocket encrypted = (SSLSocket)
+                context(loaded.certificate()).getSocketFactory().createSocket(socket, host, socket.getPort(), true);
         encrypted.setEnabledProtocols(PROTOCOLS);
         try {
             encrypted.startHandshake();
@@ -73,14 +73,19 @@ final class TlsSocket {
         try {
             authenticate(encrypted, loaded);
         } catch (CertificateException e) {
-            throw new IOException(credentials.isLocal() ? "it needs credentials: use --token-file" : "the node is not trusted: " + e.getMessage(), e);
+            throw new IOException(
+                    credentials.isLocal()
+                            ? "it needs credentials: use --token-file"
+                            : "the node is not trusted: " + e.getMessage(),
+                    e);
         } catch (EOFException e) {
             throw new IOException("it closed the connection during the handshake", e);
         }
         return encrypted;
     }
 
-    private static void authenticate(SSLSocket socket, Credentials.Loaded credentials) throws IOException, CertificateException {
+    private static void authenticate(SSLSocket socket, Credentials.Loaded credentials)
+            throws IOException, CertificateException {
         byte[] greeting = Handshake.greeting(Handshake.CLIENT);
         byte[] answer = exchange(socket, Handshake.frame(greeting, List.of()));
         List<Handshake.Proof> proofs = Handshake.proofs(answer, Encoding.KEY_BYTES);
@@ -89,14 +94,17 @@ final class TlsSocket {
         List<X509Certificate> client = Certificates.local(socket.getSession());
 
         Optional<Token> token = credentials.tokens().stream()
-                .filter(each -> proofs.stream().anyMatch(proof -> each.trust().keys().contains(Encoding.text(proof.key()))))
+                .filter(each ->
+                        proofs.stream().anyMatch(proof -> each.trust().keys().contains(Encoding.text(proof.key()))))
                 .findFirst()
                 .or(() -> credentials.tokens().stream().findFirst());
-        token.map(Token::trust).orElse(credentials.trust())
+        token.map(Token::trust)
+                .orElse(credentials.trust())
                 .verify(server, proofs, Handshake.statement(Handshake.SERVER, greeting, challenge, server, client));
 
         byte[] statement = Handshake.statement(Handshake.CLIENT, greeting, challenge, server, client);
-        List<Handshake.Proof> own = token.stream().map(each -> each.key().prove(statement)).toList();
+        List<Handshake.Proof> own =
+                token.stream().map(each -> each.key().prove(statement)).toList();
         byte[] refusal = exchange(socket, Handshake.frame(new byte[0], own));
         if (refusal.length > 0) {
             throw RumorException.failed("the node refused this client: " + new String(refusal, StandardCharsets.UTF_8));
@@ -119,7 +127,8 @@ final class TlsSocket {
     private static SSLContext context(CertifiedKey own) throws IOException {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(own == null ? null : keyManagers(own), new TrustManager[] {ANY_CERTIFICATE}, new SecureRandom());
+            context.init(
+                    own == null ? null : keyManagers(own), new TrustManager[] {ANY_CERTIFICATE}, new SecureRandom());
             return context;
         } catch (GeneralSecurityException e) {
             throw RumorException.failed("cannot use TLS: " + e.getMessage());

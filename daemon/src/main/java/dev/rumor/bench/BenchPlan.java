@@ -20,7 +20,8 @@ public record BenchPlan(
         Duration duration,
         int rounds,
         List<LoadType> loads,
-        boolean disk, boolean security) {
+        boolean disk,
+        boolean security) {
 
     /// Each record begins with its id and the time when it was sent.
     public static final int MIN_PAYLOAD = 16;

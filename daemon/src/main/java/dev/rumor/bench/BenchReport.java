@@ -77,7 +77,11 @@ public final class BenchReport {
     public void printResults(List<Round> rounds, Output out) {
         Table table = new Table();
         for (LoadType load : plan.loads()) {
-            table.row(load.name(), plan.security() ? "SECURED" : "RUMOR", plan.security() ? "INSECURE" : load.reference, "RATIO");
+            table.row(
+                    load.name(),
+                    plan.security() ? "SECURED" : "RUMOR",
+                    plan.security() ? "INSECURE" : load.reference,
+                    "RATIO");
             for (Metric each : Metric.of(load)) {
                 table.row(
                         each.label,
@@ -88,7 +92,8 @@ public final class BenchReport {
         }
         table.print(out);
         out.println("");
-        out.println("Median of the rounds (smallest-largest). Ratio: " + (plan.security() ? "secured divided by insecure." : "Rumor divided by the other program."));
+        out.println("Median of the rounds (smallest-largest). Ratio: "
+                + (plan.security() ? "secured divided by insecure." : "Rumor divided by the other program."));
         if (!plan.clusterLoads().isEmpty()) {
             out.println("Each record arrived exactly once at each node, in the order of its origin.");
         }

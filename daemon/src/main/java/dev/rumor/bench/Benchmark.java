@@ -54,7 +54,8 @@ public final class Benchmark {
         Round round = new Round(new EnumMap<>(Metric.class), new EnumMap<>(Metric.class));
         if (!plan.clusterLoads().isEmpty()) {
             round.rumor().putAll(measure(rumor, name + ": Rumor, "));
-            round.reference().putAll(measure(netty, name + (plan.security() ? ": without security, " : ": bare Netty, ")));
+            round.reference()
+                    .putAll(measure(netty, name + (plan.security() ? ": without security, " : ": bare Netty, ")));
         }
         if (plan.loads().contains(LoadType.KEYS)) {
             measureKeys(round, name + ": keys, ");

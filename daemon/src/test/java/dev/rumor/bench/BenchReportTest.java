@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 
 class BenchReportTest {
 
-    private static final BenchPlan PLAN =
-            new BenchPlan(5, 64, 100, Duration.ofSeconds(1), Duration.ofSeconds(4), 3, List.of(LoadType.FLOOD), false, false);
+    private static final BenchPlan PLAN = new BenchPlan(
+            5, 64, 100, Duration.ofSeconds(1), Duration.ofSeconds(4), 3, List.of(LoadType.FLOOD), false, false);
     private static final List<Round> ROUNDS =
             List.of(round(400_000, 1_000_000, 0), round(500_000, 1_000_000, 0), round(600_000, 2_000_000, 0));
 

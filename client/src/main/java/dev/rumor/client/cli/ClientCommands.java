@@ -26,7 +26,7 @@ public final class ClientCommands {
         commands.put("evict", () -> new EvictCommand(stdio).spec());
         commands.put("secret", () -> new SecretCommand(stdio).spec());
         commands.put("token", () -> new TokenCommand(stdio, System.getenv()).spec());
-return commands;
+        return commands;
     }
 
     private ClientCommands() {}

@@ -1,14 +1,14 @@
 package dev.rumor.client.cli;
 
-import dev.rumor.client.security.Token;
-import dev.rumor.client.Credentials;
 import dev.rumor.client.Address;
-import java.util.LinkedHashSet;
-import java.util.Set;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.List;
+import dev.rumor.client.Credentials;
+import dev.rumor.client.security.Token;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import picocli.CommandLine.Model.OptionSpec;
 
 /// The options that identify a client. Their names differ from those of the daemon, because both can run in the same
@@ -30,14 +30,21 @@ final class CredentialOptions {
     }
 
     void addTo(CommandBuilder command) {
-        add(command, "--token-file", TOKEN, "The token of this client, see 'rumor token'. Not needed if you can read the node's data directory.");
+        add(
+                command,
+                "--token-file",
+                TOKEN,
+                "The token of this client, see 'rumor token'. Not needed if you can read the node's data directory.");
         add(command, "--client-cert", CERTIFICATE, "The certificate of this client, instead of a token.");
         add(command, "--client-key", KEY, "The private key for --client-cert.");
         add(command, "--client-ca", AUTHORITY, "The authorities of the nodes, for --client-cert.");
     }
 
     private void add(CommandBuilder command, String name, String variable, String description) {
-        command.option(OptionSpec.builder(name).paramLabel("FILE").description(description + " Default: $" + variable + "."), text -> text, value -> chosen.put(variable, value));
+        command.option(
+                OptionSpec.builder(name).paramLabel("FILE").description(description + " Default: $" + variable + "."),
+                text -> text,
+                value -> chosen.put(variable, value));
     }
 
     /// One kind of credentials on the command line overrides the other kind in the environment.
@@ -54,7 +61,8 @@ final class CredentialOptions {
         List<String> files = List.of(value(CERTIFICATE), value(KEY), value(AUTHORITY));
         if (!String.join("", files).isEmpty()) {
             if (hasToken || files.contains("")) {
-                throw new IllegalArgumentException("use either --token-file, or all of --client-cert, --client-key and --client-ca");
+                throw new IllegalArgumentException(
+                        "use either --token-file, or all of --client-cert, --client-key and --client-ca");
             }
             return Credentials.certificate(Path.of(files.get(0)), Path.of(files.get(1)), Path.of(files.get(2)));
         }
@@ -68,7 +76,8 @@ final class CredentialOptions {
     /// The nodes to use if the user names none. A secured node often listens on an address other than 127.0.0.1.
     List<Address> localNodes(Address standard) {
         List<Token> local = LocalTokens.find(environment);
-        if (local.size() == 1 && !environment.getOrDefault(LocalTokens.DATA_DIR_VARIABLE, "").isEmpty()) {
+        if (local.size() == 1
+                && !environment.getOrDefault(LocalTokens.DATA_DIR_VARIABLE, "").isEmpty()) {
             return List.of(local.get(0).node().orElse(standard));
         }
         Set<Address> addresses = new LinkedHashSet<>(List.of(standard));
@@ -81,6 +90,7 @@ final class CredentialOptions {
 
     /// The environment in which another client command uses the same credentials.
     Map<String, String> environment() {
-        return Map.of(TOKEN, value(TOKEN), CERTIFICATE, value(CERTIFICATE), KEY, value(KEY), AUTHORITY, value(AUTHORITY));
+        return Map.of(
+                TOKEN, value(TOKEN), CERTIFICATE, value(CERTIFICATE), KEY, value(KEY), AUTHORITY, value(AUTHORITY));
     }
 }

@@ -22,16 +22,17 @@ public final class EvictCommand implements Callable<Integer> {
                 + "disconnected.",
         "",
         "With security, use an admin token from the access file. With the local token or a certificate, repeat the "
- + "command on a majority of the other members.",
- "",
- "With --json, prints an object with the key evicted (the name), and needs_majority if you must repeat it.",
+                + "command on a majority of the other members.",
+        "",
+        "With --json, prints an object with the key evicted (the name), and needs_majority if you must repeat it.",
         ""
     };
 
-    private static final String NEEDS_MAJORITY = " is not yet evicted on all members: repeat this command on a majority of the other members,"
- + " or use --token-file with an admin token from the access file";
+    private static final String NEEDS_MAJORITY =
+            " is not yet evicted on all members: repeat this command on a majority of the other members,"
+                    + " or use --token-file with an admin token from the access file";
 
-private CommandSpec spec;
+    private CommandSpec spec;
     private String name;
     private boolean force;
     private boolean yes;

@@ -1,15 +1,12 @@
 package dev.rumor.client.cli;
 
-import java.util.HashMap;
-import dev.rumor.client.Credentials;
 import dev.rumor.client.Address;
 import dev.rumor.client.ConnectOptions;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.text.Quantity;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -22,7 +19,7 @@ import picocli.CommandLine.ParameterException;
 final class NodeOptions {
 
     private static final String VARIABLE = "RUMOR_NODE";
-    
+
     private static final Address DEFAULT = new Address("127.0.0.1", Address.DEFAULT_PORT);
 
     /// Picocli collects the values, because the option can be repeated.
@@ -43,8 +40,7 @@ final class NodeOptions {
     /// Adds these options after the command's own options.
     CommandSpec addTo(CommandBuilder command) {
         credentials.addTo(command.option(nodes));
- spec = command
-                .option(
+        spec = command.option(
                         OptionSpec.builder("--timeout")
                                 .paramLabel("DURATION")
                                 .defaultValue("10s")
@@ -70,18 +66,18 @@ final class NodeOptions {
     }
 
     ConnectOptions options() {
- try {
- return new ConnectOptions(timeout, credentials.credentials());
- } catch (IllegalArgumentException invalid) {
- throw new ParameterException(spec.commandLine(), invalid.getMessage());
- }
-}
+        try {
+            return new ConnectOptions(timeout, credentials.credentials());
+        } catch (IllegalArgumentException invalid) {
+            throw new ParameterException(spec.commandLine(), invalid.getMessage());
+        }
+    }
 
     /// The environment in which another client command uses the same node.
     Map<String, String> environment() {
         Map<String, String> all = new HashMap<>(credentials.environment());
- all.put(VARIABLE, addresses().stream().map(Address::toString).collect(Collectors.joining(",")));
- return all;
+        all.put(VARIABLE, addresses().stream().map(Address::toString).collect(Collectors.joining(",")));
+        return all;
     }
 
     Duration timeout() {

@@ -1,19 +1,19 @@
 package dev.rumor.client.cli;
 
-import dev.rumor.client.security.Rights;
-import dev.rumor.client.security.CredentialFiles;
-import dev.rumor.client.security.ClusterSecrets;
-import dev.rumor.client.security.Certificates;
-import dev.rumor.client.security.Token;
 import dev.rumor.client.RumorException;
-import java.util.concurrent.Callable;
-import java.util.Map;
-import java.util.List;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
+import dev.rumor.client.security.Certificates;
+import dev.rumor.client.security.ClusterSecrets;
+import dev.rumor.client.security.CredentialFiles;
+import dev.rumor.client.security.Rights;
+import dev.rumor.client.security.Token;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.io.IOException;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
@@ -55,13 +55,37 @@ final class TokenCommand implements Callable<Integer> {
     CommandSpec spec() {
         spec = new CommandBuilder("token", this, DESCRIPTION)
                 .option(option("--as", "NAME", "Name of the client."), Rights::parseName, value -> name = value)
-                .option(option("--allow", "RIGHTS", "Any of: write TOPIC, read TOPIC, set PREFIX, get PREFIX, metrics, admin."), TokenCommand::parseRights, value -> rights = value)
-                .option(option("--access-file", "FILE", "Add the client to this file."), Path::of, value -> accessFile = value)
-                .option(option("--secret-file", "FILE", "The secret of the cluster. Default: $RUMOR_SECRET_FILE."), text -> text, value -> secretFile = value)
-                .option(option("--tls-ca", "FILE", "The authorities of the cluster. Default: $RUMOR_TLS_CA."), text -> text, value -> authorities = value)
-                .option(option("--cluster", "NAME", "The cluster, for --tls-ca. Default: $RUMOR_CLUSTER, or default."), text -> text, value -> cluster = value)
-                .option(option("--renew", "FILE", "Update this token file for a new secret or authority. The id of the token "
- + "remains the same."), Path::of, value -> renewed = value)
+                .option(
+                        option(
+                                "--allow",
+                                "RIGHTS",
+                                "Any of: write TOPIC, read TOPIC, set PREFIX, get PREFIX, metrics, admin."),
+                        TokenCommand::parseRights,
+                        value -> rights = value)
+                .option(
+                        option("--access-file", "FILE", "Add the client to this file."),
+                        Path::of,
+                        value -> accessFile = value)
+                .option(
+                        option("--secret-file", "FILE", "The secret of the cluster. Default: $RUMOR_SECRET_FILE."),
+                        text -> text,
+                        value -> secretFile = value)
+                .option(
+                        option("--tls-ca", "FILE", "The authorities of the cluster. Default: $RUMOR_TLS_CA."),
+                        text -> text,
+                        value -> authorities = value)
+                .option(
+                        option("--cluster", "NAME", "The cluster, for --tls-ca. Default: $RUMOR_CLUSTER, or default."),
+                        text -> text,
+                        value -> cluster = value)
+                .option(
+                        option(
+                                "--renew",
+                                "FILE",
+                                "Update this token file for a new secret or authority. The id of the token "
+                                        + "remains the same."),
+                        Path::of,
+                        value -> renewed = value)
                 .spec();
         return spec;
     }
@@ -82,7 +106,8 @@ final class TokenCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (renewed == null ? name == null : name != null || rights != null || accessFile != null) {
-            throw new ParameterException(spec.commandLine(), "use either --as NAME, or --renew FILE without --allow and --access-file");
+            throw new ParameterException(
+                    spec.commandLine(), "use either --as NAME, or --renew FILE without --allow and --access-file");
         }
         try {
             if (renewed == null) {
@@ -102,11 +127,13 @@ final class TokenCommand implements Callable<Integer> {
             authorities = environment.get("RUMOR_TLS_CA");
         }
         if ((secretFile == null) == (authorities == null)) {
-            throw new ParameterException(spec.commandLine(), "use either --secret-file or --tls-ca, as for the daemons");
+            throw new ParameterException(
+                    spec.commandLine(), "use either --secret-file or --tls-ca, as for the daemons");
         }
         return secretFile != null
                 ? Token.Trust.ofKeys(ClusterSecrets.read(Path.of(secretFile)).publicKeys())
-                : new Token.Trust(List.of(), Certificates.read(Path.of(authorities)), cluster == null ? defaultCluster : cluster);
+                : new Token.Trust(
+                        List.of(), Certificates.read(Path.of(authorities)), cluster == null ? defaultCluster : cluster);
     }
 
     private void create() throws IOException {
@@ -135,7 +162,8 @@ final class TokenCommand implements Callable<Integer> {
     private void renew() throws IOException {
         Token token = Token.read(renewed);
         String previous = token.trust().cluster();
-        String text = token.withTrust(trust(previous.isEmpty() ? "default" : previous)).encode();
+        String text = token.withTrust(trust(previous.isEmpty() ? "default" : previous))
+                .encode();
         try {
             Path file = renewed.toRealPath();
             Path copy = file.resolveSibling(file.getFileName() + ".new");

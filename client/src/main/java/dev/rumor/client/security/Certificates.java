@@ -1,32 +1,33 @@
 package dev.rumor.client.security;
 
-import javax.net.ssl.SSLPeerUnverifiedException;
-import javax.net.ssl.SSLSession;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+/// Reads and checks X.509 certificates. A certificate names its owner with a URI among its subject alternative
+/// names: `rumor://CLUSTER/node/NAME` or `rumor://CLUSTER/client/NAME`.
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.cert.CertPathValidator;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.PKIXParameters;
+import java.security.cert.TrustAnchor;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Date;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.Comparator;
-import java.util.Collection;
-import java.util.Date;
-import java.util.Base64;
-import java.util.ArrayList;
-import java.util.List;
-import java.time.Instant;
-import java.security.cert.TrustAnchor;
-import java.security.cert.PKIXParameters;
-import java.security.cert.CertPathValidator;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
-import java.security.cert.Certificate;
-import java.security.cert.X509Certificate;
-import java.security.GeneralSecurityException;
-import java.nio.file.Path;
-import java.io.ByteArrayOutputStream;
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-/// Reads and checks X.509 certificates. A certificate names its owner with a URI among its subject alternative
-/// names: `rumor://CLUSTER/node/NAME` or `rumor://CLUSTER/client/NAME`.
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
+
 public final class Certificates {
 
     public static final String NODE = "node";
@@ -34,7 +35,8 @@ public final class Certificates {
 
     private static final Integer URI_TYPE = 6;
     private static final Pattern URI = Pattern.compile("rumor://([\\w.-]{1,64})/(node|client)/([\\w.-]{1,64})");
-    private static final Pattern PEM = Pattern.compile("-----BEGIN CERTIFICATE-----([^-]*)(-----END CERTIFICATE-----)?");
+    private static final Pattern PEM =
+            Pattern.compile("-----BEGIN CERTIFICATE-----([^-]*)(-----END CERTIFICATE-----)?");
 
     /// @param role [#NODE] or [#CLIENT]
     public record Owner(String cluster, String role, String name) {
@@ -64,7 +66,9 @@ public final class Certificates {
     }
 
     public static List<X509Certificate> decode(byte[] bytes) throws CertificateException {
-        return CertificateFactory.getInstance("X.509").generateCertificates(new ByteArrayInputStream(bytes)).stream().map(X509Certificate.class::cast).toList();
+        return CertificateFactory.getInstance("X.509").generateCertificates(new ByteArrayInputStream(bytes)).stream()
+                .map(X509Certificate.class::cast)
+                .toList();
     }
 
     public static byte[] encode(List<X509Certificate> certificates) {
@@ -82,7 +86,9 @@ public final class Certificates {
     /// The certificates of the other side; empty if it has sent none.
     public static List<X509Certificate> remote(SSLSession session) {
         try {
-            return Stream.of(session.getPeerCertificates()).map(X509Certificate.class::cast).toList();
+            return Stream.of(session.getPeerCertificates())
+                    .map(X509Certificate.class::cast)
+                    .toList();
         } catch (SSLPeerUnverifiedException none) {
             return List.of();
         }
@@ -91,7 +97,9 @@ public final class Certificates {
     /// The certificates that this side has sent.
     public static List<X509Certificate> local(SSLSession session) {
         Certificate[] chain = session.getLocalCertificates();
-        return chain == null ? List.of() : Stream.of(chain).map(X509Certificate.class::cast).toList();
+        return chain == null
+                ? List.of()
+                : Stream.of(chain).map(X509Certificate.class::cast).toList();
     }
 
     /// Returns the owner that a certificate names, without checking the signature.
@@ -99,7 +107,8 @@ public final class Certificates {
     /// @throws CertificateException unless it names exactly one owner, so that a node is never a client too
     public static Owner owner(X509Certificate certificate) throws CertificateException {
         Collection<List<?>> names = certificate.getSubjectAlternativeNames();
-        List<Owner> owners = Stream.ofNullable(names).flatMap(Collection::stream)
+        List<Owner> owners = Stream.ofNullable(names)
+                .flatMap(Collection::stream)
                 .filter(each -> URI_TYPE.equals(each.get(0)))
                 .map(each -> URI.matcher(each.get(1).toString()))
                 .filter(Matcher::matches)
@@ -116,28 +125,38 @@ public final class Certificates {
     ///
     /// @return the name of the owner
     /// @throws CertificateException with a sentence for the user
-    public static String verify(List<X509Certificate> chain, List<X509Certificate> authorities, Instant time, String cluster, String role) throws CertificateException {
+    public static String verify(
+            List<X509Certificate> chain, List<X509Certificate> authorities, Instant time, String cluster, String role)
+            throws CertificateException {
         if (chain.isEmpty()) {
             throw new CertificateException("the certificate is missing");
         }
         verifyChain(chain, authorities, time);
         Owner owner = owner(chain.get(0));
         if (!owner.cluster().equals(cluster) || !owner.role().equals(role)) {
-            throw new CertificateException("the certificate is for " + owner + ", not for a " + role + " of cluster '" + cluster + "'");
+            throw new CertificateException(
+                    "the certificate is for " + owner + ", not for a " + role + " of cluster '" + cluster + "'");
         }
         return owner.name();
     }
 
-    private static void verifyChain(List<X509Certificate> chain, List<X509Certificate> authorities, Instant time) throws CertificateException {
-        List<X509Certificate> path = Stream.concat(Stream.of(chain.get(0)), chain.stream().skip(1).takeWhile(each -> !authorities.contains(each))).toList();
+    private static void verifyChain(List<X509Certificate> chain, List<X509Certificate> authorities, Instant time)
+            throws CertificateException {
+        List<X509Certificate> path = Stream.concat(
+                        Stream.of(chain.get(0)), chain.stream().skip(1).takeWhile(each -> !authorities.contains(each)))
+                .toList();
         if (time.isBefore(validFrom(path)) || time.isAfter(validUntil(path))) {
-            throw new CertificateException("the certificate is valid only from " + validFrom(path) + " to " + validUntil(path));
+            throw new CertificateException(
+                    "the certificate is valid only from " + validFrom(path) + " to " + validUntil(path));
         }
         try {
-            PKIXParameters parameters = new PKIXParameters(authorities.stream().map(each -> new TrustAnchor(each, null)).collect(Collectors.toSet()));
+            PKIXParameters parameters = new PKIXParameters(authorities.stream()
+                    .map(each -> new TrustAnchor(each, null))
+                    .collect(Collectors.toSet()));
             parameters.setRevocationEnabled(false);
             parameters.setDate(Date.from(time));
-            CertPathValidator.getInstance("PKIX").validate(CertificateFactory.getInstance("X.509").generateCertPath(path), parameters);
+            CertPathValidator.getInstance("PKIX")
+                    .validate(CertificateFactory.getInstance("X.509").generateCertPath(path), parameters);
         } catch (GeneralSecurityException e) {
             throw new CertificateException("the certificate is not from a trusted authority", e);
         }
@@ -145,12 +164,18 @@ public final class Certificates {
 
     /// The first time at which all these certificates are valid.
     public static Instant validFrom(List<X509Certificate> chain) {
-        return chain.stream().map(each -> each.getNotBefore().toInstant()).max(Comparator.naturalOrder()).orElse(Instant.EPOCH);
+        return chain.stream()
+                .map(each -> each.getNotBefore().toInstant())
+                .max(Comparator.naturalOrder())
+                .orElse(Instant.EPOCH);
     }
 
     /// The time at which the first of these certificates expires.
     public static Instant validUntil(List<X509Certificate> chain) {
-        return chain.stream().map(each -> each.getNotAfter().toInstant()).min(Comparator.naturalOrder()).orElse(Instant.MAX);
+        return chain.stream()
+                .map(each -> each.getNotAfter().toInstant())
+                .min(Comparator.naturalOrder())
+                .orElse(Instant.MAX);
     }
 
     private Certificates() {}

@@ -1,20 +1,21 @@
 package dev.rumor.client.security;
 
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.Base64;
-import java.util.List;
-import java.security.cert.X509Certificate;
-import java.security.spec.PKCS8EncodedKeySpec;
-import java.security.Signature;
-import java.security.PrivateKey;
-import java.security.KeyFactory;
-import java.security.GeneralSecurityException;
-import java.nio.file.Path;
 import java.io.IOException;
 /// A private key for TLS and its certificate.
 ///
 /// @param chain the certificate of the key, followed by the certificates of intermediate authorities
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.PrivateKey;
+import java.security.Signature;
+import java.security.cert.X509Certificate;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.util.Base64;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
 public record CertifiedKey(PrivateKey key, List<X509Certificate> chain) {
 
     private static final Pattern PEM = Pattern.compile("-----BEGIN PRIVATE KEY-----([^-]*)-----END PRIVATE KEY-----");
@@ -30,7 +31,8 @@ public record CertifiedKey(PrivateKey key, List<X509Certificate> chain) {
         String mismatch = "the key " + keyFile + " does not belong to the certificate " + certificateFile;
         try {
             PrivateKey key = KeyFactory.getInstance(chain.get(0).getPublicKey().getAlgorithm())
-                    .generatePrivate(new PKCS8EncodedKeySpec(Base64.getMimeDecoder().decode(block.group(1))));
+                    .generatePrivate(
+                            new PKCS8EncodedKeySpec(Base64.getMimeDecoder().decode(block.group(1))));
             CertifiedKey result = new CertifiedKey(key, chain);
             byte[] sample = Encoding.hash("key check");
             if (!verify(chain.get(0), sample, result.sign(sample))) {
@@ -49,7 +51,8 @@ public record CertifiedKey(PrivateKey key, List<X509Certificate> chain) {
         return signer.sign();
     }
 
-    public static boolean verify(X509Certificate certificate, byte[] statement, byte[] signature) throws GeneralSecurityException {
+    public static boolean verify(X509Certificate certificate, byte[] statement, byte[] signature)
+            throws GeneralSecurityException {
         Signature verifier = algorithm(certificate);
         verifier.initVerify(certificate.getPublicKey());
         verifier.update(statement);
@@ -57,11 +60,12 @@ public record CertifiedKey(PrivateKey key, List<X509Certificate> chain) {
     }
 
     private static Signature algorithm(X509Certificate certificate) throws GeneralSecurityException {
-        return Signature.getInstance(switch (certificate.getPublicKey().getAlgorithm()) {
-            case "RSA" -> "SHA256withRSA";
-            case "EC" -> "SHA256withECDSA";
-            default -> "EdDSA";
-        });
+        return Signature.getInstance(
+                switch (certificate.getPublicKey().getAlgorithm()) {
+                    case "RSA" -> "SHA256withRSA";
+                    case "EC" -> "SHA256withECDSA";
+                    default -> "EdDSA";
+                });
     }
 
     /// Omits the key, so that it never appears in a log.

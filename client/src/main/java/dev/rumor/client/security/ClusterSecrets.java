@@ -1,12 +1,13 @@
 package dev.rumor.client.security;
 
-import java.util.List;
-import java.nio.file.Path;
 import java.io.IOException;
 /// The secret that the nodes of a cluster share. During a rotation, there are two.
 ///
 /// A secret is the source of an Ed25519 key. A node proves that it knows the secret with a signature, see
 /// [Handshake]. A [Token] contains only the public key, so a client can recognise a node but cannot pretend to be one.
+import java.nio.file.Path;
+import java.util.List;
+
 public final class ClusterSecrets {
 
     private static final int MAX_SECRETS = 2;
@@ -29,7 +30,11 @@ public final class ClusterSecrets {
     ///
     /// @throws IOException with a sentence for the user if the file cannot be read or has no valid secret
     public static ClusterSecrets read(Path file) throws IOException {
-        List<String> lines = CredentialFiles.read(file, "secret").lines().map(String::strip).filter(line -> !line.isEmpty()).toList();
+        List<String> lines = CredentialFiles.read(file, "secret")
+                .lines()
+                .map(String::strip)
+                .filter(line -> !line.isEmpty())
+                .toList();
         if (lines.isEmpty() || lines.size() > MAX_SECRETS) {
             throw new IOException("the secret file " + file + " has " + lines.size()
                     + " lines: it needs one secret, or two while you replace it");
@@ -45,10 +50,14 @@ public final class ClusterSecrets {
     }
 
     public List<byte[]> privateKeys() {
-        return secrets.stream().map(each -> Encoding.hash("cluster key", Encoding.utf8(each))).toList();
+        return secrets.stream()
+                .map(each -> Encoding.hash("cluster key", Encoding.utf8(each)))
+                .toList();
     }
 
     public List<String> publicKeys() {
-        return privateKeys().stream().map(each -> Encoding.text(new SigningKey(each).publicKey())).toList();
+        return privateKeys().stream()
+                .map(each -> Encoding.text(new SigningKey(each).publicKey()))
+                .toList();
     }
 }

@@ -1,13 +1,14 @@
 package dev.rumor.client.security;
 
-import java.nio.file.AccessDeniedException;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.charset.StandardCharsets;
-import java.io.InputStream;
 import java.io.IOException;
 /// Reads small text files with credentials.
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+
 public final class CredentialFiles {
 
     private static final int MAX_BYTES = 4 << 20;

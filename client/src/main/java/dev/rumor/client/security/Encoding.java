@@ -1,12 +1,13 @@
 package dev.rumor.client.security;
 
-import java.util.Base64;
-import java.security.SecureRandom;
-import java.security.MessageDigest;
-import java.security.GeneralSecurityException;
-import java.nio.charset.StandardCharsets;
 import java.nio.ByteBuffer;
 /// Hashes, random values, and their text form in files.
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.security.SecureRandom;
+import java.util.Base64;
+
 public final class Encoding {
 
     /// The size of keys, hashes and random values.
@@ -28,7 +29,8 @@ public final class Encoding {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
             digest.update(utf8("rumor " + purpose + "\n"));
             for (byte[] part : parts) {
-                digest.update(ByteBuffer.allocate(Integer.BYTES).putInt(part.length).array());
+                digest.update(
+                        ByteBuffer.allocate(Integer.BYTES).putInt(part.length).array());
                 digest.update(part);
             }
             return digest.digest();

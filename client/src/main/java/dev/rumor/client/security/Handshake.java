@@ -1,10 +1,5 @@
 package dev.rumor.client.security;
 
-import javax.net.ssl.SSLException;
-import java.util.Arrays;
-import java.util.ArrayList;
-import java.util.List;
-import java.security.cert.X509Certificate;
 import java.nio.ByteBuffer;
 /// The four messages that authenticate both sides of a TLS connection. Each message starts with its length in two
 /// bytes.
@@ -17,6 +12,12 @@ import java.nio.ByteBuffer;
 /// A proof is a signature over the role, both random values and both TLS certificates. A man in the middle has
 /// another certificate, so it cannot use the proofs that it receives. A node proves its identity key, and then the
 /// key of each secret. A client proves the key of its token, or nothing if it has a certificate.
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import javax.net.ssl.SSLException;
+
 public final class Handshake {
 
     public static final String TLS_VERSION = "TLSv1.3";
@@ -43,13 +44,17 @@ public final class Handshake {
 
         public static Proof decode(byte[] bytes, int start) {
             int middle = start + Encoding.KEY_BYTES;
-            return new Proof(Arrays.copyOfRange(bytes, start, middle), Arrays.copyOfRange(bytes, middle, start + PROOF_BYTES));
+            return new Proof(
+                    Arrays.copyOfRange(bytes, start, middle), Arrays.copyOfRange(bytes, middle, start + PROOF_BYTES));
         }
     }
 
     /// The first message.
     public static byte[] greeting(byte role) {
-        return ByteBuffer.allocate(1 + Encoding.KEY_BYTES).put(role).put(Encoding.random()).array();
+        return ByteBuffer.allocate(1 + Encoding.KEY_BYTES)
+                .put(role)
+                .put(Encoding.random())
+                .array();
     }
 
     /// The bytes that the side with this role signs.
@@ -57,7 +62,8 @@ public final class Handshake {
     /// @param challenge the random bytes of the second message
     /// @param server the certificates of the node that has accepted the connection
     /// @param client the certificates of the other side; may be empty
-    public static byte[] statement(byte role, byte[] greeting, byte[] challenge, List<X509Certificate> server, List<X509Certificate> client) {
+    public static byte[] statement(
+            byte role, byte[] greeting, byte[] challenge, List<X509Certificate> server, List<X509Certificate> client) {
         return Encoding.hash("handshake", new byte[] {role}, greeting, challenge, first(server), first(client));
     }
 
@@ -68,7 +74,8 @@ public final class Handshake {
     /// Encodes a message with its length.
     public static byte[] frame(byte[] start, List<Proof> proofs) {
         int size = start.length + proofs.size() * PROOF_BYTES;
-        ByteBuffer frame = ByteBuffer.allocate(Short.BYTES + size).putShort((short) size).put(start);
+        ByteBuffer frame =
+                ByteBuffer.allocate(Short.BYTES + size).putShort((short) size).put(start);
         proofs.forEach(each -> frame.put(each.encode()));
         return frame.array();
     }

@@ -1,17 +1,18 @@
 package dev.rumor.client.security;
 
-import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyEvent;
-import java.util.stream.Stream;
-import java.util.Locale;
-import java.util.Optional;
+import dev.rumor.client.protocol.KeyBatch;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.Iterator;
 /// The operations that a client may use. Every known client may also query the status, the members and receipts.
 ///
 /// @param name the name of the client
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
 public record Rights(String name, List<Rule> rules) {
 
     /// The rights of all clients of a node without security.
@@ -55,8 +56,11 @@ public record Rights(String name, List<Rule> rules) {
         List<Rule> rules = new ArrayList<>();
         for (Iterator<String> rest = words.iterator(); rest.hasNext(); ) {
             String word = rest.next();
-            Action action = Stream.of(Action.values()).filter(each -> each.toString().equals(word)).findFirst()
-                    .orElseThrow(() -> new IllegalArgumentException("unknown right: use write TOPIC, read TOPIC, set PREFIX, get PREFIX, metrics or admin"));
+            Action action = Stream.of(Action.values())
+                    .filter(each -> each.toString().equals(word))
+                    .findFirst()
+                    .orElseThrow(() -> new IllegalArgumentException(
+                            "unknown right: use write TOPIC, read TOPIC, set PREFIX, get PREFIX, metrics or admin"));
             if (action == Action.METRICS || action == Action.ADMIN) {
                 rules.add(new Rule(action, "", true));
             } else if (rest.hasNext()) {
@@ -97,7 +101,9 @@ public record Rights(String name, List<Rule> rules) {
         return allows(action, subject)
                 ? Optional.empty()
                 : Optional.of("permission denied: client '" + name + "' lacks the right '" + action + "'"
-                        + (subject.isEmpty() ? "" : " for '" + subject.substring(0, Math.min(subject.length(), 512)) + "'"));
+                        + (subject.isEmpty()
+                                ? ""
+                                : " for '" + subject.substring(0, Math.min(subject.length(), 512)) + "'"));
     }
 
     /// A read of all topics needs the right for at least one topic. Filter the records with [#mayRead].
@@ -111,12 +117,16 @@ public record Rights(String name, List<Rule> rules) {
     }
 
     private Optional<String> prefixDenial(Action action, String prefix) {
-        return rules.stream().anyMatch(each -> each.action() == action && each.text().startsWith(prefix)) ? Optional.empty() : denial(action, prefix);
+        return rules.stream()
+                        .anyMatch(each -> each.action() == action && each.text().startsWith(prefix))
+                ? Optional.empty()
+                : denial(action, prefix);
     }
 
     /// A change with a condition also needs the right `get`, because its result depends on the current value.
     public Optional<String> changeDenial(KeyChange change) {
-        return denial(Action.SET, change.key()).or(() -> change.expected().flatMap(expected -> denial(Action.GET, change.key())));
+        return denial(Action.SET, change.key())
+                .or(() -> change.expected().flatMap(expected -> denial(Action.GET, change.key())));
     }
 
     public boolean mayRead(String topic) {
@@ -125,7 +135,9 @@ public record Rights(String name, List<Rule> rules) {
 
     /// Removes the events of keys that the client may not get.
     public KeyBatch filter(KeyBatch batch) {
-        return allows(Action.GET, "") ? batch : new KeyBatch(batch.events().stream().filter(this::maySee).toList(), batch.isLast());
+        return allows(Action.GET, "")
+                ? batch
+                : new KeyBatch(batch.events().stream().filter(this::maySee).toList(), batch.isLast());
     }
 
     private boolean maySee(KeyEvent event) {

@@ -1,17 +1,18 @@
 package dev.rumor.client.security;
 
-import java.util.Arrays;
-import java.security.spec.X509EncodedKeySpec;
-import java.security.spec.NamedParameterSpec;
-import java.security.interfaces.EdECPrivateKey;
-import java.security.Signature;
-import java.security.KeyFactory;
-import java.security.KeyPairGenerator;
-import java.security.KeyPair;
-import java.security.SecureRandom;
-import java.security.GeneralSecurityException;
 import java.nio.ByteBuffer;
 /// An Ed25519 key of a client. Nodes sign much more often, and use a faster library.
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.SecureRandom;
+import java.security.Signature;
+import java.security.interfaces.EdECPrivateKey;
+import java.security.spec.NamedParameterSpec;
+import java.security.spec.X509EncodedKeySpec;
+import java.util.Arrays;
+
 public final class SigningKey {
 
     public static final int SIGNATURE_BYTES = 64;
@@ -70,7 +71,10 @@ public final class SigningKey {
     }
 
     static boolean verify(Handshake.Proof proof, byte[] statement) {
-        byte[] encoded = ByteBuffer.allocate(PREFIX.length + proof.key().length).put(PREFIX).put(proof.key()).array();
+        byte[] encoded = ByteBuffer.allocate(PREFIX.length + proof.key().length)
+                .put(PREFIX)
+                .put(proof.key())
+                .array();
         try {
             Signature verifier = Signature.getInstance(ALGORITHM);
             verifier.initVerify(KeyFactory.getInstance(ALGORITHM).generatePublic(new X509EncodedKeySpec(encoded)));

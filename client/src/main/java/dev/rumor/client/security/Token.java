@@ -1,20 +1,21 @@
 package dev.rumor.client.security;
 
 import dev.rumor.client.Address;
-import java.util.stream.Stream;
-import java.util.Base64;
-import java.util.Optional;
-import java.util.ArrayList;
-import java.util.List;
-import java.time.Instant;
-import java.security.cert.CertificateException;
-import java.security.cert.X509Certificate;
-import java.nio.file.Path;
 import java.io.IOException;
 /// The content of a token file: the private key of a client, and the data with which the client recognises nodes.
 ///
 /// The key never leaves the client. HTTP clients send the [#bearer] value, which is a hash of the key. Nodes store
 /// only the [#id].
+import java.nio.file.Path;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
 public final class Token {
 
     /// The file in the data directory with an admin token that only this node accepts.
@@ -32,10 +33,13 @@ public final class Token {
         }
 
         /// @throws CertificateException with a sentence for the user if the node is not trusted
-        public void verify(List<X509Certificate> chain, List<Handshake.Proof> proofs, byte[] statement) throws CertificateException {
+        public void verify(List<X509Certificate> chain, List<Handshake.Proof> proofs, byte[] statement)
+                throws CertificateException {
             if (!authorities.isEmpty()) {
                 Certificates.verify(chain, authorities, Instant.now(), cluster, Certificates.NODE);
-            } else if (proofs.stream().noneMatch(each -> keys.contains(Encoding.text(each.key())) && SigningKey.verify(each, statement))) {
+            } else if (proofs.stream()
+                    .noneMatch(
+                            each -> keys.contains(Encoding.text(each.key())) && SigningKey.verify(each, statement))) {
                 throw new CertificateException("the token is for another cluster or node; if the secret was replaced,"
                         + " use 'rumor token --renew'");
             }
@@ -77,7 +81,9 @@ public final class Token {
     }
 
     private static Stream<String> values(List<String> lines, String field) {
-        return lines.stream().filter(line -> line.startsWith(field + " ")).map(line -> line.substring(field.length()).strip());
+        return lines.stream()
+                .filter(line -> line.startsWith(field + " "))
+                .map(line -> line.substring(field.length()).strip());
     }
 
     private static String value(List<String> lines, String field) {

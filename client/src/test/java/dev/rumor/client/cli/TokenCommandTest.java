@@ -1,16 +1,17 @@
 package dev.rumor.client.cli;
 
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rumor.client.Address;
 import dev.rumor.client.security.ClusterSecrets;
 import dev.rumor.client.security.Token;
-import dev.rumor.client.Address;
-import java.util.Map;
-import java.util.List;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.io.IOException;
-import static org.assertj.core.api.Assertions.assertThat;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class TokenCommandTest {
 
@@ -22,14 +23,18 @@ class TokenCommandTest {
         String old = ClusterSecrets.generate();
         Path secret = Files.writeString(directory.resolve("secret"), old);
         Path access = Files.writeString(directory.resolve("access"), "ops admin");
-        String text = Cli.run("token", "--as=web", "--allow=read *", "--secret-file=" + secret, "--access-file=" + access).out();
+        String text = Cli.run(
+                        "token", "--as=web", "--allow=read *", "--secret-file=" + secret, "--access-file=" + access)
+                .out();
         Path file = Files.writeString(directory.resolve("web.token"), text);
         Token token = Token.read(file);
         assertThat(text).doesNotContain(old);
         assertThat(Files.readAllLines(access)).containsExactly("ops admin", "web read *", "web token " + token.id());
 
         Files.write(secret, List.of(old, ClusterSecrets.generate()));
-        assertThat(Cli.run("token", "--renew=" + file, "--secret-file=" + secret).err()).isEmpty();
+        assertThat(Cli.run("token", "--renew=" + file, "--secret-file=" + secret)
+                        .err())
+                .isEmpty();
         assertThat(Token.read(file).id()).isEqualTo(token.id());
         assertThat(Token.read(file).trust().keys()).hasSize(2);
     }
@@ -48,7 +53,10 @@ class TokenCommandTest {
         Path data = Files.createDirectories(directory.resolve("rumor/default/n1"));
         Token token = Token.generate("local", Token.Trust.ofKeys(List.of())).withNode(node);
         Files.writeString(data.resolve(Token.LOCAL_FILE), token.encode());
-        assertThat(LocalTokens.find(Map.of("XDG_STATE_HOME", directory.toString()))).extracting(Token::id).contains(token.id());
-        assertThat(new CredentialOptions(Map.of("RUMOR_DATA_DIR", data.toString())).localNodes(standard)).containsExactly(node);
+        assertThat(LocalTokens.find(Map.of("XDG_STATE_HOME", directory.toString())))
+                .extracting(Token::id)
+                .contains(token.id());
+        assertThat(new CredentialOptions(Map.of("RUMOR_DATA_DIR", data.toString())).localNodes(standard))
+                .containsExactly(node);
     }
 }

@@ -1,6 +1,5 @@
 package dev.rumor.host;
 
-import java.util.function.Predicate;
 import dev.rumor.client.protocol.RecordBatch;
 import dev.rumor.host.ReaderPosition.Unread;
 import dev.rumor.protocol.log.Origin;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /// Reads all records after a cursor once, in the order of [RecordMerger]. With `follows`, it then continues with
 /// new records as they arrive.
@@ -51,11 +51,14 @@ public final class LogReader implements AutoCloseable {
     private boolean closed;
 
     LogReader(
-            Subscriptions subscriptions, ReaderPosition position, Predicate<String> topics, long limit, boolean follows) {
+            Subscriptions subscriptions,
+            ReaderPosition position,
+            Predicate<String> topics,
+            long limit,
+            boolean follows) {
         this.subscriptions = subscriptions;
         this.position = position;
-        this.merger = new RecordMerger(
-                position, record -> topics.test(record.topic()));
+        this.merger = new RecordMerger(position, record -> topics.test(record.topic()));
         this.follows = follows;
         this.remaining = limit;
         this.batch = new BatchBuilder(this::cursor, limit);

@@ -1,7 +1,7 @@
 package dev.rumor.host;
 
-import java.time.Instant;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -27,5 +27,6 @@ public record RunningNode(
         Supplier<CompletableFuture<NodeState>> state,
         Supplier<CompletableFuture<List<QueueLevel>>> queues,
         ScheduledExecutorService loop,
-        ToLongFunction<DropReason> dropCount, Supplier<Optional<Instant>> certificateExpiry,
+        ToLongFunction<DropReason> dropCount,
+        Supplier<Optional<Instant>> certificateExpiry,
         CompletableFuture<Void> ended) {}

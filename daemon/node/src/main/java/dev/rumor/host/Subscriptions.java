@@ -1,6 +1,5 @@
 package dev.rumor.host;
 
-import java.util.function.Predicate;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.log.Origin;
@@ -17,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /// Opens the readers of a node at a cursor, and notifies them of new records.
 ///
@@ -64,14 +64,16 @@ public final class Subscriptions {
     }
 
     /// @param mayRead selects the topics that the client may read
-    public LogReader open(String from, Optional<String> topic, long limit, boolean follow, Predicate<String> mayRead) throws MalformedException {
+    public LogReader open(String from, Optional<String> topic, long limit, boolean follow, Predicate<String> mayRead)
+            throws MalformedException {
         ReaderPosition position = switch (from) {
             case "", FROM_START -> new ReaderPosition(logs.begins(), false);
             case FROM_NOW -> new ReaderPosition(logs.newest(), false);
             default -> new ReaderPosition(cursorCodec.decode(from), true);
         };
         logs.newest().forEach(position::extend);
-        LogReader reader = new LogReader(this, position, topic.map(only -> mayRead.and(only::equals)).orElse(mayRead), limit, follow);
+        LogReader reader = new LogReader(
+                this, position, topic.map(only -> mayRead.and(only::equals)).orElse(mayRead), limit, follow);
         if (!closed) {
             readers.add(reader);
             readers.forEach(LogReader::reduceMemory);

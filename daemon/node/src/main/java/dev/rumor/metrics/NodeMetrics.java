@@ -1,6 +1,5 @@
 package dev.rumor.metrics;
 
-import java.time.Instant;
 import dev.rumor.host.DropReason;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.host.QueueLevel.Unit;
@@ -16,6 +15,7 @@ import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -109,8 +109,12 @@ public final class NodeMetrics implements NodeObserver, MeterBinder {
         node.dataDir()
                 .ifPresent(directory -> meters.gauge(
                         "disk", "bytes", "Size of the files in the data directory.", () -> sizeOf(directory)));
-        meters.gauge("certificate.expiry.timestamp", "seconds", "Time at which the certificate of the node or of its authority expires; 0 without --tls-cert.", () -> node.certificateExpiry().get().orElse(Instant.EPOCH).getEpochSecond());
-poller = new StatusPoller(node, status, clock);
+        meters.gauge(
+                "certificate.expiry.timestamp",
+                "seconds",
+                "Time at which the certificate of the node or of its authority expires; 0 without --tls-cert.",
+                () -> node.certificateExpiry().get().orElse(Instant.EPOCH).getEpochSecond());
+        poller = new StatusPoller(node, status, clock);
         meters.gauge(
                 "loop.silence",
                 "seconds",

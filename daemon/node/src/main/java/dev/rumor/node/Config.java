@@ -1,24 +1,24 @@
 package dev.rumor.node;
 
-import dev.rumor.security.NodeSecurity;
-import java.util.stream.Stream;
-import java.util.ArrayList;
 import dev.rumor.client.Address;
 import dev.rumor.host.KeyValues;
 import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.Settings.Gossip;
 import dev.rumor.protocol.Settings.Retention;
 import dev.rumor.protocol.Settings.Tree;
+import dev.rumor.security.NodeSecurity;
 import dev.rumor.settings.ConfigSources;
 import dev.rumor.settings.Setting;
 import dev.rumor.state.Limits;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 
 /// The configuration of one node: a valid value for each setting. [NodeSettings] defines the settings.
@@ -57,7 +57,7 @@ public final class Config {
                 .ifPresent(path -> values.put(NodeSettings.DATA_DIR, path));
         Config config = new Config(values, name);
         config.checkSecurity();
- if (!config.isSecured()) {
+        if (!config.isSecured()) {
             config.checkOpenAddress(
                     config.get(NodeSettings.LISTEN), "use --secret-file to encrypt all connections, or use --insecure");
         }
@@ -65,7 +65,9 @@ public final class Config {
     }
 
     private void checkSecurity() {
-        long tlsFiles = Stream.of(NodeSettings.TLS_CERT, NodeSettings.TLS_KEY, NodeSettings.TLS_CA).filter(each -> find(each).isPresent()).count();
+        long tlsFiles = Stream.of(NodeSettings.TLS_CERT, NodeSettings.TLS_KEY, NodeSettings.TLS_CA)
+                .filter(each -> find(each).isPresent())
+                .count();
         if (tlsFiles > 0 && find(NodeSettings.SECRET_FILE).isPresent()) {
             throw new IllegalArgumentException("secret-file cannot be combined with tls-cert, tls-key and tls-ca");
         }
@@ -79,14 +81,16 @@ public final class Config {
 
     /// Whether the node has a secret or a certificate.
     public boolean isSecured() {
-        return find(NodeSettings.SECRET_FILE).isPresent() || find(NodeSettings.TLS_CERT).isPresent();
+        return find(NodeSettings.SECRET_FILE).isPresent()
+                || find(NodeSettings.TLS_CERT).isPresent();
     }
 
     /// Only for a node that [is secured][#isSecured].
     NodeSecurity.Options security() {
         NodeSecurity.Mode mode = find(NodeSettings.SECRET_FILE).isPresent()
                 ? new NodeSecurity.Secret(get(NodeSettings.SECRET_FILE))
-                : new NodeSecurity.Authority(get(NodeSettings.TLS_CERT), get(NodeSettings.TLS_KEY), get(NodeSettings.TLS_CA));
+                : new NodeSecurity.Authority(
+                        get(NodeSettings.TLS_CERT), get(NodeSettings.TLS_KEY), get(NodeSettings.TLS_CA));
         Address listen = get(NodeSettings.LISTEN);
         InetSocketAddress resolved = new InetSocketAddress(listen.host(), listen.port());
         List<String> hosts = new ArrayList<>(List.of("localhost", "127.0.0.1", "::1", name));
@@ -94,7 +98,8 @@ public final class Config {
         if (!resolved.isUnresolved()) {
             HostAddresses.advertised(listen, resolved).forEach(each -> hosts.add(each.host()));
         }
-        return new NodeSecurity.Options(name, get(NodeSettings.CLUSTER), mode, find(NodeSettings.ACCESS_FILE), dataDir(), hosts);
+        return new NodeSecurity.Options(
+                name, get(NodeSettings.CLUSTER), mode, find(NodeSettings.ACCESS_FILE), dataDir(), hosts);
     }
 
     private static long retainHard(ConfigSources sources) {

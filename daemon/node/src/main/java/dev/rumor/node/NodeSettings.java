@@ -59,15 +59,21 @@ public final class NodeSettings {
             "File with the secret of the cluster, see 'rumor secret'. The node encrypts its connections, and accepts"
                     + " only nodes that have the secret, and clients that have a token."));
 
-    public static final Setting<Path> TLS_CERT = NETWORK.add(file("tls-cert", "Certificate of this node in PEM format, with the subject alternative name"
- + " URI:rumor://CLUSTER/node/NAME. Use it with --tls-key and --tls-ca instead of --secret-file."));
+    public static final Setting<Path> TLS_CERT = NETWORK.add(file(
+            "tls-cert",
+            "Certificate of this node in PEM format, with the subject alternative name"
+                    + " URI:rumor://CLUSTER/node/NAME. Use it with --tls-key and --tls-ca instead of --secret-file."));
 
-    public static final Setting<Path> TLS_KEY = NETWORK.add(file("tls-key", "Private key for --tls-cert in PEM format (PKCS #8)."));
+    public static final Setting<Path> TLS_KEY =
+            NETWORK.add(file("tls-key", "Private key for --tls-cert in PEM format (PKCS #8)."));
 
-    public static final Setting<Path> TLS_CA = NETWORK.add(file("tls-ca", "Authorities that issue the certificates of nodes and clients, in PEM format."));
+    public static final Setting<Path> TLS_CA =
+            NETWORK.add(file("tls-ca", "Authorities that issue the certificates of nodes and clients, in PEM format."));
 
-    public static final Setting<Path> ACCESS_FILE = NETWORK.add(file("access-file", "File with the clients and their rights, see 'rumor token'. Without it, a node that uses security"
- + " accepts only the token in its data directory."));
+    public static final Setting<Path> ACCESS_FILE = NETWORK.add(file(
+            "access-file",
+            "File with the clients and their rights, see 'rumor token'. Without it, a node that uses security"
+                    + " accepts only the token in its data directory."));
 
     public static final Setting<Boolean> INSECURE = NETWORK.add(Setting.flag(
             "insecure",

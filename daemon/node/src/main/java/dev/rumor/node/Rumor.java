@@ -1,8 +1,5 @@
 package dev.rumor.node;
 
-import dev.rumor.client.security.Token;
-import java.nio.file.Files;
-import dev.rumor.security.NodeSecurity;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.Address;
 import dev.rumor.client.KeyChange;
@@ -17,6 +14,7 @@ import dev.rumor.client.RecordId;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.Status;
 import dev.rumor.client.Wait;
+import dev.rumor.client.security.Token;
 import dev.rumor.host.ApiMapper;
 import dev.rumor.host.Callback;
 import dev.rumor.host.KeyMapper;
@@ -27,12 +25,14 @@ import dev.rumor.host.RunningNode;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.log.Run;
+import dev.rumor.security.NodeSecurity;
 import dev.rumor.storage.DataDirectory;
 import dev.rumor.storage.DurableStore;
 import dev.rumor.storage.MemoryStore;
 import dev.rumor.storage.Store;
 import dev.rumor.tcp.TcpHost;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -108,7 +108,8 @@ public final class Rumor implements AutoCloseable {
                 host::state,
                 host::queues,
                 host.loop(),
-                host::dropCount, () -> host.security().flatMap(NodeSecurity::expiry),
+                host::dropCount,
+                () -> host.security().flatMap(NodeSecurity::expiry),
                 ended));
     }
 
@@ -135,10 +136,10 @@ public final class Rumor implements AutoCloseable {
         DataDirectory directory = DataDirectory.open(config.dataDir().get(), config.name());
         try {
             Config named = config.with(NodeSettings.NAME, nodeName(directory, config));
- if (!config.isSecured()) {
- // Otherwise, commands on this host would first try to connect with TLS.
- Files.deleteIfExists(directory.path().resolve(Token.LOCAL_FILE));
- }
+            if (!config.isSecured()) {
+                // Otherwise, commands on this host would first try to connect with TLS.
+                Files.deleteIfExists(directory.path().resolve(Token.LOCAL_FILE));
+            }
             BiFunction<Consumer<Event>, Executor, Store> store = (post, loop) ->
                     new DurableStore(directory, config.get(NodeSettings.RETAIN_BYTES), post, loop, observer);
             return new Rumor(named, startHost(named, store, observer, adjust), observer);

@@ -1,14 +1,7 @@
 package dev.rumor.security;
 
-import dev.rumor.client.security.Rights;
 import dev.rumor.client.security.CredentialFiles;
-import java.util.stream.Stream;
-import java.util.Optional;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.ArrayList;
-import java.util.List;
-import java.nio.file.Path;
+import dev.rumor.client.security.Rights;
 import java.io.IOException;
 /// The content of an access file. Each line has the name of a client, followed by rights or by the id of a token.
 ///
@@ -16,6 +9,14 @@ import java.io.IOException;
 /// billing  write orders.*  get billing/
 /// billing  token ID
 /// ```
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
 final class AccessRules {
 
     static final AccessRules NONE = new AccessRules();
@@ -31,13 +32,16 @@ final class AccessRules {
         AccessRules access = new AccessRules();
         List<String> lines = CredentialFiles.read(file, "access").lines().toList();
         for (int k = 0; k < lines.size(); k++) {
-            List<String> words = Stream.of(lines.get(k).strip().split("\\s+")).takeWhile(word -> !word.isEmpty() && !word.startsWith("#")).toList();
+            List<String> words = Stream.of(lines.get(k).strip().split("\\s+"))
+                    .takeWhile(word -> !word.isEmpty() && !word.startsWith("#"))
+                    .toList();
             try {
                 if (!words.isEmpty()) {
                     access.add(Rights.parseName(words.getFirst()), words.subList(1, words.size()));
                 }
             } catch (IllegalArgumentException invalid) {
-                throw new IOException("invalid access file " + file + ", line " + (k + 1) + ": " + invalid.getMessage(), invalid);
+                throw new IOException(
+                        "invalid access file " + file + ", line " + (k + 1) + ": " + invalid.getMessage(), invalid);
             }
         }
         access.rules.replaceAll((name, all) -> List.copyOf(all));

@@ -1,18 +1,19 @@
 package dev.rumor.security;
 
-import dev.rumor.client.security.Encoding;
 import dev.rumor.client.security.Certificates;
+import dev.rumor.client.security.Encoding;
 import dev.rumor.client.security.Handshake;
-import javax.net.ssl.SSLSession;
-import javax.net.ssl.SSLException;
-import java.util.function.Consumer;
-import java.util.Arrays;
-import java.util.Optional;
-import java.util.List;
-import java.time.Instant;
-import java.security.cert.X509Certificate;
 import java.nio.charset.StandardCharsets;
 /// A node's part of the [Handshake] on one connection.
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSession;
+
 public final class Authentication {
 
     private static final byte[] EMPTY = {};
@@ -60,7 +61,8 @@ public final class Authentication {
     }
 
     private void answerGreeting(byte[] message) throws SSLException {
-        if (message.length != 1 + Encoding.KEY_BYTES || message[0] != Handshake.PEER && message[0] != Handshake.CLIENT) {
+        if (message.length != 1 + Encoding.KEY_BYTES
+                || message[0] != Handshake.PEER && message[0] != Handshake.CLIENT) {
             throw Handshake.invalid();
         }
         greeting = message;

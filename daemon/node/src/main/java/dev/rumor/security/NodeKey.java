@@ -1,10 +1,10 @@
 package dev.rumor.security;
 
-import dev.rumor.client.security.Encoding;
 import dev.rumor.client.security.CredentialFiles;
+import dev.rumor.client.security.Encoding;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.io.IOException;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
 
 /// An Ed25519 key of a node. The identity key is independent of TLS, so it remains the same when secrets and
@@ -37,7 +37,8 @@ public final class NodeKey {
             return key;
         }
         String text = CredentialFiles.read(file, "key").strip();
-        String damaged = "the key file " + file + " is damaged: restore it, or evict this node and start it with an empty data directory";
+        String damaged = "the key file " + file
+                + " is damaged: restore it, or evict this node and start it with an empty data directory";
         try {
             NodeKey key = new NodeKey(Encoding.parseKey(text.split(" ")[0]));
             if (!key.encode().equals(text)) {

@@ -1,31 +1,32 @@
 package dev.rumor.security;
 
-import dev.rumor.client.security.Encoding;
-import dev.rumor.client.security.Rights;
-import dev.rumor.client.security.CertifiedKey;
-import dev.rumor.client.security.Certificates;
-import dev.rumor.client.security.Handshake;
-import dev.rumor.client.security.Token;
 import dev.rumor.client.Address;
+import dev.rumor.client.security.Certificates;
+import dev.rumor.client.security.CertifiedKey;
+import dev.rumor.client.security.Encoding;
+import dev.rumor.client.security.Handshake;
+import dev.rumor.client.security.Rights;
+import dev.rumor.client.security.Token;
 import io.netty.handler.ssl.SslContext;
-import org.slf4j.Logger;
-import javax.net.ssl.SSLSession;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Stream;
-import java.util.Comparator;
-import java.util.Arrays;
-import java.util.Optional;
-import java.util.ArrayList;
-import java.util.List;
-import java.time.Duration;
-import java.time.Instant;
-import java.security.cert.CertificateException;
-import java.security.cert.X509Certificate;
-import java.security.GeneralSecurityException;
-import java.nio.file.Path;
 import java.io.IOException;
 /// The credentials of one node, and its decisions about peers and clients. All methods can be called from any
 /// thread. Their results can change with each [#refresh].
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLSession;
+import org.slf4j.Logger;
+
 public final class NodeSecurity {
 
     /// With a secret, this file in the data directory contains the certificate of the HTTPS server.
@@ -44,7 +45,13 @@ public final class NodeSecurity {
 
     /// @param dataDir empty for an ephemeral node
     /// @param hosts the host names and IP addresses for a new self-signed HTTPS certificate
-    public record Options(String name, String cluster, Mode mode, Optional<Path> accessFile, Optional<Path> dataDir, List<String> hosts) {}
+    public record Options(
+            String name,
+            String cluster,
+            Mode mode,
+            Optional<Path> accessFile,
+            Optional<Path> dataDir,
+            List<String> hosts) {}
 
     private final Options options;
     private final NodeKey key;
@@ -63,15 +70,25 @@ public final class NodeSecurity {
         key = directory.isPresent() ? NodeKey.open(directory.get()) : NodeKey.generate();
         tls = switch (options.mode()) {
             case Secret(Path file) -> {
-                CertifiedKey https = directory.isPresent() ? SelfSigned.open(directory.get(), options.hosts()) : SelfSigned.generate(options.hosts());
+                CertifiedKey https = directory.isPresent()
+                        ? SelfSigned.open(directory.get(), options.hosts())
+                        : SelfSigned.generate(options.hosts());
                 yield new Reloaded<>(List.of(file), "secret", () -> TlsMaterial.ofSecret(file, https));
             }
-            case Authority files -> new Reloaded<>(List.of(files.certificate(), files.key(), files.authorities()), "TLS",
-                    () -> TlsMaterial.ofAuthority(files, options.cluster(), options.name(), key));
+            case Authority files ->
+                new Reloaded<>(
+                        List.of(files.certificate(), files.key(), files.authorities()),
+                        "TLS",
+                        () -> TlsMaterial.ofAuthority(files, options.cluster(), options.name(), key));
         };
-        access = new Reloaded<>(accessFile.stream().toList(), "access", () -> accessFile.isPresent() ? AccessRules.read(accessFile.get()) : AccessRules.NONE);
+        access = new Reloaded<>(
+                accessFile.stream().toList(),
+                "access",
+                () -> accessFile.isPresent() ? AccessRules.read(accessFile.get()) : AccessRules.NONE);
         Token.Trust self = Token.Trust.ofKeys(List.of(Encoding.text(key.publicKey())));
-        localToken = savedLocalToken().filter(saved -> saved.trust().equals(self)).orElseGet(() -> Token.generate(LOCAL.name(), self));
+        localToken = savedLocalToken()
+                .filter(saved -> saved.trust().equals(self))
+                .orElseGet(() -> Token.generate(LOCAL.name(), self));
         localKey = localToken.key().publicKey();
         localBearerHash = Token.bearerHash(localToken.bearer());
     }
@@ -113,7 +130,9 @@ public final class NodeSecurity {
     }
 
     List<Handshake.Proof> prove(byte[] statement) {
-        return Stream.concat(Stream.of(key), tls.get().secrets().stream()).map(each -> new Handshake.Proof(each.publicKey(), each.sign(statement))).toList();
+        return Stream.concat(Stream.of(key), tls.get().secrets().stream())
+                .map(each -> new Handshake.Proof(each.publicKey(), each.sign(statement)))
+                .toList();
     }
 
     /// An admin token that only this node accepts.
@@ -123,7 +142,9 @@ public final class NodeSecurity {
 
     private Optional<Token> savedLocalToken() {
         try {
-            return options.dataDir().isEmpty() ? Optional.empty() : Optional.of(Token.read(options.dataDir().get().resolve(Token.LOCAL_FILE)));
+            return options.dataDir().isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(Token.read(options.dataDir().get().resolve(Token.LOCAL_FILE)));
         } catch (IOException missingOrDamaged) {
             return Optional.empty();
         }
@@ -134,7 +155,8 @@ public final class NodeSecurity {
     /// @param address the address at which programs on this host reach the node
     public void saveLocalToken(Address address) throws IOException {
         String text = localToken.withNode(address).encode();
-        if (options.dataDir().isPresent() && !savedLocalToken().map(Token::encode).equals(Optional.of(text))) {
+        if (options.dataDir().isPresent()
+                && !savedLocalToken().map(Token::encode).equals(Optional.of(text))) {
             PrivateFiles.write(options.dataDir().get().resolve(Token.LOCAL_FILE), text);
         }
     }
@@ -144,13 +166,16 @@ public final class NodeSecurity {
     /// Whether a trusted authority has certified that this identity key belongs to this node of the cluster. Always
     /// true with a secret.
     public boolean isAdmitted(String name, byte[] identityKey, byte[] admission) {
-        return !hasAuthority() || Admission.isValid(admission, tls.get().authorities(), options.cluster(), name, identityKey);
+        return !hasAuthority()
+                || Admission.isValid(admission, tls.get().authorities(), options.cluster(), name, identityKey);
     }
 
     /// Whether an authenticated peer may use this name. Always true with a secret.
     public boolean mayUseName(Identity peer, String cluster, String name) {
         try {
-            return !hasAuthority() || Certificates.owner(peer.chain().getFirst()).equals(new Certificates.Owner(cluster, Certificates.NODE, name));
+            return !hasAuthority()
+                    || Certificates.owner(peer.chain().getFirst())
+                            .equals(new Certificates.Owner(cluster, Certificates.NODE, name));
         } catch (CertificateException invalid) {
             return false;
         }
@@ -165,7 +190,11 @@ public final class NodeSecurity {
             return false;
         }
         Handshake.Proof proof = Handshake.Proof.decode(approval, 0);
-        return access.get().ofKey(Encoding.text(proof.key())).filter(Rights::isAdmin).isPresent() && NodeKey.verify(proof.key(), statement, proof.signature());
+        return access.get()
+                        .ofKey(Encoding.text(proof.key()))
+                        .filter(Rights::isAdmin)
+                        .isPresent()
+                && NodeKey.verify(proof.key(), statement, proof.signature());
     }
 
     /// Returns a sentence for the user if this node does not accept the peer or client.
@@ -217,7 +246,9 @@ public final class NodeSecurity {
     private Rights verifyClient(Identity client) throws GeneralSecurityException {
         if (!client.keys().isEmpty()) {
             byte[] token = client.keys().getFirst();
-            return Arrays.equals(token, localKey) ? LOCAL : access.get().ofKey(Encoding.text(token)).orElseThrow(() -> unknown("the token"));
+            return Arrays.equals(token, localKey)
+                    ? LOCAL
+                    : access.get().ofKey(Encoding.text(token)).orElseThrow(() -> unknown("the token"));
         }
         if (!hasAuthority()) {
             throw new GeneralSecurityException("the client has no token");
@@ -227,7 +258,10 @@ public final class NodeSecurity {
     }
 
     private GeneralSecurityException unknown(String client) {
-        return new GeneralSecurityException(client + (options.accessFile().isPresent() ? " is not in the access file" : " is unknown, because the node has no --access-file"));
+        return new GeneralSecurityException(client
+                + (options.accessFile().isPresent()
+                        ? " is not in the access file"
+                        : " is unknown, because the node has no --access-file"));
     }
 
     // --- changes
@@ -246,8 +280,10 @@ public final class NodeSecurity {
         Instant now = Instant.now();
         if (expiresSoon(now) && now.isAfter(nextWarning)) {
             nextWarning = now.plus(WARNING_INTERVAL);
-            log.warn("the certificate of this node or of its authority is valid only until {}: replace the files;"
-                    + " no restart is needed", expiry().orElseThrow());
+            log.warn(
+                    "the certificate of this node or of its authority is valid only until {}: replace the files;"
+                            + " no restart is needed",
+                    expiry().orElseThrow());
         }
     }
 
@@ -256,7 +292,8 @@ public final class NodeSecurity {
         TlsMaterial current = tls.get();
         List<X509Certificate> chain = new ArrayList<>(current.httpsChain());
         current.authorities().stream()
-                .filter(each -> each.getSubjectX500Principal().equals(current.httpsChain().getLast().getIssuerX500Principal()))
+                .filter(each -> each.getSubjectX500Principal()
+                        .equals(current.httpsChain().getLast().getIssuerX500Principal()))
                 .max(Comparator.comparing(X509Certificate::getNotAfter))
                 .ifPresent(chain::add);
         return hasAuthority() ? Optional.of(Certificates.validUntil(chain)) : Optional.empty();
@@ -265,6 +302,8 @@ public final class NodeSecurity {
     /// Tools renew a certificate when a third of its lifetime is left, so the warning starts in the last quarter.
     private boolean expiresSoon(Instant now) {
         Instant begin = httpsCertificate().getNotBefore().toInstant();
-        return expiry().filter(end -> now.isAfter(end.minus(EXPIRY_WARNING)) && now.isAfter(end.minus(Duration.between(begin, end).dividedBy(4)))).isPresent();
+        return expiry().filter(end -> now.isAfter(end.minus(EXPIRY_WARNING))
+                        && now.isAfter(end.minus(Duration.between(begin, end).dividedBy(4))))
+                .isPresent();
     }
 }

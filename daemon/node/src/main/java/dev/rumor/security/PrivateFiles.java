@@ -1,14 +1,15 @@
 package dev.rumor.security;
 
 import dev.rumor.client.security.CredentialFiles;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.channels.FileChannel;
 import java.io.IOException;
 /// Writes files that only the user of the node can read.
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+
 final class PrivateFiles {
 
     /// Renames a complete temporary file, so that a crash leaves no partial file behind.
@@ -18,7 +19,8 @@ final class PrivateFiles {
         Path temporary = file.resolveSibling(file.getFileName() + ".new");
         try {
             Files.deleteIfExists(temporary);
-            Files.createFile(temporary, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            Files.createFile(
+                    temporary, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
             Files.writeString(temporary, text, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
             Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
             try (FileChannel directory = FileChannel.open(file.getParent())) {

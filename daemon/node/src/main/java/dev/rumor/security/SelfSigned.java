@@ -1,20 +1,20 @@
 package dev.rumor.security;
 
-import dev.rumor.client.security.CertifiedKey;
 import dev.rumor.client.security.Certificates;
-import java.util.Date;
-import java.util.Base64;
-import java.util.List;
-import java.time.Instant;
-import java.security.spec.ECGenParameterSpec;
-import java.security.KeyPairGenerator;
-import java.security.KeyPair;
-import java.security.SecureRandom;
-import java.security.GeneralSecurityException;
+import dev.rumor.client.security.CertifiedKey;
+import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.math.BigInteger;
-import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.SecureRandom;
+import java.security.spec.ECGenParameterSpec;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.Date;
+import java.util.List;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.GeneralName;
@@ -59,11 +59,13 @@ final class SelfSigned {
             BigInteger number = new BigInteger(Long.SIZE, new SecureRandom());
             // Clients that trust the certificates of several nodes look them up by this name.
             X500Name name = new X500Name("CN=rumor " + number.toString(16));
-            JcaX509v3CertificateBuilder builder = new JcaX509v3CertificateBuilder(name, number, BEGIN, END, name, keys.getPublic());
+            JcaX509v3CertificateBuilder builder =
+                    new JcaX509v3CertificateBuilder(name, number, BEGIN, END, name, keys.getPublic());
             if (!hosts.isEmpty()) {
                 builder.addExtension(Extension.subjectAlternativeName, false, names(hosts));
             }
-            byte[] encoded = builder.build(new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate())).getEncoded();
+            byte[] encoded = builder.build(new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate()))
+                    .getEncoded();
             return new CertifiedKey(keys.getPrivate(), Certificates.decode(encoded));
         } catch (GeneralSecurityException | OperatorCreationException e) {
             throw new IOException("cannot create a certificate: " + e.getMessage(), e);
@@ -71,8 +73,10 @@ final class SelfSigned {
     }
 
     private static GeneralNames names(List<String> hosts) {
-        return new GeneralNames(hosts.stream().distinct()
-                .map(each -> new GeneralName(IPAddress.isValid(each) ? GeneralName.iPAddress : GeneralName.dNSName, each))
+        return new GeneralNames(hosts.stream()
+                .distinct()
+                .map(each ->
+                        new GeneralName(IPAddress.isValid(each) ? GeneralName.iPAddress : GeneralName.dNSName, each))
                 .toArray(GeneralName[]::new));
     }
 

@@ -1,36 +1,54 @@
 package dev.rumor.security;
 
-import dev.rumor.client.security.ClusterSecrets;
-import dev.rumor.client.security.CertifiedKey;
 import dev.rumor.client.security.Certificates;
+import dev.rumor.client.security.CertifiedKey;
+import dev.rumor.client.security.ClusterSecrets;
 import dev.rumor.client.security.Handshake;
-import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import io.netty.handler.ssl.ClientAuth;
-import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslContext;
-import javax.net.ssl.SSLException;
-import java.util.List;
-import java.time.Instant;
-import java.security.cert.CertificateException;
-import java.security.cert.X509Certificate;
-import java.security.GeneralSecurityException;
-import java.nio.file.Path;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
 /// Everything that a node derives from its secret file, or from its certificate files.
 ///
 /// @param secrets the keys of the secrets; empty with an authority
 /// @param authorities empty with a secret
 /// @param httpsChain the certificates that the HTTPS server presents
-record TlsMaterial(List<NodeKey> secrets, List<X509Certificate> authorities, byte[] admission, SslContext accepting, SslContext connecting, SslContext https, List<X509Certificate> httpsChain) {
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.List;
+import javax.net.ssl.SSLException;
+
+record TlsMaterial(
+        List<NodeKey> secrets,
+        List<X509Certificate> authorities,
+        byte[] admission,
+        SslContext accepting,
+        SslContext connecting,
+        SslContext https,
+        List<X509Certificate> httpsChain) {
 
     static TlsMaterial ofSecret(Path file, CertifiedKey https) throws IOException {
-        List<NodeKey> secrets = ClusterSecrets.read(file).privateKeys().stream().map(NodeKey::new).toList();
+        List<NodeKey> secrets = ClusterSecrets.read(file).privateKeys().stream()
+                .map(NodeKey::new)
+                .toList();
         // Every host that connects receives this certificate, so it contains no name.
         CertifiedKey own = SelfSigned.generate(List.of());
-        return new TlsMaterial(secrets, List.of(), new byte[0], accepting(own), connecting(own), server(https).build(), https.chain());
+        return new TlsMaterial(
+                secrets,
+                List.of(),
+                new byte[0],
+                accepting(own),
+                connecting(own),
+                server(https).build(),
+                https.chain());
     }
 
-    static TlsMaterial ofAuthority(NodeSecurity.Authority files, String cluster, String name, NodeKey key) throws IOException {
+    static TlsMaterial ofAuthority(NodeSecurity.Authority files, String cluster, String name, NodeKey key)
+            throws IOException {
         CertifiedKey own = CertifiedKey.read(files.certificate(), files.key());
         List<X509Certificate> authorities = Certificates.read(files.authorities());
         try {
@@ -39,8 +57,12 @@ record TlsMaterial(List<NodeKey> secrets, List<X509Certificate> authorities, byt
                 throw new CertificateException("the certificate is for node '" + owner + "', not for '" + name + "'");
             }
             byte[] admission = Admission.create(own, cluster, name, key.publicKey());
-            SslContext https = server(own).clientAuth(ClientAuth.OPTIONAL).trustManager(authorities).build();
-            return new TlsMaterial(List.of(), authorities, admission, accepting(own), connecting(own), https, own.chain());
+            SslContext https = server(own)
+                    .clientAuth(ClientAuth.OPTIONAL)
+                    .trustManager(authorities)
+                    .build();
+            return new TlsMaterial(
+                    List.of(), authorities, admission, accepting(own), connecting(own), https, own.chain());
         } catch (GeneralSecurityException | SSLException e) {
             throw new IOException("cannot use " + files.certificate() + ": " + e.getMessage(), e);
         }
@@ -48,14 +70,19 @@ record TlsMaterial(List<NodeKey> secrets, List<X509Certificate> authorities, byt
 
     private static SslContextBuilder server(CertifiedKey own) {
         // Strangers can fill the cache, and a session can contain 32 KiB of certificates.
-        return SslContextBuilder.forServer(own.key(), own.chain()).protocols(Handshake.TLS_VERSION).sessionCacheSize(64);
+        return SslContextBuilder.forServer(own.key(), own.chain())
+                .protocols(Handshake.TLS_VERSION)
+                .sessionCacheSize(64);
     }
 
     // In the following contexts, TLS checks only that the other side has the key of its certificate.
     // Authentication checks the certificate itself before any data is exchanged, and can explain a refusal.
 
     private static SslContext accepting(CertifiedKey own) throws SSLException {
-        return server(own).clientAuth(ClientAuth.OPTIONAL).trustManager(InsecureTrustManagerFactory.INSTANCE).build();
+        return server(own)
+                .clientAuth(ClientAuth.OPTIONAL)
+                .trustManager(InsecureTrustManagerFactory.INSTANCE)
+                .build();
     }
 
     private static SslContext connecting(CertifiedKey own) throws SSLException {

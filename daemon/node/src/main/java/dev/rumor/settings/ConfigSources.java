@@ -33,8 +33,15 @@ public final class ConfigSources {
     public static final String FILE_VARIABLE = "RUMOR_CONFIG";
 
     /// Variables that are not settings of a node: those of the client and of the launcher.
-    private static final Set<String> OTHER_VARIABLES =
-            Set.of(FILE_VARIABLE, "RUMOR_NODE", "RUMOR_TOKEN_FILE", "RUMOR_CLIENT_CERT", "RUMOR_CLIENT_KEY", "RUMOR_CLIENT_CA", "RUMOR_JAVA_OPTS", "RUMOR_IMAGE");
+    private static final Set<String> OTHER_VARIABLES = Set.of(
+            FILE_VARIABLE,
+            "RUMOR_NODE",
+            "RUMOR_TOKEN_FILE",
+            "RUMOR_CLIENT_CERT",
+            "RUMOR_CLIENT_KEY",
+            "RUMOR_CLIENT_CA",
+            "RUMOR_JAVA_OPTS",
+            "RUMOR_IMAGE");
 
     /// Kubernetes and Docker add variables of this form to each container if a service is called `rumor` or
     /// `rumor-client`.

@@ -1,13 +1,14 @@
 package dev.rumor.tcp;
 
 import io.netty.channel.Channel;
-import java.util.Collections;
-import java.util.HashMap;
-import java.util.Map;
-import java.nio.ByteBuffer;
 import java.net.InetSocketAddress;
 /// Counts connections by remote address. When a limit is reached, the address with the most connections loses one.
 /// There is no fixed limit per address, because a whole network of containers can share one address.
+import java.nio.ByteBuffer;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+
 final class AddressShares {
 
     /// One IPv6 host can use all addresses of a /64 network.
@@ -37,7 +38,9 @@ final class AddressShares {
     }
 
     private static ByteBuffer address(Channel channel) {
-        byte[] bytes = channel.remoteAddress() instanceof InetSocketAddress remote ? remote.getAddress().getAddress() : new byte[0];
+        byte[] bytes = channel.remoteAddress() instanceof InetSocketAddress remote
+                ? remote.getAddress().getAddress()
+                : new byte[0];
         return ByteBuffer.wrap(bytes, 0, Math.min(bytes.length, PREFIX_BYTES));
     }
 }

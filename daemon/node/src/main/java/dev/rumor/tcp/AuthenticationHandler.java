@@ -1,25 +1,26 @@
 package dev.rumor.tcp;
 
+import dev.rumor.client.security.Handshake;
 import dev.rumor.security.Authentication;
 import dev.rumor.security.Identity;
 import dev.rumor.security.NodeSecurity;
-import dev.rumor.client.security.Handshake;
-import io.netty.util.AttributeKey;
-import io.netty.channel.PendingWriteQueue;
-import io.netty.channel.ChannelPromise;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.Channel;
-import io.netty.buffer.Unpooled;
-import io.netty.buffer.ByteBuf;
-import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import io.netty.channel.ChannelPromise;
+import io.netty.channel.PendingWriteQueue;
 import io.netty.handler.ssl.SslHandler;
-import javax.net.ssl.SSLException;
-import java.util.Arrays;
-import java.nio.channels.ClosedChannelException;
+import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import io.netty.util.AttributeKey;
 import java.nio.ByteBuffer;
 /// Runs the [Authentication] after the TLS handshake. Until it has succeeded, the following handlers receive no
 /// data, and their own data waits in a queue.
+import java.nio.channels.ClosedChannelException;
+import java.util.Arrays;
+import javax.net.ssl.SSLException;
+
 final class AuthenticationHandler extends ChannelDuplexHandler {
 
     private static final AttributeKey<Identity> IDENTITY = AttributeKey.valueOf("rumor.identity");
@@ -75,7 +76,11 @@ final class AuthenticationHandler extends ChannelDuplexHandler {
 
     private void start(ChannelHandlerContext context) {
         if (authentication == null) {
-            authentication = new Authentication(security, tls.engine().getSession(), isServer, frame -> context.writeAndFlush(Unpooled.wrappedBuffer(frame)));
+            authentication = new Authentication(
+                    security,
+                    tls.engine().getSession(),
+                    isServer,
+                    frame -> context.writeAndFlush(Unpooled.wrappedBuffer(frame)));
         }
     }
 

@@ -1,9 +1,9 @@
 package dev.rumor.tcp;
 
+import dev.rumor.host.DropCounter;
 import dev.rumor.host.DropReason;
 import dev.rumor.security.Identity;
 import dev.rumor.security.NodeSecurity;
-import dev.rumor.host.DropCounter;
 import dev.rumor.wire.Framing;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
@@ -152,7 +152,10 @@ final class Channels {
             if (client != null) {
                 client.updateRights();
             } else if (other != null && security.refusal(other).isPresent()) {
-                drops.add(DropReason.CREDENTIALS_REVOKED, "closed the connection to " + Sockets.text(each.remoteAddress()) + ": it was opened with credentials that are no longer accepted");
+                drops.add(
+                        DropReason.CREDENTIALS_REVOKED,
+                        "closed the connection to " + Sockets.text(each.remoteAddress())
+                                + ": it was opened with credentials that are no longer accepted");
                 // This skips the TLS handler, which would continue to read while it waits to send its last message.
                 each.pipeline().firstContext().close();
             }

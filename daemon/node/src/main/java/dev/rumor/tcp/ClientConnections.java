@@ -36,7 +36,7 @@ final class ClientConnections {
     }
 
     void accepted(Channel channel) {
-limits.makeRoomFor(channel);
+        limits.makeRoomFor(channel);
         if (limits.isFull()) {
             limits.longestIdle()
                     .ifPresent(idle -> idle.close(

@@ -1,11 +1,9 @@
 package dev.rumor.tcp;
 
-import dev.rumor.security.NodeSecurity;
-import dev.rumor.client.security.Approval;
-import dev.rumor.client.security.Rights;
-import java.util.Base64;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.Receipts;
+import dev.rumor.client.security.Approval;
+import dev.rumor.client.security.Rights;
 import dev.rumor.host.ApiMapper;
 import dev.rumor.host.Callback;
 import dev.rumor.host.DropReason;
@@ -15,6 +13,7 @@ import dev.rumor.host.KeyWatcher;
 import dev.rumor.host.LogReader;
 import dev.rumor.host.RequestHandler;
 import dev.rumor.protocol.Event;
+import dev.rumor.security.NodeSecurity;
 import dev.rumor.wire.ClientCodec;
 import dev.rumor.wire.Framing;
 import dev.rumor.wire.MalformedException;
@@ -28,6 +27,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.Base64;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
@@ -73,7 +73,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> {
     private long unansweredBytes;
     private boolean closing;
     private Channel channel;
- private Rights rights = Rights.ALL;
+    private Rights rights = Rights.ALL;
 
     /// @param readQueue runs the reads of all clients
     ClientHandler(
@@ -105,7 +105,9 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> {
     void updateRights() {
         Optional<Rights> current = options.security().rights(AuthenticationHandler.identity(channel));
         current.ifPresent(found -> rights = found);
-        if (current.isEmpty() || reads.stream().anyMatch(each -> Permissions.denial(rights, each).isPresent())) {
+        if (current.isEmpty()
+                || reads.stream()
+                        .anyMatch(each -> Permissions.denial(rights, each).isPresent())) {
             String why = "the credentials or rights of client '" + rights.name() + "' were revoked";
             close(DropReason.CREDENTIALS_REVOKED, why, Code.REFUSED, why);
         }
@@ -130,7 +132,10 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> {
     }
 
     private void deny(Reply.Failed failure) {
-        channels.drops().add(DropReason.PERMISSION_DENIED, "refused a request from " + Sockets.text(channel.remoteAddress()) + ": " + failure.text());
+        channels.drops()
+                .add(
+                        DropReason.PERMISSION_DENIED,
+                        "refused a request from " + Sockets.text(channel.remoteAddress()) + ": " + failure.text());
         fail(failure);
     }
 
@@ -168,14 +173,21 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> {
                 .findFirst()
                 .orElse("");
         NodeSecurity security = options.security();
-        boolean isApproved = security != null && security.isSignedByAdmin(Approval.statement(options.cluster(), origin), Base64.getDecoder().decode(request.approval()));
+        boolean isApproved = security != null
+                && security.isSignedByAdmin(
+                        Approval.statement(options.cluster(), origin),
+                        Base64.getDecoder().decode(request.approval()));
         Reply success = new Reply.Evicted(request.id(), name, origin, security != null && !isApproved);
         if (request.isPreview()) {
             reply(success);
             return;
         }
         String approval = isApproved ? request.approval() : "";
-        changeMembership(number -> new Event.EvictRequested(number, name, request.force(), approval), success, "evicted '" + name + "'", () -> {});
+        changeMembership(
+                number -> new Event.EvictRequested(number, name, request.force(), approval),
+                success,
+                "evicted '" + name + "'",
+                () -> {});
     }
 
     /// @param success the reply if the node makes the change
@@ -190,7 +202,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> {
             @Override
             public void succeeded(Void none) {
                 String name = options.security() == null ? "" : "'" + rights.name() + "' at ";
- log.info("{}, as requested by client {}{}", description, name, Sockets.text(channel.remoteAddress()));
+                log.info("{}, as requested by client {}{}", description, name, Sockets.text(channel.remoteAddress()));
                 reply(success);
                 next.run();
             }
@@ -260,7 +272,9 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> {
                 isAnswered[0] = true;
                 waitingGets.remove(id);
                 // The rights can change while the request waits.
- return Permissions.denial(rights, request).map(Reply.class::cast).orElse(new Reply.Value(id, value));
+                return Permissions.denial(rights, request)
+                        .map(Reply.class::cast)
+                        .orElse(new Reply.Value(id, value));
             }));
             if (!isAnswered[0]) {
                 waitingGets.put(id, cancel);
@@ -358,11 +372,13 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> {
         if (request instanceof Request.Watch watch) {
             KeyWatcher watcher = host.keys().watch(watch.prefix(), watch.after(), watch.follows());
             return stream(
-                    () -> watcher.next(batch -> sendBatch(new Reply.Keys(watch.id(), rights.filter(batch)), batch.isLast())),
+                    () -> watcher.next(
+                            batch -> sendBatch(new Reply.Keys(watch.id(), rights.filter(batch)), batch.isLast())),
                     watcher::close);
         }
         Request.Read read = (Request.Read) request;
-        LogReader reader = host.subscriptions().open(read.from(), read.topic(), read.limit(), read.follows(), topic -> rights.mayRead(topic));
+        LogReader reader = host.subscriptions()
+                .open(read.from(), read.topic(), read.limit(), read.follows(), topic -> rights.mayRead(topic));
         return stream(
                 () -> reader.next(batch -> sendBatch(new Reply.Records(read.id(), batch), batch.isLast())),
                 reader::close);
@@ -474,7 +490,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> {
         Throwable cause = Sockets.cause(thrown);
         String remote = Sockets.text(channel.remoteAddress());
         switch (cause) {
-            case MalformedException malformed -> closeInvalid( malformed.getMessage());
+            case MalformedException malformed -> closeInvalid(malformed.getMessage());
             case IOException broken -> {
                 log.debug("client {}: {}", remote, broken.getMessage());
                 context.close();
@@ -493,7 +509,11 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> {
 
     private void close(DropReason reason, String logText, Code code, String why) {
         if (!closing) {
-            channels.drops().add(reason, "closed the connection to client " + Sockets.text(channel.remoteAddress()) + ": " + logText);
+            channels.drops()
+                    .add(
+                            reason,
+                            "closed the connection to client " + Sockets.text(channel.remoteAddress()) + ": "
+                                    + logText);
             closing = true;
             cancelReads();
             host.post(this::resume);

@@ -37,7 +37,7 @@ final class ConnectionLimits {
     private final int maxConnections;
     private final long maxBytes;
     private final DropCounter drops;
-private final AddressShares shares = new AddressShares();
+    private final AddressShares shares = new AddressShares();
 
     /// The oldest connection comes first.
     private final Set<LimitedConnection> connections = new LinkedHashSet<>();
@@ -77,7 +77,7 @@ private final AddressShares shares = new AddressShares();
     LimitedConnection add(Channel channel, Consumer<String> onClose) {
         LimitedConnection connection = new LimitedConnection(channel, onClose);
         connections.add(connection);
-shares.add(channel);
+        shares.add(channel);
         channel.closeFuture().addListener(closed -> connection.remove());
         return connection;
     }
@@ -92,7 +92,10 @@ shares.add(channel);
                     .filter(each -> shares.count(each.channel) == largest)
                     .max(Comparator.comparingLong(LimitedConnection::idleNanos))
                     .orElseThrow()
-                    .close(DropReason.ADDRESS_LIMIT, "its address uses " + largest + " of " + maxConnections + " connections, and another address has connected");
+                    .close(
+                            DropReason.ADDRESS_LIMIT,
+                            "its address uses " + largest + " of " + maxConnections
+                                    + " connections, and another address has connected");
         }
     }
 
@@ -245,7 +248,7 @@ shares.add(channel);
         private void remove() {
             updateMemory(0, 0);
             connections.remove(this);
-shares.remove(channel);
+            shares.remove(channel);
         }
     }
 }

@@ -43,7 +43,8 @@ final class PeerHandler extends SimpleChannelInboundHandler<ByteBuf> {
         connection.dataReceived();
         if (!connection.isClosing()) {
             connection.limits().frameReceived();
-            events.received(connection, PeerCodec.decode(frame.nioBuffer()), Framing.LENGTH_BYTES + frame.readableBytes());
+            events.received(
+                    connection, PeerCodec.decode(frame.nioBuffer()), Framing.LENGTH_BYTES + frame.readableBytes());
             if (connection.limits().hasReachedFrameLimit()) {
                 connection.framing().pause();
             }

@@ -1,7 +1,5 @@
 package dev.rumor.tcp;
 
-import dev.rumor.security.Identity;
-import dev.rumor.security.NodeSecurity;
 import dev.rumor.client.Address;
 import dev.rumor.host.DropReason;
 import dev.rumor.host.PeriodicChecks;
@@ -9,6 +7,8 @@ import dev.rumor.host.RateLimitedLog;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.security.Identity;
+import dev.rumor.security.NodeSecurity;
 import dev.rumor.wire.PeerCodec;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -137,7 +137,7 @@ final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
     // --- events for the node
 
     void accepted(Channel channel) {
-connections.limits().makeRoomFor(channel);
+        connections.limits().makeRoomFor(channel);
         if (connections.limits().isFull()) {
             String why = "too many peers are connected: the limit is " + PeerConnections.MAX_PEERS;
             channels.drops()
@@ -179,8 +179,10 @@ connections.limits().makeRoomFor(channel);
         NodeSecurity security = options.security();
         Identity peer = AuthenticationHandler.identity(connection.channel);
         return switch (message) {
-            case Message.Hello hello -> security.mayUseName(peer, hello.cluster(), hello.origin().name());
-            case Message.DirectoryQuery query -> security.mayUseName(peer, query.cluster(), query.origin().name());
+            case Message.Hello hello ->
+                security.mayUseName(peer, hello.cluster(), hello.origin().name());
+            case Message.DirectoryQuery query ->
+                security.mayUseName(peer, query.cluster(), query.origin().name());
             default -> true;
         };
     }

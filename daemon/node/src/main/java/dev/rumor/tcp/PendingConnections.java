@@ -20,7 +20,7 @@ final class PendingConnections {
 
     private final int limit;
     private final DropCounter drops;
-private final AddressShares shares = new AddressShares();
+    private final AddressShares shares = new AddressShares();
 
     /// The timeouts of the connections. The connection that has been silent for longest comes first.
     private final Map<Channel, Future<?>> timeouts = new LinkedHashMap<>();
@@ -33,7 +33,11 @@ private final AddressShares shares = new AddressShares();
     void add(Channel channel) {
         if (timeouts.size() >= limit) {
             int largest = shares.largest();
-close(timeouts.keySet().stream().filter(each -> shares.count(each) == largest).findFirst().orElseThrow(),
+            close(
+                    timeouts.keySet().stream()
+                            .filter(each -> shares.count(each) == largest)
+                            .findFirst()
+                            .orElseThrow(),
                     DropReason.TOO_MANY_HANDSHAKES,
                     "too many connections without a handshake: the limit is " + limit);
         }
@@ -48,7 +52,7 @@ close(timeouts.keySet().stream().filter(each -> shares.count(each) == largest).f
                                 HANDSHAKE_SECONDS,
                                 TimeUnit.SECONDS));
         shares.add(channel);
-channel.closeFuture().addListener(closed -> remove(channel));
+        channel.closeFuture().addListener(closed -> remove(channel));
     }
 
     /// Marks the connection as active, so that silent connections are closed first.
@@ -63,15 +67,15 @@ channel.closeFuture().addListener(closed -> remove(channel));
         Future<?> timeout = timeouts.remove(channel);
         if (timeout != null) {
             timeout.cancel(false);
-shares.remove(channel);
+            shares.remove(channel);
         }
     }
 
     private void close(Channel channel, DropReason reason, String why) {
         drops.add(reason, "closed the connection to " + Sockets.text(channel.remoteAddress()) + ": " + why);
         // A TLS connection can take a moment to close.
-remove(channel);
-channel.close();
+        remove(channel);
+        channel.close();
     }
 
     int size() {

@@ -1,11 +1,11 @@
 package dev.rumor.tcp;
 
 import dev.rumor.client.security.Rights;
-import java.util.function.Function;
-import java.util.Optional;
-import java.util.List;
 import dev.rumor.wire.Reply;
 import dev.rumor.wire.Request;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
 /// Defines the rights that each request needs.
 final class Permissions {
@@ -16,7 +16,8 @@ final class Permissions {
             return Optional.empty();
         }
         return switch (request) {
-            case Request.Broadcast broadcast -> first(request, broadcast.topics(), topic -> rights.denial(Rights.Action.WRITE, topic));
+            case Request.Broadcast broadcast ->
+                first(request, broadcast.topics(), topic -> rights.denial(Rights.Action.WRITE, topic));
             case Request.Write write -> first(request, write.changes(), rights::changeDenial);
             case Request.Read read -> failure(request, rights.readDenial(read.topic()), 0);
             case Request.Get get -> failure(request, rights.denial(Rights.Action.GET, get.key()), 0);
@@ -26,7 +27,8 @@ final class Permissions {
         };
     }
 
-    private static <T> Optional<Reply.Failed> first(Request request, List<T> items, Function<T, Optional<String>> check) {
+    private static <T> Optional<Reply.Failed> first(
+            Request request, List<T> items, Function<T, Optional<String>> check) {
         for (int k = 0; k < items.size(); k++) {
             Optional<String> denial = check.apply(items.get(k));
             if (denial.isPresent()) {

@@ -1,10 +1,10 @@
 package dev.rumor.tcp;
 
-import dev.rumor.security.Identity;
-import dev.rumor.security.NodeSecurity;
 import dev.rumor.host.DropCounter;
 import dev.rumor.host.DropReason;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.security.Identity;
+import dev.rumor.security.NodeSecurity;
 import dev.rumor.wire.Framing;
 import dev.rumor.wire.PeerCodec;
 import dev.rumor.wire.Reply;
@@ -34,8 +34,9 @@ final class ProtocolDetector extends ByteToMessageDecoder {
         %s\
         """;
     private static final String NEEDS_SECRET = "this node uses encryption: use --secret-file or --tls-cert";
-    private static final String NEEDS_TOKEN = "this node needs credentials: use --token-file, or run the command on its host as a user who can read its"
- + " data directory (set RUMOR_DATA_DIR if it is not the default)";
+    private static final String NEEDS_TOKEN =
+            "this node needs credentials: use --token-file, or run the command on its host as a user who can read its"
+                    + " data directory (set RUMOR_DATA_DIR if it is not the default)";
 
     /// The first byte of a TLS connection.
     private static final int TLS_HANDSHAKE = 22;
@@ -82,7 +83,7 @@ final class ProtocolDetector extends ByteToMessageDecoder {
         if (security != null && in.getByte(in.readerIndex()) == TLS_HANDSHAKE) {
             ChannelPipeline pipeline = context.pipeline();
             onPreface.accept(context.channel());
-AuthenticationHandler.addTo(context.channel(), security, true);
+            AuthenticationHandler.addTo(context.channel(), security, true);
             pipeline.addLast(new ProtocolDetector(null, onPreface, peers, clients, drops));
             pipeline.remove(this); // passes the first bytes to the next handler
             return;
@@ -92,7 +93,8 @@ AuthenticationHandler.addTo(context.channel(), security, true);
         Identity other = AuthenticationHandler.identity(context.channel());
         if (isKnown && other != null && other.isPeer() != preface.equals(Framing.PEER_PREFACE)) {
             in.skipBytes(in.readableBytes());
-            exceptionCaught(context, new SSLException("its credentials are for a " + (other.isPeer() ? "node" : "client")));
+            exceptionCaught(
+                    context, new SSLException("its credentials are for a " + (other.isPeer() ? "node" : "client")));
         } else if (isKnown && security == null) {
             passTo(preface.equals(Framing.PEER_PREFACE) ? peers : clients, context);
         } else {
@@ -149,8 +151,8 @@ AuthenticationHandler.addTo(context.channel(), security, true);
             drops.add(
                     DropReason.AUTHENTICATION_FAILED,
                     "refused " + Sockets.text(context.channel().remoteAddress()) + ": " + Sockets.tlsReason(cause));
-}
-refused = true;
+        }
+        refused = true;
         context.close();
     }
 }

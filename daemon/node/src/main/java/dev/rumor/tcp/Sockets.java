@@ -13,7 +13,7 @@ import java.net.UnknownHostException;
 /// Converts socket addresses, and describes socket errors in messages for users.
 public final class Sockets {
 
- private static final int MAX_REASON_LENGTH = 300;
+    private static final int MAX_REASON_LENGTH = 300;
 
     /// Resolves the address to listen on.
     ///

@@ -1,7 +1,5 @@
 package dev.rumor.tcp;
 
-import dev.rumor.security.NodeSecurity;
-import java.util.function.Predicate;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.Address;
 import dev.rumor.client.KeyChange;
@@ -32,6 +30,7 @@ import dev.rumor.protocol.Status;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.security.NodeSecurity;
 import dev.rumor.storage.Store;
 import dev.rumor.wire.Backpressure;
 import dev.rumor.wire.MalformedException;
@@ -55,6 +54,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -142,8 +142,7 @@ public final class TcpHost {
         this.loop = loops.next();
         this.warnings = new RateLimitedLog(log::warn, this::now);
         this.drops = new DropCounter(new RateLimitedLog(log::warn, this::now));
-        this.channels = new Channels(
-                loop, loops.transport, drops, options.security());
+        this.channels = new Channels(loop, loops.transport, drops, options.security());
         this.listener = new Listener(channels);
         this.store = options.store().apply(event -> post(() -> handle(event)), this::post);
         this.backpressure = new Backpressure(
@@ -165,7 +164,7 @@ public final class TcpHost {
         try {
             host.address = host.listener.bind(options.listen(), host.peers::accepted, host.clients::accepted);
             host.saveLocalToken();
-host.node = options.node().apply(host.address);
+            host.node = options.node().apply(host.address);
             Event.Started started = host.store.open(System.currentTimeMillis());
             host.keys = new KeyValues(
                     options.keys(), host.store, host.subscriptions, host.requests, host.loop, host.keyNode());
@@ -181,7 +180,9 @@ host.node = options.node().apply(host.address);
 
     private void saveLocalToken() throws IOException {
         if (options.security() != null) {
-            String host = address.getAddress().isAnyLocalAddress() ? "127.0.0.1" : options.listen().host();
+            String host = address.getAddress().isAnyLocalAddress()
+                    ? "127.0.0.1"
+                    : options.listen().host();
             options.security().saveLocalToken(new Address(host, address.getPort()));
         }
     }
@@ -221,7 +222,11 @@ host.node = options.node().apply(host.address);
         peers.start();
         if (options.security() != null) {
             options.security().onChange(() -> post(channels::closeRevoked));
-Future<?> reload = loop.scheduleWithFixedDelay(() -> Thread.startVirtualThread(() -> options.security().refresh(log)), 0, RELOAD_SECONDS, TimeUnit.SECONDS);
+            Future<?> reload = loop.scheduleWithFixedDelay(
+                    () -> Thread.startVirtualThread(() -> options.security().refresh(log)),
+                    0,
+                    RELOAD_SECONDS,
+                    TimeUnit.SECONDS);
             ended.whenComplete((done, problem) -> reload.cancel(false));
         }
     }
@@ -311,7 +316,8 @@ Future<?> reload = loop.scheduleWithFixedDelay(() -> Thread.startVirtualThread((
     }
 
     /// @param mayRead selects the topics that the client may read; runs on the event loop
-    public CompletableFuture<LogReader> openReader(String from, Optional<String> topic, long limit, boolean follow, Predicate<String> mayRead) {
+    public CompletableFuture<LogReader> openReader(
+            String from, Optional<String> topic, long limit, boolean follow, Predicate<String> mayRead) {
         return onLoop(() -> {
             try {
                 return subscriptions.open(from, topic, limit, follow, mayRead);

@@ -1,6 +1,5 @@
 package dev.rumor.wire;
 
-import java.util.Base64;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.UnsafeByteOperations;
@@ -31,6 +30,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 
@@ -105,7 +105,7 @@ public final class ClientCodec {
         }
         List<byte[]> encoded = new ArrayList<>(records.size());
         List<String> topics = records.stream().map(NewRecord::getTopic).toList();
-long totalBytes = 0;
+        long totalBytes = 0;
         int largest = 0;
         for (int k = 0; k < records.size(); k++) {
             ByteString topic = records.get(k).getTopicBytes();
@@ -176,7 +176,12 @@ long totalBytes = 0;
 
     private static Request evict(long id, EvictRequest request) {
         return Origin.isName(request.getName())
-                ? new Request.Evict(id, request.getName(), request.getForce(), Base64.getEncoder().encodeToString(request.getApproval().toByteArray()), request.getPreview())
+                ? new Request.Evict(
+                        id,
+                        request.getName(),
+                        request.getForce(),
+                        Base64.getEncoder().encodeToString(request.getApproval().toByteArray()),
+                        request.getPreview())
                 : invalid(id, "invalid member name: must be 1 to 64 of A-Z a-z 0-9 . _ -", 0);
     }
 
@@ -237,7 +242,10 @@ long totalBytes = 0;
             case Reply.Receipts receipts -> message.setReceipts(ProtobufMapper.toProtobuf(receipts.receipts()));
             case Reply.Left left -> message.setLeave(LeaveReply.newBuilder().setName(left.name()));
             case Reply.Evicted evicted ->
-                message.setEvict(EvictReply.newBuilder().setName(evicted.name()).setOrigin(evicted.origin()).setNeedsMajority(evicted.needsMajority()));
+                message.setEvict(EvictReply.newBuilder()
+                        .setName(evicted.name())
+                        .setOrigin(evicted.origin())
+                        .setNeedsMajority(evicted.needsMajority()));
             case Reply.Records records -> message.setRead(ProtobufMapper.toProtobuf(records.batch()));
             case Reply.Members members -> message.setMembers(ProtobufMapper.membersToProtobuf(members.members()));
             case Reply.Status status -> message.setStatus(ProtobufMapper.toProtobuf(status.status()));

@@ -20,7 +20,8 @@ public sealed interface Request {
     /// @param largestPayloadBytes the size of the largest payload, to check `--max-payload`
     /// @param largestIndex the index of the record with the largest payload
     /// @param topics the topic of each record, to check the rights of the client
-    record Broadcast(long id, Run.Draft draft, List<String> topics, int largestPayloadBytes, int largestIndex, Wait waitFor)
+    record Broadcast(
+            long id, Run.Draft draft, List<String> topics, int largestPayloadBytes, int largestIndex, Wait waitFor)
             implements Request {}
 
     /// Return which members have stored a record.

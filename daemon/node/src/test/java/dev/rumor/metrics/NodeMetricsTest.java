@@ -280,7 +280,8 @@ class NodeMetricsTest {
                 },
                 () -> CompletableFuture.completedFuture(List.of(queue)),
                 loop,
-                reason -> 7, Optional::empty,
+                reason -> 7,
+                Optional::empty,
                 ended));
     }
 

@@ -1,8 +1,5 @@
 package dev.rumor.node;
 
-import dev.rumor.client.security.ClusterSecrets;
-import dev.rumor.client.security.Token;
-import dev.rumor.client.Credentials;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,9 +8,12 @@ import static org.awaitility.Awaitility.await;
 
 import dev.rumor.client.Address;
 import dev.rumor.client.ConnectOptions;
+import dev.rumor.client.Credentials;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.Wait;
+import dev.rumor.client.security.ClusterSecrets;
+import dev.rumor.client.security.Token;
 import dev.rumor.host.DropReason;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SecretTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
- private static final Token TOKEN = Token.generate("ops", Token.Trust.ofKeys(List.of()));
+    private static final Token TOKEN = Token.generate("ops", Token.Trust.ofKeys(List.of()));
 
     @TempDir
     private Path directory;
@@ -59,13 +59,14 @@ class SecretTest {
     }
 
     private static RumorClient connect(Address address, Path secret) throws IOException {
-        Token token = TOKEN.withTrust(Token.Trust.ofKeys(ClusterSecrets.read(secret).publicKeys()));
- Path tokenFile = Files.writeString(secret.resolveSibling("ops.token"), token.encode());
- return RumorClient.connect(address, new ConnectOptions(TIMEOUT, Credentials.token(tokenFile)));
+        Token token =
+                TOKEN.withTrust(Token.Trust.ofKeys(ClusterSecrets.read(secret).publicKeys()));
+        Path tokenFile = Files.writeString(secret.resolveSibling("ops.token"), token.encode());
+        return RumorClient.connect(address, new ConnectOptions(TIMEOUT, Credentials.token(tokenFile)));
     }
 
     private Rumor startSecured(String name, Rumor... seed) throws IOException {
-Path access = Files.write(directory.resolve(name + ".access"), List.of("ops admin", "ops token " + TOKEN.id()));
+        Path access = Files.write(directory.resolve(name + ".access"), List.of("ops admin", "ops token " + TOKEN.id()));
         return nodes.start(
                 name,
                 seed.length == 0
@@ -123,8 +124,6 @@ Path access = Files.write(directory.resolve(name + ".access"), List.of("ops admi
         await().until(() -> node.host().dropCount(DropReason.AUTHENTICATION_FAILED) >= 4);
         assertThat(node.members()).hasSize(1);
     }
-
-    
 
     @Test
     void theNetworkTrafficDoesNotContainTheData() throws Exception {

@@ -1,41 +1,43 @@
 package dev.rumor.security;
 
-import dev.rumor.client.Subscription;
-import dev.rumor.client.KeyValue;
-import dev.rumor.node.Rumor;
-import org.junit.jupiter.api.Test;
-import dev.rumor.host.DropReason;
-import dev.rumor.client.security.Approval;
-import dev.rumor.client.security.Token;
-import dev.rumor.client.ReadOptions;
-import dev.rumor.client.Wait;
-import dev.rumor.client.RumorException;
-import dev.rumor.client.RumorClient;
-import dev.rumor.client.KeyChange;
-import dev.rumor.client.Address;
-import java.util.Optional;
-import java.util.List;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.io.IOException;
-import dev.rumor.client.ReadEvent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
+import dev.rumor.client.Address;
+import dev.rumor.client.KeyChange;
+import dev.rumor.client.KeyValue;
+import dev.rumor.client.ReadEvent;
+import dev.rumor.client.ReadOptions;
+import dev.rumor.client.RumorClient;
+import dev.rumor.client.RumorException;
+import dev.rumor.client.Subscription;
+import dev.rumor.client.Wait;
+import dev.rumor.client.security.Approval;
+import dev.rumor.client.security.Token;
+import dev.rumor.host.DropReason;
+import dev.rumor.node.Rumor;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Optional;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Test;
 
 /// Tokens and rights of TCP clients.
 class AccessTest extends SecuredNodes {
 
     private static void assertDenied(String right, ThrowingCallable request) {
-        assertThatThrownBy(request).isInstanceOf(RumorException.class).hasMessageContaining("lacks the right '" + right + "'");
+        assertThatThrownBy(request)
+                .isInstanceOf(RumorException.class)
+                .hasMessageContaining("lacks the right '" + right + "'");
     }
 
     @Test
     void aClientCanUseOnlyItsTopicsAndKeys() throws IOException {
-        Token token = addToken("billing", "write orders.* read orders.* read news set billing/ set inbox/ get billing/");
+        Token token =
+                addToken("billing", "write orders.* read orders.* read news set billing/ set inbox/ get billing/");
         Rumor node = startWithSecret("n1", "secret");
         node.broadcast("newsletter", DATA).join();
         node.set("hr/pay", DATA).join();
@@ -44,16 +46,24 @@ class AccessTest extends SecuredNodes {
         client.set("billing/rate", DATA);
 
         assertDenied("write", () -> client.broadcast("news", DATA));
-        assertDenied("read", () -> client.read(ReadOptions.start().topic("newsletter")).toList());
-        assertDenied("set", () -> client.write(List.of(KeyChange.set("billing/x", DATA), KeyChange.delete("hr/pay")), Wait.local()));
-        assertDenied("get", () -> client.write(List.of(KeyChange.set("inbox/x", DATA).ifAbsent()), Wait.local()));
+        assertDenied(
+                "read",
+                () -> client.read(ReadOptions.start().topic("newsletter")).toList());
+        assertDenied(
+                "set",
+                () -> client.write(
+                        List.of(KeyChange.set("billing/x", DATA), KeyChange.delete("hr/pay")), Wait.local()));
+        assertDenied(
+                "get", () -> client.write(List.of(KeyChange.set("inbox/x", DATA).ifAbsent()), Wait.local()));
         assertDenied("get", () -> client.get("hr/pay"));
         assertDenied("get", () -> client.history("hr/pay"));
         assertDenied("get", () -> client.list("hr/"));
         assertDenied("admin", () -> client.leave(TIMEOUT));
         assertDenied("admin", () -> client.evict("n2", true));
 
-        assertThat(client.read(ReadOptions.start()).map(each -> ((ReadEvent.Received) each).record().topic())).containsExactly("orders.eu");
+        assertThat(client.read(ReadOptions.start())
+                        .map(each -> ((ReadEvent.Received) each).record().topic()))
+                .containsExactly("orders.eu");
         assertThat(client.list("")).extracting(KeyValue::key).containsExactly("billing/rate");
         assertThat(node.host().dropCount(DropReason.PERMISSION_DENIED)).isEqualTo(9);
         assertThat(log()).contains("client 'billing' lacks the right 'write' for 'news'");
@@ -96,10 +106,13 @@ class AccessTest extends SecuredNodes {
         List<Rumor> others = List.of(startWithSecret("n2", "secret"), startWithSecret("n3", "secret"));
         awaitCluster();
         Token local = security(node).localToken();
-        assertThatThrownBy(() -> connect(others.getFirst(), local.withTrust(admin.trust()))).hasMessageContaining("not in the access file");
+        assertThatThrownBy(() -> connect(others.getFirst(), local.withTrust(admin.trust())))
+                .hasMessageContaining("not in the access file");
         byte[] statement = Approval.statement("default", "n3~1");
-        assertThat(security(node).isSignedByAdmin(statement, Approval.sign(reader, "default", "n3~1"))).isFalse();
-        assertThat(security(node).isSignedByAdmin(statement, Approval.sign(admin, "default", "n3~2"))).isFalse();
+        assertThat(security(node).isSignedByAdmin(statement, Approval.sign(reader, "default", "n3~1")))
+                .isFalse();
+        assertThat(security(node).isSignedByAdmin(statement, Approval.sign(admin, "default", "n3~2")))
+                .isFalse();
 
         others.forEach(each -> each.host().close().join());
         assertThat(connect(node, admin).evict("n3", true)).isTrue();
@@ -109,15 +122,23 @@ class AccessTest extends SecuredNodes {
     @Test
     void theKeysInTheDataDirectoryArePrivateAndSurviveARestart() throws IOException {
         Path data = Files.createDirectory(file("data"));
-        NodeSecurity.Options options = new NodeSecurity.Options("n1", "default", new NodeSecurity.Secret(file("secret")), Optional.empty(), Optional.of(data), List.of("localhost"));
+        NodeSecurity.Options options = new NodeSecurity.Options(
+                "n1",
+                "default",
+                new NodeSecurity.Secret(file("secret")),
+                Optional.empty(),
+                Optional.of(data),
+                List.of("localhost"));
         NodeSecurity first = NodeSecurity.open(options);
         first.saveLocalToken(new Address("127.0.0.1", 1));
         NodeSecurity second = NodeSecurity.open(options);
-        assertThat(NodeKey.verify(first.key().publicKey(), DATA, second.key().sign(DATA))).isTrue();
+        assertThat(NodeKey.verify(first.key().publicKey(), DATA, second.key().sign(DATA)))
+                .isTrue();
         assertThat(second.httpsCertificate()).isEqualTo(first.httpsCertificate());
         assertThat(second.localToken().id()).isEqualTo(first.localToken().id());
         for (String each : List.of("identity.key", "https.key", "local.token")) {
-            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(data.resolve(each)))).isEqualTo("rw-------");
+            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(data.resolve(each))))
+                    .isEqualTo("rw-------");
         }
         Files.writeString(data.resolve("identity.key"), "A".repeat(43));
         assertThatThrownBy(() -> NodeSecurity.open(options)).hasMessageContaining("identity.key is damaged");

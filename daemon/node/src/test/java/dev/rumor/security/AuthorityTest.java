@@ -1,29 +1,29 @@
 package dev.rumor.security;
 
-import dev.rumor.wire.Framing;
-import dev.rumor.wire.PeerCodec;
-import dev.rumor.protocol.log.Origin;
-import dev.rumor.protocol.message.Message;
-import dev.rumor.node.Rumor;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import dev.rumor.host.DropReason;
-import dev.rumor.client.security.Encoding;
-import dev.rumor.client.security.CertifiedKey;
-import dev.rumor.client.RumorClient;
-import dev.rumor.client.Credentials;
-import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
-import io.netty.handler.ssl.SslContextBuilder;
-import io.netty.handler.ssl.SslContext;
-import java.util.Arrays;
-import java.util.List;
-import java.time.Duration;
-import java.time.Instant;
-import java.nio.file.Path;
-import java.net.Socket;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
+
+import dev.rumor.client.Credentials;
+import dev.rumor.client.RumorClient;
+import dev.rumor.client.security.CertifiedKey;
+import dev.rumor.client.security.Encoding;
+import dev.rumor.host.DropReason;
+import dev.rumor.node.Rumor;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.message.Message;
+import dev.rumor.wire.Framing;
+import dev.rumor.wire.PeerCodec;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 /// Nodes and clients with certificates.
 class AuthorityTest extends SecuredNodes {
@@ -53,21 +53,31 @@ class AuthorityTest extends SecuredNodes {
         Path pem = file("client.pem");
         connect(authority.issue(pem, "default/client/web")).broadcast("a", DATA);
         assertThatThrownBy(() -> connect(file("n1.pem"))).hasMessageContaining("not for a client");
-        assertThatThrownBy(() -> connect(authority.issue(pem, "default/client/x"))).hasMessageContaining("client 'x' is not in the access file");
-        assertThatThrownBy(() -> connect(authority.issue(pem, "other/client/web"))).hasMessageContaining("the node is not trusted");
-        assertThatThrownBy(() -> connect(new TestAuthority().issue(pem, "default/client/web"))).hasMessageContaining("not from a trusted authority");
-        assertThatThrownBy(() -> connect(authority.issue(pem, "default/client/web", Instant.now().minusSeconds(60)))).hasMessageContaining("is valid only from");
+        assertThatThrownBy(() -> connect(authority.issue(pem, "default/client/x")))
+                .hasMessageContaining("client 'x' is not in the access file");
+        assertThatThrownBy(() -> connect(authority.issue(pem, "other/client/web")))
+                .hasMessageContaining("the node is not trusted");
+        assertThatThrownBy(() -> connect(new TestAuthority().issue(pem, "default/client/web")))
+                .hasMessageContaining("not from a trusted authority");
+        assertThatThrownBy(() -> connect(
+                        authority.issue(pem, "default/client/web", Instant.now().minusSeconds(60))))
+                .hasMessageContaining("is valid only from");
     }
 
     @Test
     void aPeerNeedsANodeCertificateOfThisCluster() throws Exception {
         NodeSecurity stranger = peer(new TestAuthority(), "n2");
-        assertThatThrownBy(() -> authenticate(openTls(node, stranger.tcpContext(false)), stranger)).hasMessageContaining("it refused this node: the certificate is not from a trusted");
+        assertThatThrownBy(() -> authenticate(openTls(node, stranger.tcpContext(false)), stranger))
+                .hasMessageContaining("it refused this node: the certificate is not from a trusted");
         for (String owner : List.of("default/client/web", "other/node/n2")) {
             Path pem = authority.issue(file("other.pem"), owner);
             CertifiedKey key = CertifiedKey.read(pem, pem);
-            SslContext context = SslContextBuilder.forClient().keyManager(key.key(), key.chain()).trustManager(InsecureTrustManagerFactory.INSTANCE).build();
-            assertThatThrownBy(() -> authenticate(openTls(node, context), stranger)).hasMessageContaining("not for a node of cluster 'default'");
+            SslContext context = SslContextBuilder.forClient()
+                    .keyManager(key.key(), key.chain())
+                    .trustManager(InsecureTrustManagerFactory.INSTANCE)
+                    .build();
+            assertThatThrownBy(() -> authenticate(openTls(node, context), stranger))
+                    .hasMessageContaining("not for a node of cluster 'default'");
         }
     }
 
@@ -92,10 +102,13 @@ class AuthorityTest extends SecuredNodes {
         byte[] key = peer.key().publicKey();
         assertThat(own.isAdmitted("n2", key, peer.admission())).isTrue();
         assertThat(own.isAdmitted("n3", key, peer.admission())).isFalse();
-        assertThat(own.isAdmitted("n2", stranger.key().publicKey(), peer.admission())).isFalse();
-        assertThat(own.isAdmitted("n2", stranger.key().publicKey(), stranger.admission())).isFalse();
+        assertThat(own.isAdmitted("n2", stranger.key().publicKey(), peer.admission()))
+                .isFalse();
+        assertThat(own.isAdmitted("n2", stranger.key().publicKey(), stranger.admission()))
+                .isFalse();
         for (int size = 0; size < peer.admission().length; size++) {
-            assertThat(own.isAdmitted("n2", key, Arrays.copyOf(peer.admission(), size))).isFalse();
+            assertThat(own.isAdmitted("n2", key, Arrays.copyOf(peer.admission(), size)))
+                    .isFalse();
         }
     }
 

@@ -1,31 +1,31 @@
 package dev.rumor.security;
 
-import dev.rumor.client.RecordId;
-import dev.rumor.client.ReceivedRecord;
-import dev.rumor.node.Rumor;
-import org.junit.jupiter.api.Test;
-import dev.rumor.host.DropReason;
-import dev.rumor.client.security.ClusterSecrets;
-import dev.rumor.client.security.Certificates;
-import dev.rumor.client.security.Token;
-import dev.rumor.client.Wait;
-import dev.rumor.client.RumorClient;
-import javax.net.ssl.SSLException;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.Set;
-import java.util.ArrayList;
-import java.util.List;
-import java.time.Duration;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.io.IOException;
-import dev.rumor.client.ReadEvent;
-import dev.rumor.client.Acknowledgement;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+
+import dev.rumor.client.Acknowledgement;
+import dev.rumor.client.ReceivedRecord;
+import dev.rumor.client.RecordId;
+import dev.rumor.client.RumorClient;
+import dev.rumor.client.Wait;
+import dev.rumor.client.security.Certificates;
+import dev.rumor.client.security.ClusterSecrets;
+import dev.rumor.client.security.Token;
+import dev.rumor.host.DropReason;
+import dev.rumor.node.Rumor;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import javax.net.ssl.SSLException;
+import org.junit.jupiter.api.Test;
 
 /// Replaces the credentials of five running nodes, one node at a time, while a client writes at each node.
 class RotationIT extends SecuredNodes {
@@ -51,7 +51,8 @@ class RotationIT extends SecuredNodes {
         }
         startLoad(token);
         changeAll(name -> write(name, old, next));
-        Token renewed = token.withTrust(Token.Trust.ofKeys(ClusterSecrets.read(file("n1")).publicKeys()));
+        Token renewed = token.withTrust(
+                Token.Trust.ofKeys(ClusterSecrets.read(file("n1")).publicKeys()));
         changeAll(name -> write(name, next));
         checkRecords(renewed);
         checkRefused(token, credentials("n6", new NodeSecurity.Secret(file("secret"))));
@@ -86,13 +87,15 @@ class RotationIT extends SecuredNodes {
         awaitCluster();
         for (Rumor node : nodes.all()) {
             RumorClient client = connect(node, token);
-            writers.add(CompletableFuture.runAsync(() -> {
-                while (!isDone.get()) {
-                    Acknowledgement result = client.broadcast("load", DATA, Wait.all(TIMEOUT));
-                    assertThat(result.reached()).isTrue();
-                    written.add(result.first());
-                }
-            }, Thread::startVirtualThread));
+            writers.add(CompletableFuture.runAsync(
+                    () -> {
+                        while (!isDone.get()) {
+                            Acknowledgement result = client.broadcast("load", DATA, Wait.all(TIMEOUT));
+                            assertThat(result.reached()).isTrue();
+                            written.add(result.first());
+                        }
+                    },
+                    Thread::startVirtualThread));
         }
     }
 
@@ -111,7 +114,8 @@ class RotationIT extends SecuredNodes {
         awaitCluster();
         for (Rumor node : nodes.all()) {
             await().atMost(TIMEOUT).until(() -> node.status().records() >= written.size());
-            List<RecordId> stored = connect(node, token).read("load", 0).map(ReceivedRecord::id).toList();
+            List<RecordId> stored =
+                    connect(node, token).read("load", 0).map(ReceivedRecord::id).toList();
             assertThat(stored).hasSameSizeAs(written);
             assertThat(Set.copyOf(stored)).isEqualTo(written);
         }
@@ -121,7 +125,8 @@ class RotationIT extends SecuredNodes {
         Rumor node = nodes.all().getFirst();
         assertThat(node.host().dropCount(DropReason.CREDENTIALS_REVOKED)).isPositive();
         assertThatThrownBy(() -> connect(node, oldToken)).hasMessageContaining("the node is not trusted");
-        assertThatThrownBy(() -> authenticate(openTls(node, oldNode.tcpContext(false)), oldNode)).isInstanceOf(SSLException.class);
+        assertThatThrownBy(() -> authenticate(openTls(node, oldNode.tcpContext(false)), oldNode))
+                .isInstanceOf(SSLException.class);
         awaitDrops(node, DropReason.AUTHENTICATION_FAILED, 1);
     }
 }

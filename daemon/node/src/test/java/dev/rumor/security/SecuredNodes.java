@@ -1,48 +1,48 @@
 package dev.rumor.security;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import ch.qos.logback.classic.Level;
-import ch.qos.logback.core.read.ListAppender;
 import ch.qos.logback.classic.spi.ILoggingEvent;
-import io.netty.buffer.ByteBufUtil;
-import io.netty.handler.ssl.JdkSslContext;
-import org.slf4j.LoggerFactory;
-import dev.rumor.wire.PeerCodec;
-import dev.rumor.protocol.log.Origin;
-import dev.rumor.protocol.message.Message;
-import dev.rumor.node.TestNodes;
-import dev.rumor.node.Rumor;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.AfterEach;
-import dev.rumor.host.DropReason;
-import dev.rumor.client.security.ClusterSecrets;
-import dev.rumor.client.security.Token;
-import dev.rumor.client.RumorClient;
+import ch.qos.logback.core.read.ListAppender;
 import dev.rumor.client.ConnectOptions;
 import dev.rumor.client.Credentials;
+import dev.rumor.client.RumorClient;
+import dev.rumor.client.security.ClusterSecrets;
+import dev.rumor.client.security.Token;
+import dev.rumor.host.DropReason;
+import dev.rumor.node.Rumor;
+import dev.rumor.node.TestNodes;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.message.Message;
+import dev.rumor.wire.PeerCodec;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContext;
-import javax.net.ssl.SSLSocket;
-import javax.net.ssl.SSLException;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.Socket;
+import java.net.SocketException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
-import java.util.Optional;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.ArrayList;
-import java.util.List;
-import java.time.Duration;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.net.SocketException;
-import java.net.Socket;
-import java.io.UncheckedIOException;
-import java.io.DataInputStream;
-import java.io.IOException;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /// The files, nodes and connections of a security test.
 abstract class SecuredNodes {
@@ -50,7 +50,8 @@ abstract class SecuredNodes {
     static final Duration TIMEOUT = Duration.ofSeconds(40);
     static final byte[] DATA = {1};
 
-    private static final ch.qos.logback.classic.Logger LOGGER = (ch.qos.logback.classic.Logger) LoggerFactory.getLogger("rumor.n1");
+    private static final ch.qos.logback.classic.Logger LOGGER =
+            (ch.qos.logback.classic.Logger) LoggerFactory.getLogger("rumor.n1");
 
     @TempDir
     Path directory;
@@ -100,20 +101,34 @@ abstract class SecuredNodes {
 
     Rumor startWithCertificate(String name, TestAuthority issuer, String authorities) throws Exception {
         String pem = issuer.issue(file(name + ".pem"), "default/node/" + name).toString();
-        return start(name, Map.of("tls-cert", pem, "tls-key", pem, "tls-ca", file(authorities).toString()));
+        return start(
+                name,
+                Map.of(
+                        "tls-cert",
+                        pem,
+                        "tls-key",
+                        pem,
+                        "tls-ca",
+                        file(authorities).toString()));
     }
 
     private Rumor start(String name, Map<String, String> security) throws IOException {
         Map<String, String> settings = new HashMap<>(security);
         settings.put("access-file", file("access").toString());
-        settings.put("seeds", nodes.all().isEmpty() ? "" : TestNodes.address(nodes.all().getFirst()));
+        settings.put(
+                "seeds",
+                nodes.all().isEmpty() ? "" : TestNodes.address(nodes.all().getFirst()));
         return nodes.start(name, settings);
     }
 
     void awaitCluster() {
-        await().atMost(TIMEOUT).until(() -> nodes.all().stream().allMatch(each -> each.status().connected() == nodes.all().size() - 1
-                && each.members().size() == nodes.all().size()
-                && each.members().stream().allMatch(member -> member.state().equals("active"))));
+        await().atMost(TIMEOUT)
+                .until(() -> nodes.all().stream()
+                        .allMatch(each -> each.status().connected()
+                                        == nodes.all().size() - 1
+                                && each.members().size() == nodes.all().size()
+                                && each.members().stream()
+                                        .allMatch(member -> member.state().equals("active"))));
     }
 
     static NodeSecurity security(Rumor node) {
@@ -127,12 +142,15 @@ abstract class SecuredNodes {
     }
 
     static void awaitDrops(Rumor node, DropReason reason, int count) {
-        await().pollInterval(Duration.ofMillis(10)).atMost(TIMEOUT).until(() -> node.host().dropCount(reason) >= count);
+        await().pollInterval(Duration.ofMillis(10))
+                .atMost(TIMEOUT)
+                .until(() -> node.host().dropCount(reason) >= count);
     }
 
     /// Creates a token for the file `secret`, and adds it to the access file.
     Token addToken(String name, String rights) throws IOException {
-        Token token = Token.generate(name, Token.Trust.ofKeys(ClusterSecrets.read(file("secret")).publicKeys()));
+        Token token = Token.generate(
+                name, Token.Trust.ofKeys(ClusterSecrets.read(file("secret")).publicKeys()));
         write("access", Files.readString(file("access")), name + " " + rights, name + " token " + token.id());
         return token;
     }
@@ -152,25 +170,32 @@ abstract class SecuredNodes {
 
     /// The credentials of a node that does not run.
     static NodeSecurity credentials(String name, NodeSecurity.Mode mode) throws IOException {
-        return NodeSecurity.open(new NodeSecurity.Options(name, "default", mode, Optional.empty(), Optional.empty(), List.of()));
+        return NodeSecurity.open(
+                new NodeSecurity.Options(name, "default", mode, Optional.empty(), Optional.empty(), List.of()));
     }
 
     Socket openTcp(Rumor node) throws IOException {
-        Socket socket = closeLater(new Socket(node.address().host(), node.address().port()));
+        Socket socket =
+                closeLater(new Socket(node.address().host(), node.address().port()));
         socket.setSoTimeout((int) TIMEOUT.toMillis());
         socket.setTcpNoDelay(true);
         return socket;
     }
 
     SSLSocket openTls(Rumor node, SslContext context) throws IOException {
-        SSLSocket socket = (SSLSocket) ((JdkSslContext) context).context().getSocketFactory().createSocket(openTcp(node), node.address().host(), node.address().port(), true);
+        SSLSocket socket = (SSLSocket) ((JdkSslContext) context)
+                .context()
+                .getSocketFactory()
+                .createSocket(
+                        openTcp(node), node.address().host(), node.address().port(), true);
         socket.startHandshake();
         return socket;
     }
 
     /// Authenticates the connection as one of a peer.
     static SSLSocket authenticate(SSLSocket socket, NodeSecurity own) throws IOException {
-        Authentication authentication = new Authentication(own, socket.getSession(), false, frame -> send(socket, frame));
+        Authentication authentication =
+                new Authentication(own, socket.getSession(), false, frame -> send(socket, frame));
         authentication.receive(receive(socket));
         authentication.receive(receive(socket));
         return socket;

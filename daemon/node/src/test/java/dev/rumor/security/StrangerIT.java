@@ -1,41 +1,39 @@
 package dev.rumor.security;
 
-import io.netty.buffer.ByteBufUtil;
-import dev.rumor.wire.SampleMessages;
-import dev.rumor.wire.FrameGenerator;
-import dev.rumor.wire.Framing;
-import dev.rumor.wire.PeerCodec;
-import dev.rumor.node.Rumor;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-import dev.rumor.host.DropReason;
-import dev.rumor.client.security.Encoding;
-import dev.rumor.client.security.ClusterSecrets;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rumor.client.Wait;
 import dev.rumor.client.security.Certificates;
+import dev.rumor.client.security.ClusterSecrets;
+import dev.rumor.client.security.Encoding;
 import dev.rumor.client.security.Handshake;
 import dev.rumor.client.security.Token;
-import dev.rumor.client.Wait;
-import io.netty.buffer.Unpooled;
-import io.netty.buffer.ByteBuf;
-import javax.net.ssl.SSLSocket;
-import java.util.Arrays;
-import java.util.List;
-import java.security.cert.X509Certificate;
-import java.nio.ByteBuffer;
-import java.net.Socket;
-import java.io.DataInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import dev.rumor.wire.MalformedException;
-import dev.rumor.wire.ClientCodec;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
-
+import dev.rumor.host.DropReason;
+import dev.rumor.node.Rumor;
 import dev.rumor.proto.client.v2.ClientRequest;
 import dev.rumor.proto.client.v2.EvictRequest;
 import dev.rumor.proto.client.v2.LeaveRequest;
+import dev.rumor.wire.ClientCodec;
+import dev.rumor.wire.FrameGenerator;
+import dev.rumor.wire.Framing;
+import dev.rumor.wire.MalformedException;
+import dev.rumor.wire.PeerCodec;
+import dev.rumor.wire.SampleMessages;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.security.cert.X509Certificate;
+import java.util.Arrays;
+import java.util.List;
+import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 /// Attacks on a secured cluster. Each attack is refused, logged and counted, and the cluster continues to work.
 class StrangerIT extends SecuredNodes {
@@ -59,7 +57,10 @@ class StrangerIT extends SecuredNodes {
 
     @AfterEach
     void theClusterIsUnaffected() throws IOException {
-        assertThat(connect(node, admin).broadcast("after", DATA, Wait.all(TIMEOUT)).reached()).isTrue();
+        assertThat(connect(node, admin)
+                        .broadcast("after", DATA, Wait.all(TIMEOUT))
+                        .reached())
+                .isTrue();
         for (Rumor each : nodes.all()) {
             assertThat(each.members()).hasSameSizeAs(nodes.all());
             assertThat(each.status().records()).isEqualTo(2);
@@ -86,7 +87,8 @@ class StrangerIT extends SecuredNodes {
     private static byte[] adminRequests() {
         ByteBuf frames = Unpooled.buffer();
         for (ClientRequest.Builder each : List.of(
-                ClientRequest.newBuilder().setEvict(EvictRequest.newBuilder().setName("n2").setForce(true)),
+                ClientRequest.newBuilder()
+                        .setEvict(EvictRequest.newBuilder().setName("n2").setForce(true)),
                 ClientRequest.newBuilder().setLeave(LeaveRequest.newBuilder()))) {
             byte[] request = each.build().toByteArray();
             frames.writeInt(request.length).writeBytes(request);
@@ -115,7 +117,12 @@ class StrangerIT extends SecuredNodes {
         byte[] greeting = Handshake.greeting(role);
         send(socket, Handshake.frame(greeting, List.of()));
         byte[] challenge = Arrays.copyOf(receive(socket), Encoding.KEY_BYTES);
-        return Handshake.statement(role, greeting, challenge, Certificates.remote(socket.getSession()), Certificates.local(socket.getSession()));
+        return Handshake.statement(
+                role,
+                greeting,
+                challenge,
+                Certificates.remote(socket.getSession()),
+                Certificates.local(socket.getSession()));
     }
 
     @Test
@@ -175,7 +182,10 @@ class StrangerIT extends SecuredNodes {
                 continue;
             }
             if (frame.length > 0) {
-                send(socket, ByteBuffer.allocate(Integer.BYTES).putInt(frame.length).array(), frame);
+                send(
+                        socket,
+                        ByteBuffer.allocate(Integer.BYTES).putInt(frame.length).array(),
+                        frame);
                 replies.skipNBytes(replies.readInt());
             }
         }
@@ -193,7 +203,9 @@ class StrangerIT extends SecuredNodes {
         startWithSecret("n3", "secret");
         awaitCluster();
         awaitClose(stalled);
-        assertThat(node.host().dropCount(DropReason.TOO_MANY_HANDSHAKES) + node.host().dropCount(DropReason.HANDSHAKE_TIMEOUT)).isGreaterThanOrEqualTo(1_100);
+        assertThat(node.host().dropCount(DropReason.TOO_MANY_HANDSHAKES)
+                        + node.host().dropCount(DropReason.HANDSHAKE_TIMEOUT))
+                .isGreaterThanOrEqualTo(1_100);
         assertThat(log()).contains("no handshake within 5 s");
     }
 }

@@ -1,16 +1,16 @@
 package dev.rumor.security;
 
-import dev.rumor.client.security.CertifiedKey;
 import dev.rumor.client.security.Certificates;
-import java.util.Date;
-import java.util.List;
+import dev.rumor.client.security.CertifiedKey;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Path;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
 import java.time.Duration;
 import java.time.Instant;
-import java.security.KeyPairGenerator;
-import java.security.KeyPair;
-import java.nio.file.Path;
-import java.math.BigInteger;
-import java.io.IOException;
+import java.util.Date;
+import java.util.List;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.GeneralName;
@@ -42,11 +42,23 @@ final class TestAuthority {
         KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
         generator.initialize(256);
         KeyPair keys = generator.generateKeyPair();
-        byte[] certificate = new JcaX509v3CertificateBuilder(root.chain().getFirst(), BigInteger.ONE, Date.from(end.minus(Duration.ofDays(100))), Date.from(end), new X500Name("CN=test"), keys.getPublic())
-                .addExtension(Extension.subjectAlternativeName, false, new GeneralNames(new GeneralName(GeneralName.uniformResourceIdentifier, "rumor://" + owner)))
+        byte[] certificate = new JcaX509v3CertificateBuilder(
+                        root.chain().getFirst(),
+                        BigInteger.ONE,
+                        Date.from(end.minus(Duration.ofDays(100))),
+                        Date.from(end),
+                        new X500Name("CN=test"),
+                        keys.getPublic())
+                .addExtension(
+                        Extension.subjectAlternativeName,
+                        false,
+                        new GeneralNames(new GeneralName(GeneralName.uniformResourceIdentifier, "rumor://" + owner)))
                 .build(new JcaContentSignerBuilder("SHA256withECDSA").build(root.key()))
                 .getEncoded();
-        PrivateFiles.write(file, SelfSigned.pem("CERTIFICATE", certificate) + SelfSigned.pem("PRIVATE KEY", keys.getPrivate().getEncoded()));
+        PrivateFiles.write(
+                file,
+                SelfSigned.pem("CERTIFICATE", certificate)
+                        + SelfSigned.pem("PRIVATE KEY", keys.getPrivate().getEncoded()));
         return file;
     }
 }

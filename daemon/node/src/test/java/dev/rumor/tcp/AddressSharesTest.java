@@ -1,17 +1,16 @@
 package dev.rumor.tcp;
 
-import dev.rumor.host.RateLimitedLog;
-import java.net.SocketAddress;
-import io.netty.channel.embedded.EmbeddedChannel;
-import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.rumor.host.DropCounter;
 import dev.rumor.host.DropReason;
+import dev.rumor.host.RateLimitedLog;
 import io.netty.channel.Channel;
-import java.util.List;
+import io.netty.channel.embedded.EmbeddedChannel;
 import java.net.InetSocketAddress;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
+import java.net.SocketAddress;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 
 /// One address cannot use all connections of a node.
 class AddressSharesTest {

@@ -1,23 +1,22 @@
 package dev.rumor.tcp;
 
-import io.netty.buffer.UnpooledByteBufAllocator;
-import io.netty.buffer.ByteBufUtil;
-import io.netty.channel.embedded.EmbeddedChannel;
-import dev.rumor.wire.FrameGenerator;
-import dev.rumor.wire.Backpressure;
-import dev.rumor.wire.Framing;
-import dev.rumor.security.NodeSecurity;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.rumor.client.security.ClusterSecrets;
-import io.netty.buffer.Unpooled;
+import dev.rumor.security.NodeSecurity;
+import dev.rumor.wire.Backpressure;
+import dev.rumor.wire.FrameGenerator;
+import dev.rumor.wire.Framing;
 import io.netty.buffer.ByteBuf;
-import java.util.Optional;
-import java.util.List;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.buffer.UnpooledByteBufAllocator;
+import io.netty.channel.embedded.EmbeddedChannel;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.io.IOException;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
+import java.util.List;
+import java.util.Optional;
 
 /// Sends generated frames through an authenticated TLS connection in memory, with the handlers of a node.
 public final class TlsPipe {
@@ -32,7 +31,8 @@ public final class TlsPipe {
     public TlsPipe(FrameGenerator generator, Path directory) throws IOException {
         this.generator = generator;
         Path secret = Files.writeString(directory.resolve("secret"), ClusterSecrets.generate());
-        NodeSecurity security = NodeSecurity.open(new NodeSecurity.Options("n1", "rumor", new NodeSecurity.Secret(secret), Optional.empty(), Optional.empty(), List.of()));
+        NodeSecurity security = NodeSecurity.open(new NodeSecurity.Options(
+                "n1", "rumor", new NodeSecurity.Secret(secret), Optional.empty(), Optional.empty(), List.of()));
         for (EmbeddedChannel each : List.of(sender, receiver)) {
             each.freezeTime();
             // A pool would count as retained memory.

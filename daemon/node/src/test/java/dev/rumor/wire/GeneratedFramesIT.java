@@ -1,18 +1,18 @@
 package dev.rumor.wire;
 
-import dev.rumor.tcp.TlsPipe;
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Path;
-import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.tcp.TlsPipe;
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// Decodes generated frames. The decoder must return a message or throw a [MalformedException]. The node must
 /// handle each message without an exception, and the memory use must be limited. The frames arrive through TLS.
@@ -43,7 +43,7 @@ class GeneratedFramesIT {
 
     @Test
     void aNodeHandlesAnyFrameOfAPeer(@TempDir Path directory) throws IOException {
-TlsPipe generator = new TlsPipe(FrameGenerator.forPeers(SEED), directory);
+        TlsPipe generator = new TlsPipe(FrameGenerator.forPeers(SEED), directory);
         long before = usedMemory();
         FuzzedNode node = new FuzzedNode();
         for (int k = 0; k < PEER_FRAMES; k++) {
@@ -58,7 +58,7 @@ TlsPipe generator = new TlsPipe(FrameGenerator.forPeers(SEED), directory);
 
     @Test
     void anyFrameOfAClientIsDecodedOrRefused(@TempDir Path directory) throws IOException {
-TlsPipe generator = new TlsPipe(FrameGenerator.forClients(SEED), directory);
+        TlsPipe generator = new TlsPipe(FrameGenerator.forClients(SEED), directory);
         long before = usedMemory();
         for (int k = 0; k < CLIENT_FRAMES; k++) {
             decode(k, generator.next(), ClientCodec::decodeRequest, RoundTrip::checkClientFrame);
