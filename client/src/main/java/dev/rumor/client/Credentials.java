@@ -4,16 +4,16 @@ import dev.rumor.client.security.Certificates;
 import dev.rumor.client.security.CertifiedKey;
 import dev.rumor.client.security.Token;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.security.cert.CertificateException;
+import java.util.List;
+
 /// Identifies a client to nodes that use security, and lets the client recognise these nodes. The client reads the
 /// files for each new connection, so you can replace them while it runs.
 ///
 /// ```java
 /// var options = new ConnectOptions(Duration.ofSeconds(10), Credentials.token(Path.of("billing.token")));
 /// ```
-import java.nio.file.Path;
-import java.security.cert.CertificateException;
-import java.util.List;
-
 public final class Credentials {
 
     /// @param tokens the client uses the first token that trusts the node

@@ -2,13 +2,13 @@ package dev.rumor.client.cli;
 
 import dev.rumor.client.security.Token;
 import java.io.File;
-/// Finds the tokens that the daemons on this host have written to their data directories.
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
+/// Finds the tokens that the daemons on this host have written to their data directories.
 final class LocalTokens {
 
     static final String DATA_DIR_VARIABLE = "RUMOR_DATA_DIR";

@@ -3,8 +3,6 @@ package dev.rumor.client.security;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-/// Reads and checks X.509 certificates. A certificate names its owner with a URI among its subject alternative
-/// names: `rumor://CLUSTER/node/NAME` or `rumor://CLUSTER/client/NAME`.
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertPathValidator;
@@ -28,6 +26,8 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 
+/// Reads and checks X.509 certificates. A certificate names its owner with a URI among its subject alternative
+/// names: `rumor://CLUSTER/node/NAME` or `rumor://CLUSTER/client/NAME`.
 public final class Certificates {
 
     public static final String NODE = "node";

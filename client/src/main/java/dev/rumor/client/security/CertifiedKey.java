@@ -1,9 +1,6 @@
 package dev.rumor.client.security;
 
 import java.io.IOException;
-/// A private key for TLS and its certificate.
-///
-/// @param chain the certificate of the key, followed by the certificates of intermediate authorities
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -16,6 +13,9 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+/// A private key for TLS and its certificate.
+///
+/// @param chain the certificate of the key, followed by the certificates of intermediate authorities
 public record CertifiedKey(PrivateKey key, List<X509Certificate> chain) {
 
     private static final Pattern PEM = Pattern.compile("-----BEGIN PRIVATE KEY-----([^-]*)-----END PRIVATE KEY-----");

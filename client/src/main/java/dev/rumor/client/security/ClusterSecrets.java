@@ -1,13 +1,13 @@
 package dev.rumor.client.security;
 
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
 /// The secret that the nodes of a cluster share. During a rotation, there are two.
 ///
 /// A secret is the source of an Ed25519 key. A node proves that it knows the secret with a signature, see
 /// [Handshake]. A [Token] contains only the public key, so a client can recognise a node but cannot pretend to be one.
-import java.nio.file.Path;
-import java.util.List;
-
 public final class ClusterSecrets {
 
     private static final int MAX_SECRETS = 2;

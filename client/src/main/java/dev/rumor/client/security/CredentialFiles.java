@@ -1,7 +1,6 @@
 package dev.rumor.client.security;
 
 import java.io.IOException;
-/// Reads small text files with credentials.
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
@@ -9,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
+/// Reads small text files with credentials.
 public final class CredentialFiles {
 
     private static final int MAX_BYTES = 4 << 20;

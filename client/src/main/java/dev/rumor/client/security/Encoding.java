@@ -1,13 +1,13 @@
 package dev.rumor.client.security;
 
 import java.nio.ByteBuffer;
-/// Hashes, random values, and their text form in files.
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Base64;
 
+/// Hashes, random values, and their text form in files.
 public final class Encoding {
 
     /// The size of keys, hashes and random values.

@@ -1,6 +1,12 @@
 package dev.rumor.client.security;
 
 import java.nio.ByteBuffer;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import javax.net.ssl.SSLException;
+
 /// The four messages that authenticate both sides of a TLS connection. Each message starts with its length in two
 /// bytes.
 ///
@@ -12,12 +18,6 @@ import java.nio.ByteBuffer;
 /// A proof is a signature over the role, both random values and both TLS certificates. A man in the middle has
 /// another certificate, so it cannot use the proofs that it receives. A node proves its identity key, and then the
 /// key of each secret. A client proves the key of its token, or nothing if it has a certificate.
-import java.security.cert.X509Certificate;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.List;
-import javax.net.ssl.SSLException;
-
 public final class Handshake {
 
     public static final String TLS_VERSION = "TLSv1.3";

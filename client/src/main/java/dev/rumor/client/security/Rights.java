@@ -5,14 +5,14 @@ import dev.rumor.client.KeyEvent;
 import dev.rumor.client.protocol.KeyBatch;
 import java.util.ArrayList;
 import java.util.Iterator;
-/// The operations that a client may use. Every known client may also query the status, the members and receipts.
-///
-/// @param name the name of the client
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+/// The operations that a client may use. Every known client may also query the status, the members and receipts.
+///
+/// @param name the name of the client
 public record Rights(String name, List<Rule> rules) {
 
     /// The rights of all clients of a node without security.

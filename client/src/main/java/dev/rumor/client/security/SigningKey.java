@@ -1,7 +1,6 @@
 package dev.rumor.client.security;
 
 import java.nio.ByteBuffer;
-/// An Ed25519 key of a client. Nodes sign much more often, and use a faster library.
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyPair;
@@ -13,6 +12,7 @@ import java.security.spec.NamedParameterSpec;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.Arrays;
 
+/// An Ed25519 key of a client. Nodes sign much more often, and use a faster library.
 public final class SigningKey {
 
     public static final int SIGNATURE_BYTES = 64;

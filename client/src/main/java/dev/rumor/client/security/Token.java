@@ -2,10 +2,6 @@ package dev.rumor.client.security;
 
 import dev.rumor.client.Address;
 import java.io.IOException;
-/// The content of a token file: the private key of a client, and the data with which the client recognises nodes.
-///
-/// The key never leaves the client. HTTP clients send the [#bearer] value, which is a hash of the key. Nodes store
-/// only the [#id].
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
@@ -16,6 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+/// The content of a token file: the private key of a client, and the data with which the client recognises nodes.
+///
+/// The key never leaves the client. HTTP clients send the [#bearer] value, which is a hash of the key. Nodes store
+/// only the [#id].
 public final class Token {
 
     /// The file in the data directory with an admin token that only this node accepts.

@@ -3,12 +3,6 @@ package dev.rumor.security;
 import dev.rumor.client.security.CredentialFiles;
 import dev.rumor.client.security.Rights;
 import java.io.IOException;
-/// The content of an access file. Each line has the name of a client, followed by rights or by the id of a token.
-///
-/// ```
-/// billing  write orders.*  get billing/
-/// billing  token ID
-/// ```
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,6 +11,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+/// The content of an access file. Each line has the name of a client, followed by rights or by the id of a token.
+///
+/// ```
+/// billing  write orders.*  get billing/
+/// billing  token ID
+/// ```
 final class AccessRules {
 
     static final AccessRules NONE = new AccessRules();

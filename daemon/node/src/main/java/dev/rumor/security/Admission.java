@@ -4,14 +4,14 @@ import dev.rumor.client.security.Certificates;
 import dev.rumor.client.security.CertifiedKey;
 import dev.rumor.client.security.Encoding;
 import java.nio.ByteBuffer;
-/// Proves to all members that an identity key belongs to the owner of a node certificate. An admission consists of
-/// the length of the signature in two bytes, the signature of the certificate's key, and the certificate chain.
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.List;
 
+/// Proves to all members that an identity key belongs to the owner of a node certificate. An admission consists of
+/// the length of the signature in two bytes, the signature of the certificate's key, and the certificate chain.
 final class Admission {
 
     static final int MAX_BYTES = 16 << 10;

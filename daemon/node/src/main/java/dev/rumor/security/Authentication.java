@@ -4,7 +4,6 @@ import dev.rumor.client.security.Certificates;
 import dev.rumor.client.security.Encoding;
 import dev.rumor.client.security.Handshake;
 import java.nio.charset.StandardCharsets;
-/// A node's part of the [Handshake] on one connection.
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Arrays;
@@ -14,6 +13,7 @@ import java.util.function.Consumer;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSession;
 
+/// A node's part of the [Handshake] on one connection.
 public final class Authentication {
 
     private static final byte[] EMPTY = {};

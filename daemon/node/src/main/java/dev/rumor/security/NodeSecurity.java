@@ -9,8 +9,6 @@ import dev.rumor.client.security.Rights;
 import dev.rumor.client.security.Token;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
-/// The credentials of one node, and its decisions about peers and clients. All methods can be called from any
-/// thread. Their results can change with each [#refresh].
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
@@ -27,6 +25,8 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLSession;
 import org.slf4j.Logger;
 
+/// The credentials of one node, and its decisions about peers and clients. All methods can be called from any
+/// thread. Their results can change with each [#refresh].
 public final class NodeSecurity {
 
     /// With a secret, this file in the data directory contains the certificate of the HTTPS server.

@@ -2,7 +2,6 @@ package dev.rumor.security;
 
 import dev.rumor.client.security.CredentialFiles;
 import java.io.IOException;
-/// Writes files that only the user of the node can read.
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +9,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 
+/// Writes files that only the user of the node can read.
 final class PrivateFiles {
 
     /// Renames a complete temporary file, so that a crash leaves no partial file behind.

@@ -2,14 +2,14 @@ package dev.rumor.security;
 
 import dev.rumor.client.security.CredentialFiles;
 import java.io.IOException;
-/// A value that is loaded again when its files change. It compares the content, because times of modification are
-/// unreliable for mounted secrets.
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 
+/// A value that is loaded again when its files change. It compares the content, because times of modification are
+/// unreliable for mounted secrets.
 final class Reloaded<T> {
 
     interface Loader<T> {

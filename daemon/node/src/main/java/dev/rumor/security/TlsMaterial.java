@@ -9,11 +9,6 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
-/// Everything that a node derives from its secret file, or from its certificate files.
-///
-/// @param secrets the keys of the secrets; empty with an authority
-/// @param authorities empty with a secret
-/// @param httpsChain the certificates that the HTTPS server presents
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
@@ -22,6 +17,11 @@ import java.time.Instant;
 import java.util.List;
 import javax.net.ssl.SSLException;
 
+/// Everything that a node derives from its secret file, or from its certificate files.
+///
+/// @param secrets the keys of the secrets; empty with an authority
+/// @param authorities empty with a secret
+/// @param httpsChain the certificates that the HTTPS server presents
 record TlsMaterial(
         List<NodeKey> secrets,
         List<X509Certificate> authorities,

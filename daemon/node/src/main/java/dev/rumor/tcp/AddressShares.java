@@ -2,13 +2,13 @@ package dev.rumor.tcp;
 
 import io.netty.channel.Channel;
 import java.net.InetSocketAddress;
-/// Counts connections by remote address. When a limit is reached, the address with the most connections loses one.
-/// There is no fixed limit per address, because a whole network of containers can share one address.
 import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 
+/// Counts connections by remote address. When a limit is reached, the address with the most connections loses one.
+/// There is no fixed limit per address, because a whole network of containers can share one address.
 final class AddressShares {
 
     /// One IPv6 host can use all addresses of a /64 network.

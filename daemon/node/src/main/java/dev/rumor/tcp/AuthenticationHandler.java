@@ -15,12 +15,12 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.util.AttributeKey;
 import java.nio.ByteBuffer;
-/// Runs the [Authentication] after the TLS handshake. Until it has succeeded, the following handlers receive no
-/// data, and their own data waits in a queue.
 import java.nio.channels.ClosedChannelException;
 import java.util.Arrays;
 import javax.net.ssl.SSLException;
 
+/// Runs the [Authentication] after the TLS handshake. Until it has succeeded, the following handlers receive no
+/// data, and their own data waits in a queue.
 final class AuthenticationHandler extends ChannelDuplexHandler {
 
     private static final AttributeKey<Identity> IDENTITY = AttributeKey.valueOf("rumor.identity");
