@@ -59,7 +59,10 @@ public final class TlsPipe {
             ByteBuf batch = Unpooled.buffer();
             for (int k = 0; k < BATCH_FRAMES; k++) {
                 byte[] frame = generator.next();
-                batch.writeInt(frame.length).writeBytes(frame);
+                // An empty frame would end the connection before it reaches the decoder.
+                if (frame.length > 0) {
+                    batch.writeInt(frame.length).writeBytes(frame);
+                }
             }
             sender.writeOutbound(batch);
             transfer(sender, receiver);
