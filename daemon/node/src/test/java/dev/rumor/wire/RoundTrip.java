@@ -2,6 +2,7 @@ package dev.rumor.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.rumor.client.protocol.ProtobufMapper;
 import dev.rumor.proto.client.v2.BroadcastRequest;
@@ -20,6 +21,7 @@ import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Base64;
 
 /// Decodes bytes, encodes the result, and decodes it again. Both results must be equal. For invalid bytes, the
 /// decoder must report an error.
@@ -92,7 +94,11 @@ public final class RoundTrip {
                 request.setLeave(LeaveRequest.newBuilder()
                         .setWithinMs(Math.toIntExact(leave.within().toMillis())));
             case Request.Evict evict ->
-                request.setEvict(EvictRequest.newBuilder().setName(evict.name()).setForce(evict.force()));
+                request.setEvict(EvictRequest.newBuilder()
+                        .setName(evict.name())
+                        .setForce(evict.force())
+                        .setApproval(ByteString.copyFrom(Base64.getDecoder().decode(evict.approval())))
+                        .setPreview(evict.isPreview()));
             case Request.Write write -> request.setWrite(ProtobufMapper.toProtobuf(write.changes(), write.waitFor()));
             case Request.Get get ->
                 request.setGet(GetRequest.newBuilder()
