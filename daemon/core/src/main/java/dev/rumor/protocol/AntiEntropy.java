@@ -268,12 +268,10 @@ final class AntiEntropy {
     }
 
     /// Merges the member list of a peer, and sends back the entries that the peer lacks.
-    void received(Link link, Message.Entries message) {
+    void received(Link link, Message.Entries message, Verifier verifier) {
         boolean isForwarded =
                 routes.isForwarding() && routes.memberLinks().stream().anyMatch(other -> other != link);
-        for (Entry entry : message.entries()) {
-            membership.merge(entry, entry instanceof Branch || isForwarded);
-        }
+        verifier.verify(link, message, entry -> membership.merge(entry, entry instanceof Branch || isForwarded));
         if (!message.isComplete()) {
             return;
         }

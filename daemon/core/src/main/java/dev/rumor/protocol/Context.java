@@ -17,7 +17,27 @@ final class Context {
     /// The difference between the wall clock and [#now], in milliseconds.
     private long wallOffset;
 
+    private final Signatures signatures;
+
+    /// Whether this event has caused a warning about a peer.
+    private boolean hasRefused;
+
+    /// @param signatures null without security
+    Context(Signatures signatures) {
+        this.signatures = signatures;
+    }
+
+    /// Whether the node has to assume that another member can be compromised.
+    boolean hasSecurity() {
+        return signatures != null;
+    }
+
+    Signatures signatures() {
+        return signatures;
+    }
+
     void begin(long time) {
+        hasRefused = false;
         now = Math.max(now, time);
         effects = new ArrayList<>(4);
     }
@@ -60,6 +80,14 @@ final class Context {
 
     void warn(Effect.Warn.Kind kind, String text) {
         effects.add(new Effect.Warn(kind, text));
+    }
+
+    /// Warns about the first statement of a message that this node does not believe.
+    void refuse(Effect.Warn.Kind kind, Link link, String text) {
+        if (!hasRefused) {
+            hasRefused = true;
+            warn(kind, "refused from '" + link.name() + "' " + text);
+        }
     }
 
     void stop(String reason) {

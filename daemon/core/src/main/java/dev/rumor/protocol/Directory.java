@@ -1,6 +1,7 @@
 package dev.rumor.protocol;
 
 import dev.rumor.protocol.cluster.Entry;
+import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
@@ -54,6 +55,8 @@ final class Directory {
         for (Entry entry : started.entries()) {
             if (entry instanceof Removal removal && removal.origin().equals(origin)) {
                 replace("was removed from the cluster");
+            } else if (entry instanceof Member member && isOwn(member.origin()) && hasOtherKey(member)) {
+                replace("has lost its key");
             }
         }
         if (origin == null) {
@@ -64,6 +67,13 @@ final class Directory {
         if (!settings.hasSeeds()) {
             open();
         }
+    }
+
+    private boolean hasOtherKey(Member member) {
+        String key = member.proof().key();
+        return context.hasSecurity()
+                && !key.isEmpty()
+                && !key.equals(context.signatures().key());
     }
 
     private Origin randomOrigin() {
@@ -84,9 +94,11 @@ final class Directory {
             return;
         }
         hasJoined = true;
-        if (!isNew && status.isRemoved()) {
+        // With security, the word of one peer is not enough. The node learns the same later from verified messages.
+        boolean isChecked = !isNew && !context.hasSecurity();
+        if (isChecked && status.isRemoved()) {
             replace("was removed from the cluster");
-        } else if (!isNew && !logs.contains(origin, status.stored())) {
+        } else if (isChecked && !logs.contains(origin, status.stored())) {
             replace("has lost records that other members have");
         }
         open();
@@ -110,8 +122,12 @@ final class Directory {
     /// The map would ignore new records with lower numbers than those that it has applied.
     void applied(Event.ChangesApplied applied) {
         if (isOwn(applied.origin()) && applied.upTo() > logs.received(origin).number()) {
-            renew("has lost records that other members have");
+            lostRecords();
         }
+    }
+
+    void lostRecords() {
+        renew("has lost records that other members have");
     }
 
     void opened() {

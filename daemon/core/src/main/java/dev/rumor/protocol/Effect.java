@@ -35,6 +35,10 @@ public sealed interface Effect {
         public enum Kind {
             /// The log was full, and the node has removed records that some members lack.
             TRIMMED_EARLY,
+            /// A peer has sent data with an invalid signature, or has used the name of another member.
+            FORGED,
+            /// A peer has made a statement about another member, and this node cannot verify it yet.
+            UNCONFIRMED,
             OTHER
         }
     }

@@ -61,6 +61,9 @@ public sealed interface Event {
     /// @param isDialler whether this node has opened the connection
     record Connected(long link, boolean isDialler) implements Event {}
 
+    /// With security: the peer has proved that it owns this public key. Precedes its hello.
+    record Authenticated(long link, String key) implements Event {}
+
     record Disconnected(long link) implements Event {}
 
     /// Further messages on this link would only wait in memory.

@@ -358,6 +358,9 @@ final class Fetcher {
         Position next = null;
         boolean isTrimmed = false;
         for (Refusal refusal : request.refusals.values()) {
+            if (!isConfirmed(key.origin(), refusal, request)) {
+                continue;
+            }
             Position other = refusal.answer.next();
             boolean isCloser = next == null || other.number() < next.number();
             next = other.number() > 0 && isCloser ? other : next;
@@ -377,6 +380,25 @@ final class Fetcher {
             logs.skip(key.origin(), new Gap(request.after, end(key, next)));
             request.deadline = context.now();
         }
+    }
+
+    /// With security, one member must not make this node skip the records of another one. The origin itself has
+    /// to report the gap, or a second member has to lack these records too.
+    private boolean isConfirmed(Origin origin, Refusal refusal, Request request) {
+        if (!context.hasSecurity()
+                || membership.get(origin) == null
+                || membership.isPair() && refusal.member != null
+                || refusal == request.refusals.get(origin.name())) {
+            return true;
+        }
+        Position next = refusal.answer.next();
+        List<Position> others = request.refusals.values().stream()
+                .filter(each -> each != refusal && each.member != null)
+                .map(each -> each.answer.next())
+                .filter(each -> each.number() >= next.number())
+                .toList();
+        return !others.isEmpty()
+                && others.stream().allMatch(each -> each.number() > next.number() || each.equals(next));
     }
 
     /// Connects to members that this node has not asked yet. Returns whether it has asked all of them. Members

@@ -18,6 +18,9 @@ final class Link {
     /// The peer's identification; null until it was received.
     Hello hello;
 
+    /// The public key of the peer; empty without security.
+    String key = "";
+
     boolean isHelloSent;
 
     /// Whether the handshake is complete. [Links] returns only accepted links to other components.
@@ -30,6 +33,11 @@ final class Link {
 
     Link rival;
     long rivalDeadline;
+
+    // --- MessageVerifier
+
+    /// Whether this node has asked the peer for its own records.
+    boolean isOwnLogRequested;
 
     // --- AntiEntropy
 

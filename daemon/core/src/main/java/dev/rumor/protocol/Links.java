@@ -152,6 +152,36 @@ final class Links {
         }
     }
 
+    void authenticated(long id, String key) {
+        Link link = links.get(id);
+        if (link != null) {
+            link.key = key;
+        }
+    }
+
+    /// A peer can have connected before this node knew the owner of its name.
+    void membersChanged() {
+        if (context.hasSecurity()) {
+            List.copyOf(accepted.values()).stream()
+                    .filter(link -> !ownsName(link))
+                    .forEach(this::refuseName);
+        }
+    }
+
+    private boolean ownsName(Link link) {
+        return membership.canUse(link.name(), link.key);
+    }
+
+    private void refuseName(Link link) {
+        String text = "the name '" + link.name() + "' belongs to a member with another key";
+        context.warn(Effect.Warn.Kind.FORGED, "refused a connection: " + text);
+        refuse(
+                link,
+                Reason.NAME_IN_USE,
+                text + "; if that member has lost its data directory, remove it with 'rumor evict " + link.name()
+                        + "'");
+    }
+
     void setFull(long id, boolean isFull) {
         Link link = links.get(id);
         if (link != null) {
@@ -236,6 +266,8 @@ final class Links {
             refuse(link, Reason.SAME_PROCESS, "'" + link.name() + "' has connected to itself");
         } else if (!directory.isOpen()) {
             return; // continued by directoryOpened()
+        } else if (!ownsName(link)) {
+            refuseName(link);
         } else if (link.name().equals(settings.name())) {
             resolveSameName(link);
         } else if (known == null) {
@@ -351,8 +383,13 @@ final class Links {
         close(link, refusal.name(), refusal.text());
         switch (refusal.reason()) {
             case NAME_IN_USE -> {
-                if (hasIdentified) {
-                    context.stop("'" + refusal.name() + "' has refused the connection: " + refusal.text());
+                String text = "'" + refusal.name() + "' has refused the connection: " + refusal.text();
+                // With security, only the seed of a new node can stop it. An ephemeral node has a new key after a
+                // crash, and waits until the others have removed its former entry.
+                if (context.hasSecurity() && (!link.isDialler || !membership.isNew() || settings.isEphemeral())) {
+                    context.warn(Effect.Warn.Kind.UNCONFIRMED, text);
+                } else if (hasIdentified) {
+                    context.stop(text);
                 }
             }
             case SAME_PROCESS, DUPLICATE -> {}

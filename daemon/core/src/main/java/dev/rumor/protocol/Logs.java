@@ -326,6 +326,14 @@ final class Logs {
         updateHash(log);
     }
 
+    /// The origin is a member again.
+    void reopen(Origin origin) {
+        OriginLog log = logs.get(origin);
+        if (log != null) {
+            close(log, 0);
+        }
+    }
+
     /// Removes a log without records.
     void forget(OriginLog log) {
         vectorHash -= log.hashInVector;

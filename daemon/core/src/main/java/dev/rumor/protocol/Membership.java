@@ -56,6 +56,13 @@ final class Membership {
     private List<Member> ranked;
 
     private final Map<Origin, Absence> absences = new LinkedHashMap<>();
+
+    /// When this node has learned of each absence.
+    private final Map<Origin, Long> absentSince = new LinkedHashMap<>();
+
+    /// The origin from which each branch was moved.
+    private final Map<Origin, Origin> branchSources = new LinkedHashMap<>();
+
     private final Map<Origin, Removal> removals = new LinkedHashMap<>();
     private final Map<String, Branch> branches = new LinkedHashMap<>();
 
@@ -205,6 +212,7 @@ final class Membership {
 
     private void removeAbsence(Absence absence) {
         absences.remove(absence.origin());
+        absentSince.remove(absence.origin());
         hash -= absence.contentHash();
     }
 
@@ -222,7 +230,11 @@ final class Membership {
 
     private Entry putAbsence(Absence absence) {
         Member member = get(absence.origin());
-        return member == null || member.version() > absence.version() ? null : replace(absences, absence);
+        if (member == null || member.version() > absence.version()) {
+            return null;
+        }
+        absentSince.putIfAbsent(absence.origin(), context.now());
+        return replace(absences, absence);
     }
 
     private Entry putRemoval(Removal removal) {
@@ -242,12 +254,16 @@ final class Membership {
         }
         if (removals.size() > MAX_REMOVALS) {
             Removal oldest = Collections.min(removals.values(), Membership::compareAge);
-            removals.remove(oldest.origin());
-            hash -= oldest.contentHash();
-            context.add(new Effect.DeleteEntry(oldest));
+            deleteRemoval(oldest.origin());
             changed = oldest == removal ? null : changed;
         }
         return changed;
+    }
+
+    void deleteRemoval(Origin origin) {
+        Removal removal = removals.remove(origin);
+        hash -= removal.contentHash();
+        context.add(new Effect.DeleteEntry(removal));
     }
 
     private static int compareAge(Removal one, Removal other) {
@@ -260,6 +276,7 @@ final class Membership {
             return null;
         }
         branches.put(branch.key(), branch);
+        branchSources.putIfAbsent(branch.target(), branch.origin());
         hash += branch.contentHash();
         return branch;
     }
@@ -391,6 +408,52 @@ final class Membership {
     long absentVersion(Origin origin) {
         Absence absence = absences.get(origin);
         return absence == null ? 0 : absence.version();
+    }
+
+    /// How long this node has known that the member is absent, or 0.
+    long absentNanos(Origin origin) {
+        return context.now() - absentSince.getOrDefault(origin, context.now());
+    }
+
+    /// Whether this node has never known another member.
+    boolean isNew() {
+        return members.size() < 2 && removals.isEmpty();
+    }
+
+    /// Whether there is only one other member. No third member can confirm its statements.
+    boolean isPair() {
+        return members.size() == 2;
+    }
+
+    boolean contains(Branch branch) {
+        return branches.containsKey(branch.key());
+    }
+
+    /// The current or former member that has written the records of this log, or null if it is unknown.
+    Origin writerOf(Origin log) {
+        Origin origin = log;
+        for (int depth = 0; origin != null && depth <= branches.size(); depth++) {
+            if (get(origin) != null || removals.containsKey(origin)) {
+                return origin;
+            }
+            origin = branchSources.get(origin);
+        }
+        return null;
+    }
+
+    /// The public key of a current or former member.
+    String keyOf(Origin writer) {
+        Member member = get(writer);
+        return (member == null ? removals.get(writer).proof() : member.proof()).key();
+    }
+
+    /// Whether no member has this name with another key. An authority can give a name to a new key at any time.
+    boolean canUse(String name, String key) {
+        return !context.hasSecurity()
+                || context.signatures().hasAuthority()
+                || named(name).stream()
+                        .map(each -> each.proof().key())
+                        .allMatch(each -> each.isEmpty() || each.equals(key));
     }
 
     Removal removal(Origin origin) {

@@ -142,7 +142,7 @@ final class Mesh implements Routes {
 
     @Override
     public boolean collects(Origin origin) {
-        return hasReceipts() && (directory.isOwn(origin) || linkToOrigin(origin) == null && isLowest());
+        return hasReceipts() && (directory.isOwn(origin) || linkToOrigin(origin) == null && collectsForAbsent());
     }
 
     /// A host without connections does not need receipts, because it keeps all records.
@@ -156,7 +156,7 @@ final class Mesh implements Routes {
             return null;
         }
         Link link = linkToOrigin(origin);
-        return link == null ? lowestLink() : link;
+        return link == null && trustsForwardedReceipts() ? lowestLink() : link;
     }
 
     /// Whether this node has the lowest name of all members that it reaches. This member collects the receipts
@@ -165,6 +165,11 @@ final class Mesh implements Routes {
     private boolean isLowest() {
         Link lowest = lowestLink();
         return lowest == null || settings.name().compareTo(lowest.name()) < 0;
+    }
+
+    /// With security, each member finds out for itself which members have the records of an absent origin.
+    private boolean collectsForAbsent() {
+        return !trustsForwardedReceipts() || isLowest();
     }
 
     private Link lowestLink() {
@@ -184,6 +189,11 @@ final class Mesh implements Routes {
     @Override
     public void unlinked(Link link) {
         listener.rerouted();
+    }
+
+    @Override
+    public boolean trustsForwardedReceipts() {
+        return !context.hasSecurity();
     }
 
     @Override

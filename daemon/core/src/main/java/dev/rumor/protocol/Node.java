@@ -19,7 +19,7 @@ import java.util.random.RandomGenerator;
 public final class Node implements Links.Listener, Routes.Listener {
 
     private final Settings settings;
-    private final Context context = new Context();
+    private final Context context;
     private final Directory directory;
     private final Membership membership;
     private final Links links;
@@ -34,13 +34,21 @@ public final class Node implements Links.Listener, Routes.Listener {
     private final Publisher publisher;
     private final Retention retention;
     private final Departures departures;
+    private final Verifier verifier;
     private int membersVersion = -1;
     private int listVersion = -1;
     private long publishedVersion;
     private long alarm = Context.NEVER;
 
-    /// @param random the only source of random numbers
+    /// Creates a node without security, which believes all peers.
     public Node(Settings settings, RandomGenerator random) {
+        this(settings, random, null);
+    }
+
+    /// @param random the only source of random numbers
+    /// @param signatures null without security
+    public Node(Settings settings, RandomGenerator random, Signatures signatures) {
+        this.context = new Context(signatures);
         this.settings = settings;
         this.membership = new Membership(context, settings);
         this.logs = new Logs(context, settings);
@@ -56,6 +64,15 @@ public final class Node implements Links.Listener, Routes.Listener {
         this.publisher = new Publisher(context, settings, directory, logs, receipts);
         this.retention = new Retention(context, settings, logs, membership);
         this.departures = new Departures(context, links, logs, presence, publisher, antiEntropy);
+        this.verifier = context.hasSecurity()
+                ? new MessageVerifier(
+                        context,
+                        directory,
+                        membership,
+                        logs,
+                        routes,
+                        new EntryVerifier(context, settings, membership, presence, links, logs, routes))
+                : Verifier.NONE;
     }
 
     /// Handles an event, and returns what the host has to do, in this order. The caller owns the list.
@@ -82,6 +99,7 @@ public final class Node implements Links.Listener, Routes.Listener {
                 sender.stop();
             }
             case Event.Connected connected -> links.connected(connected.link(), connected.isDialler());
+            case Event.Authenticated peer -> links.authenticated(peer.link(), peer.key());
             case Event.Disconnected disconnected -> links.disconnected(disconnected.link());
             case Event.SendBufferFull full -> links.setFull(full.link(), true);
             case Event.SendBufferDrained drained -> {
@@ -93,8 +111,9 @@ public final class Node implements Links.Listener, Routes.Listener {
             }
             case Event.Received received -> {
                 Link link = links.received(received.link(), received.message());
-                if (link != null) {
-                    received(link, received.message());
+                Message verified = link == null ? null : verifier.verify(link, received.message());
+                if (verified != null) {
+                    received(link, verified);
                 }
             }
             case Event.Stored stored -> stored(stored);
@@ -171,7 +190,7 @@ public final class Node implements Links.Listener, Routes.Listener {
         switch (received) {
             case Message.Ping ping -> context.send(link, new Message.Pong(ping.number()));
             case Message.Pong pong -> departures.received(link, pong);
-            case Message.Entries entries -> antiEntropy.received(link, entries);
+            case Message.Entries entries -> received(link, entries);
             case Message.Attach attach -> routes.attached(link, attach.use());
             case Message.Runs runs -> runs.runs().forEach(run -> received(link, runs.delivery(), run));
             case Message.Fetch fetch -> fetch.missing().forEach(missing -> requested(link, missing));
@@ -194,6 +213,14 @@ public final class Node implements Links.Listener, Routes.Listener {
             case Message.StatusAnswer answer -> receipts.received(answer);
             case Message.StateSync sync -> context.add(new Effect.ReceiveState(link.id, sync));
             case Message.DirectoryQuery _, Message.DirectoryStatus _, Message.Hello _, Message.Refusal _ -> {}
+        }
+    }
+
+    private void received(Link link, Message.Entries message) {
+        antiEntropy.received(link, message, verifier);
+        Member member = membership.get(link.hello.origin());
+        if (member != null && !routes.trustsForwardedReceipts()) {
+            receipts.receivedRemovals(member, message.entries());
         }
     }
 
@@ -226,7 +253,7 @@ public final class Node implements Links.Listener, Routes.Listener {
     /// If another member has newer records of this node, this node must not continue the log.
     private void checkOwn(Origin origin, Position position) {
         if (directory.isOwn(origin) && position.number() > 0 && !logs.contains(origin, position)) {
-            directory.renew("has lost records that other members have");
+            directory.lostRecords();
         }
     }
 
@@ -318,6 +345,7 @@ public final class Node implements Links.Listener, Routes.Listener {
         if (listVersion != membership.listVersion()) {
             listVersion = membership.listVersion();
             routes.membersChanged();
+            links.membersChanged();
             receipts.rerouted();
         }
         if (directory.isOpen() && antiEntropy.isCaughtUp()) {

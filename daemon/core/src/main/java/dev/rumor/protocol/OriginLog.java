@@ -374,6 +374,11 @@ final class OriginLog {
         return early.putIfAbsent(run.previous().number(), run) == null;
     }
 
+    boolean hasEarly(Position after) {
+        Run run = early == null ? null : early.get(after.number());
+        return run != null && run.previous().equals(after);
+    }
+
     /// Removes all early runs, and returns their size.
     long removeEarly() {
         long bytes =

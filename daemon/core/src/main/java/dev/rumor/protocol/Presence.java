@@ -78,7 +78,7 @@ final class Presence {
     }
 
     private Member entry(long version, boolean isActive) {
-        return new Member(
+        Member entry = new Member(
                 directory.origin(),
                 version,
                 isActive,
@@ -86,6 +86,9 @@ final class Presence {
                 settings.isEphemeral(),
                 settings.addresses(),
                 settings.software());
+        return context.hasSecurity()
+                ? entry.withProof(context.signatures().sign(entry.statement(settings.cluster())))
+                : entry;
     }
 
     private void publish(boolean isActive) {
@@ -132,7 +135,7 @@ final class Presence {
     private void removeReplaced() {
         for (Member other : membership.named(settings.name())) {
             if (!directory.isOwn(other.origin())) {
-                remove(other, Removal.Reason.REPLACED);
+                removeOwn(other, Removal.Reason.REPLACED);
             }
         }
     }
@@ -147,6 +150,12 @@ final class Presence {
         long elapsed = Math.min(context.now() - checkedAt, 2 * CHECK_NANOS);
         checkedAt = context.now();
         nextCheck = checkedAt + CHECK_NANOS - Math.floorMod(checkedAt, CHECK_NANOS); // together with other checks
+        if (context.hasSecurity()
+                && !isLeaving
+                && directory.isOpen()
+                && !published.proof().admission().equals(context.signatures().admission())) {
+            publish(published.isActive()); // new members may not trust the previous certificate
+        }
         if (routes.isSecondRoot()) {
             joinedMillis = context.wallMillis();
             publish(published.isActive());
@@ -173,8 +182,16 @@ final class Presence {
                 membership.publish(new Absence(member.origin(), member.version()));
             }
         } else if (nanos >= forgetAfter(member).toNanos() && (member.isEphemeral() || reachesMajority())) {
-            remove(member, Removal.Reason.ABSENT);
+            membership.publish(removal(member, Removal.Reason.ABSENT, ""));
         }
+    }
+
+    /// Whether this node agrees with the removal of an absent member. Another node can have noticed the absence
+    /// a little earlier.
+    boolean wouldRemoveSoon(Member member) {
+        long nanos = forgetAfter(member).toNanos();
+        return membership.absentNanos(member.origin()) >= Math.max(nanos / 2, nanos - 2 * ABSENT_NANOS)
+                && (member.isEphemeral() || reachesMajority());
     }
 
     private Duration forgetAfter(Member member) {
@@ -201,7 +218,7 @@ final class Presence {
         isLeaving = true;
         Member own = membership.get(directory.origin());
         if (own != null) {
-            remove(own, Removal.Reason.LEFT);
+            removeOwn(own, Removal.Reason.LEFT);
         }
     }
 
@@ -211,8 +228,23 @@ final class Presence {
         membersChanged();
     }
 
-    private void remove(Member member, Removal.Reason reason) {
-        membership.publish(new Removal(member.origin(), reason, context.wallMillis(), 0));
+    private void removeOwn(Member member, Removal.Reason reason) {
+        membership.publish(sign(removal(member, reason, "")));
+    }
+
+    /// Confirms the removal of an origin of this node, so that all members believe it.
+    Removal sign(Removal removal) {
+        if (!context.hasSecurity()) {
+            return removal;
+        }
+        String signature =
+                context.signatures().sign(removal.statement(settings.cluster())).signature();
+        return removal.withProof(removal.proof().withSignature(signature));
+    }
+
+    private Removal removal(Member member, Removal.Reason reason, String signature) {
+        return new Removal(
+                member.origin(), reason, context.wallMillis(), 0, member.proof().withSignature(signature));
     }
 
     long alarm() {
@@ -225,7 +257,7 @@ final class Presence {
         Member member = membership.get(event.name());
         String problem = problem(event, member);
         if (problem.isEmpty()) {
-            remove(member, Removal.Reason.EVICTED);
+            membership.publish(removal(member, Removal.Reason.EVICTED, event.approval()));
             context.add(new Effect.Complete(event.request()));
         } else {
             context.add(new Effect.Reject(event.request(), problem));

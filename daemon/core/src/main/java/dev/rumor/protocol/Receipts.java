@@ -1,6 +1,8 @@
 package dev.rumor.protocol;
 
+import dev.rumor.protocol.cluster.Entry;
 import dev.rumor.protocol.cluster.Member;
+import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.message.Message;
@@ -234,7 +236,7 @@ final class Receipts {
                 message.add(new Receipt(own.origin(), own.version(), lastNumber, log.origin, log.stored()));
             }
             LogReceipts others = receipts.get(log.origin);
-            if (others != null) {
+            if (others != null && routes.trustsForwardedReceipts()) {
                 others.unsent.forEach(member -> message.add(others.newest.get(member)));
                 others.unsent.clear();
             }
@@ -324,6 +326,15 @@ final class Receipts {
         List<Receipt> message = new ArrayList<>();
         for (Message.Stored each : vector) {
             Receipt known = newestReceipt(member.origin(), each.origin());
+            // After a branch, the known receipt can be one for records that were moved.
+            OriginLog log = logs.get(each.origin());
+            if (known != null
+                    && log != null
+                    && !routes.trustsForwardedReceipts()
+                    && !log.positions.contains(known.upTo())) {
+                receipts.get(each.origin()).removeIf(known::equals);
+                known = null;
+            }
             if (routes.collects(each.origin())
                     && (known == null || known.upTo().number() < each.upTo().number())) {
                 long version = known == null ? 0 : known.version();
@@ -332,6 +343,18 @@ final class Receipts {
             }
         }
         received(null, message);
+    }
+
+    /// The version vector of a member does not contain the logs that the member has closed. If this node does not
+    /// believe that all members have stored such a log, the removal still counts as a receipt of this member.
+    void receivedRemovals(Member member, List<Entry> entries) {
+        for (Entry entry : entries) {
+            OriginLog log = logs.get(entry.origin());
+            if (entry instanceof Removal removal && log != null && removal.storedUpTo() > log.committed) {
+                Position upTo = log.positionAt(removal.storedUpTo());
+                received(member, List.of(new Message.Stored(log.origin, upTo, Position.START, 0, 0)));
+            }
+        }
     }
 
     /// The member has stored the same records as this node. This replaces receipts that were lost.
@@ -519,9 +542,15 @@ final class Receipts {
         hasCompleteCommit = false;
         bytesAtAnnouncement = logs.writtenBytes();
         List<Commit> commits = new ArrayList<>();
-        unannounced.forEach(log -> commits.addAll(commits(log)));
+        unannounced.stream().filter(this::canAnnounce).forEach(log -> commits.addAll(commits(log)));
         unannounced.clear();
-        context.send(routes.commitLinks(), new Message.Commits(commits));
+        if (!commits.isEmpty()) {
+            context.send(routes.commitLinks(), new Message.Commits(commits));
+        }
+    }
+
+    private boolean canAnnounce(OriginLog log) {
+        return routes.trustsForwardedReceipts() || directory.isOwn(log.origin);
     }
 
     private static List<Commit> commits(OriginLog log) {
@@ -590,6 +619,7 @@ final class Receipts {
         for (Message.Stored each : vector) {
             OriginLog log = logs.get(each.origin());
             if (log != null
+                    && canAnnounce(log)
                     && each.committed().number() < each.upTo().number()
                     && each.upTo().number() < log.committed
                     && log.positions.contains(each.upTo())) {
@@ -666,6 +696,9 @@ final class Receipts {
         int size = wait.quorum.size(membership.activeMembers());
         if (stored != null) {
             return size <= stored.size() && stored.get(stored.size() - size) >= wait.number;
+        }
+        if (membership.activeMembers() == 0) {
+            return false; // this node does not know the size of the quorum yet
         }
         OriginLog log = wait.log;
         boolean isCommitted = size <= log.committedMembers && log.committed >= wait.number;

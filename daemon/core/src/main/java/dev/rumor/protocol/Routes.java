@@ -59,6 +59,9 @@ interface Routes {
     /// Whether this node collects the receipts for this origin, and announces which records are committed.
     boolean collects(Origin origin);
 
+    /// Whether a member can pass on the receipts and commits of other members. It could forge them.
+    boolean trustsForwardedReceipts();
+
     /// Whether this node is the root of a second tree, because it cannot reach the first root although others can.
     /// If it joins again, it gets the highest rank, and with it many members that can be its parent.
     boolean isSecondRoot();

@@ -167,13 +167,14 @@ final class Sender {
     /// The peer requests records.
     void requested(Link link, Message.Missing missing) {
         OriginLog log = logs.get(missing.origin());
+        if (log != null && (log.isRepairing(missing.after()) || log.hasEarly(missing.after()))) {
+            return; // the records are not lost, and the peer asks again
+        }
         if (log == null || missing.after().number() >= available(log).number()) {
             context.send(link, new Message.Unavailable(missing.origin(), missing.after(), Position.START, false));
             return;
         }
-        if (log.isRepairing(missing.after())) {
-            return; // the records are readable when the peer asks again
-        }
+
         // If the peer has not yet got everything that this node sends anyway, continue from the requested position.
         Position end = log.positions.after(missing.upTo() - 1);
         long upTo = link.cursors.containsKey(log.origin) || end == null ? Long.MAX_VALUE : end.number();

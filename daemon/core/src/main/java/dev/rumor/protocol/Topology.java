@@ -114,6 +114,11 @@ final class Topology implements Routes {
     }
 
     @Override
+    public boolean trustsForwardedReceipts() {
+        return current.trustsForwardedReceipts();
+    }
+
+    @Override
     public boolean isSecondRoot() {
         return current.isSecondRoot();
     }

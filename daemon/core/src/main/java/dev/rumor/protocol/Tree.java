@@ -392,6 +392,11 @@ final class Tree implements Routes {
     }
 
     @Override
+    public boolean trustsForwardedReceipts() {
+        return true;
+    }
+
+    @Override
     public boolean isSecondRoot() {
         return parent == null
                 && context.now() >= parentSince + STABLE_NANOS

@@ -22,6 +22,9 @@
 /// directory a new origin if it has lost records, and `Branches` separates the records of two copies of one
 /// directory. `Links` identifies the peers.
 ///
+/// **Security.** If the host provides [Signatures], `MessageVerifier` and `EntryVerifier` remove all statements
+/// about other members that have no proof, before the other components see a message.
+///
 /// `Node` creates these components and passes each event to them. If a result of one component concerns another
 /// one, `Node` passes it on.
 package dev.rumor.protocol;

@@ -25,7 +25,7 @@ class LogsTest {
     private final Logs logs = logs(context);
 
     private static Context context() {
-        Context context = new Context();
+        Context context = new Context(null);
         context.begin(0);
         context.setWallClock(TestHost.WALL_MILLIS);
         return context;

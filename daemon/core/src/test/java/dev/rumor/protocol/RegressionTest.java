@@ -658,4 +658,13 @@ class RegressionTest {
         TestHost.pass(SECOND, host);
         assertThat(host.sent(Message.Fetch.class)).isNotEmpty();
     }
+
+    @Test
+    void records_that_wait_for_earlier_ones_are_not_reported_as_lost() {
+        connect();
+        Position after = new Position(5, 1);
+        receive(TestHost.run(PEER, after, 10, 1, 5));
+        send(new Message.Fetch(List.of(new Message.Missing(PEER, after, 10))));
+        assertThat(host.sent(Message.Unavailable.class)).isEmpty();
+    }
 }

@@ -25,6 +25,9 @@ final class TestHost {
     final Settings settings;
     final Node node;
 
+    /// Null without security.
+    final TestSignatures signatures;
+
     /// All effects so far.
     final List<Effect> effects = new ArrayList<>();
 
@@ -54,8 +57,13 @@ final class TestHost {
     private long storedBytes;
 
     TestHost(Settings settings, long seed) {
+        this(settings, seed, null);
+    }
+
+    private TestHost(Settings settings, long seed, TestSignatures signatures) {
+        this.signatures = signatures;
         this.settings = settings;
-        this.node = new Node(settings, new SplittableRandom(Hash.of(settings.name()) + seed));
+        this.node = new Node(settings, new SplittableRandom(Hash.of(settings.name()) + seed), signatures);
     }
 
     TestHost(Settings settings) {
@@ -78,6 +86,10 @@ final class TestHost {
     /// Returns a host with the same name as others, but another process and another directory.
     static TestHost startedAgain(String name) {
         return new TestHost(settings(name), 1).start();
+    }
+
+    static TestHost secured(Settings settings, TestSignatures signatures) {
+        return new TestHost(settings, signatures.key().hashCode(), signatures).start();
     }
 
     private TestHost start() {
@@ -155,6 +167,10 @@ final class TestHost {
         other.peers.put(link, dialler);
         dialler.events.add(new Event.Connected(link, true));
         other.events.add(new Event.Connected(link, false));
+        if (dialler.signatures != null) {
+            dialler.events.add(new Event.Authenticated(link, other.signatures.key()));
+            other.events.add(new Event.Authenticated(link, dialler.signatures.key()));
+        }
         settle(dialler, other);
     }
 
@@ -185,7 +201,8 @@ final class TestHost {
             case Effect.SendRuns request -> send(request);
             case Effect.Close close -> disconnect(close.link());
             case Effect.Append(Run run) -> store(run);
-            case Effect.AppendOwn append -> store(encode(append));
+            case Effect.AppendOwn append ->
+                store(signatures == null ? encode(append) : signatures.sign(encode(append)));
             case Effect.Trim trim -> writes.add(trim(trim));
             case Effect.MoveRecords move -> move(move);
             default -> {} // has no result

@@ -4,6 +4,7 @@ import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Node;
 import dev.rumor.protocol.Settings;
+import dev.rumor.protocol.Signatures;
 import dev.rumor.protocol.Status;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -28,9 +29,15 @@ public interface ProtocolNode {
     /// end.
     boolean isIdle();
 
-    /// @param random the only source of random numbers
+    /// A node without security.
     static ProtocolNode of(Settings settings, RandomGenerator random) {
-        Node node = new Node(settings, random);
+        return of(settings, random, null);
+    }
+
+    /// @param random the only source of random numbers
+    /// @param signatures null without security
+    static ProtocolNode of(Settings settings, RandomGenerator random, Signatures signatures) {
+        Node node = new Node(settings, random, signatures);
         return new ProtocolNode() {
             @Override
             public List<Effect> handle(Event event, long now) {

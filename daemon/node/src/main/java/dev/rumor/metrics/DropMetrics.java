@@ -23,11 +23,16 @@ final class DropMetrics {
     /// Times that sending to a peer paused because its send buffer was full.
     final EventCounter slowPeers;
 
+    final EventCounter forged;
+    final EventCounter unconfirmed;
+
     DropMetrics(MeterFactory meters) {
         this.meters = meters;
         records = counter("record_discarded");
         broadcasts = counter("broadcast_refused");
         slowPeers = counter("slow_peer");
+        forged = counter("forged_message");
+        unconfirmed = counter("unconfirmed_message");
         for (Reason reason : Reason.values()) {
             refusedPeers.put(reason, counter("refused_" + MeterFactory.label(reason)));
         }

@@ -144,7 +144,7 @@ public final class NodeMetrics implements NodeObserver, MeterBinder {
             case Event.LeaveRequested request -> membershipRequests.add(request.request());
             case Event.EvictRequested request -> membershipRequests.add(request.request());
             case Event.OriginOpened _, Event.AlarmExpired _, Event.StopRequested _ -> {}
-            case Event.Connected _, Event.Disconnected _, Event.SendBufferDrained _ -> {}
+            case Event.Connected _, Event.Authenticated _, Event.Disconnected _, Event.SendBufferDrained _ -> {}
             case Event.Stored _, Event.Sent _, Event.NotSent _, Event.StoreFailed _, Event.ChangesApplied _ -> {}
             case Event.BroadcastRequested _, Event.WaitCancelled _, Event.StatusRequested _ -> {}
         }
@@ -184,6 +184,8 @@ public final class NodeMetrics implements NodeObserver, MeterBinder {
     private void warned(Effect.Warn.Kind kind) {
         switch (kind) {
             case TRIMMED_EARLY -> records.trimmedEarly();
+            case FORGED -> drops.forged.increment();
+            case UNCONFIRMED -> drops.unconfirmed.increment();
             case OTHER -> {}
         }
     }

@@ -30,6 +30,7 @@ import dev.rumor.storage.DataDirectory;
 import dev.rumor.storage.DurableStore;
 import dev.rumor.storage.MemoryStore;
 import dev.rumor.storage.Store;
+import dev.rumor.tcp.NodeSignatures;
 import dev.rumor.tcp.TcpHost;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -164,6 +165,8 @@ public final class Rumor implements AutoCloseable {
             UnaryOperator<Settings> adjust)
             throws IOException {
         NodeSecurity security = config.isSecured() ? NodeSecurity.open(config.security()) : null;
+        NodeSignatures signatures =
+                security == null ? null : new NodeSignatures(security, config.get(NodeSettings.CLUSTER));
         return TcpHost.start(new TcpHost.Options(
                 config.name(),
                 config.get(NodeSettings.CLUSTER),
@@ -174,7 +177,7 @@ public final class Rumor implements AutoCloseable {
                 config.keys(),
                 observer,
                 store,
-                bound -> ProtocolNode.of(adjust.apply(config.settings(bound)), randomGenerator())));
+                bound -> ProtocolNode.of(adjust.apply(config.settings(bound)), randomGenerator(), signatures)));
     }
 
     private static RandomGenerator randomGenerator() {

@@ -4,6 +4,7 @@ import dev.rumor.protocol.cluster.Absence;
 import dev.rumor.protocol.cluster.Branch;
 import dev.rumor.protocol.cluster.Entry;
 import dev.rumor.protocol.cluster.Member;
+import dev.rumor.protocol.cluster.Proof;
 import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Gap;
 import dev.rumor.protocol.log.Origin;
@@ -127,7 +128,7 @@ sealed interface StateChange {
     private static void write(Entry entry, DataOutputStream out) throws IOException {
         switch (entry) {
             case Member member -> {
-                out.write(10);
+                out.write(member.proof().isEmpty() ? 10 : 14);
                 write(member.origin(), out);
                 out.writeLong(member.version());
                 out.writeBoolean(member.isActive());
@@ -138,6 +139,7 @@ sealed interface StateChange {
                     out.writeUTF(address);
                 }
                 out.writeUTF(member.software());
+                write(member.proof(), out);
             }
             case Absence absence -> {
                 out.write(11);
@@ -145,11 +147,12 @@ sealed interface StateChange {
                 out.writeLong(absence.version());
             }
             case Removal removal -> {
-                out.write(12);
+                out.write(removal.proof().isEmpty() ? 12 : 15);
                 write(removal.origin(), out);
                 out.writeUTF(removal.reason().name());
                 out.writeLong(removal.removedMillis());
                 out.writeLong(removal.storedUpTo());
+                write(removal.proof(), out);
             }
             case Branch branch -> {
                 out.write(13);
@@ -172,10 +175,10 @@ sealed interface StateChange {
             case 9 -> new CleanShutdown();
             case 10 -> new EntrySaved(readMember(in));
             case 11 -> new EntrySaved(new Absence(readOrigin(in), in.readLong()));
-            case 12 ->
-                new EntrySaved(new Removal(
-                        readOrigin(in), Removal.Reason.valueOf(in.readUTF()), in.readLong(), in.readLong()));
+            case 12 -> new EntrySaved(readRemoval(in));
             case 13 -> new EntrySaved(new Branch(readOrigin(in), readPosition(in)));
+            case 14 -> new EntrySaved(readMember(in).withProof(readProof(in)));
+            case 15 -> new EntrySaved(readRemoval(in).withProof(readProof(in)));
             default -> throw new IOException("unknown type of state change: " + type);
         };
     }
@@ -191,6 +194,22 @@ sealed interface StateChange {
             addresses.add(in.readUTF());
         }
         return new Member(origin, version, isActive, joinedMillis, isEphemeral, addresses, in.readUTF());
+    }
+
+    private static Removal readRemoval(DataInputStream in) throws IOException {
+        return new Removal(readOrigin(in), Removal.Reason.valueOf(in.readUTF()), in.readLong(), in.readLong());
+    }
+
+    private static void write(Proof proof, DataOutputStream out) throws IOException {
+        if (!proof.isEmpty()) {
+            out.writeUTF(proof.key());
+            out.writeUTF(proof.admission());
+            out.writeUTF(proof.signature());
+        }
+    }
+
+    private static Proof readProof(DataInputStream in) throws IOException {
+        return new Proof(in.readUTF(), in.readUTF(), in.readUTF());
     }
 
     private static void write(Origin origin, DataOutputStream out) throws IOException {

@@ -171,6 +171,9 @@ final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
         if (!connection.isAccepted()) {
             channels.dataReceived(connection.channel);
         }
+        if (options.security() != null && message instanceof Message.Hello) {
+            host.handle(new Event.Authenticated(connection.number, NodeSignatures.encode(connection.key())));
+        }
         options.observer().messageReceived(message, bytes);
         host.handle(new Event.Received(connection.number, message));
     }

@@ -56,6 +56,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -110,6 +111,7 @@ public final class TcpHost {
     private final Channels channels;
     private final Listener listener;
     private final Store store;
+    private final UnaryOperator<Run> signer;
     private final Backpressure backpressure;
     private final PeerConnections peerConnections;
     private final PeerManager peers;
@@ -148,6 +150,9 @@ public final class TcpHost {
         this.backpressure = new Backpressure(
                 () -> diskFullReason.isEmpty() ? store.backlogBytes() : 0, MAX_BACKLOG_BYTES, this::post);
         this.peerConnections = new PeerConnections(channels, options.observer(), backpressure);
+        this.signer = options.security() == null
+                ? run -> run
+                : new NodeSignatures(options.security(), options.cluster())::sign;
         this.peers = new PeerManager(this, options, channels, peerConnections);
         this.clients = new ClientConnections(this, options, channels, backpressure);
         this.subscriptions = new Subscriptions(options.cluster(), store, loop, this::runOnLoop);
@@ -450,7 +455,7 @@ public final class TcpHost {
             case Effect.Connect connect -> peers.connect(connect);
             case Effect.Disconnect disconnect -> peers.disconnect(disconnect);
             case Effect.Append append -> store.append(append.run());
-            case Effect.AppendOwn own -> store.append(RunCodec.encode(own));
+            case Effect.AppendOwn own -> store.append(signer.apply(RunCodec.encode(own)));
             case Effect.Skip skip -> {
                 store.skip(skip.origin(), skip.gap());
                 subscriptions.recordsSkipped(skip);

@@ -17,6 +17,7 @@ import dev.rumor.proto.peer.v2.Unavailable;
 import dev.rumor.protocol.cluster.Absence;
 import dev.rumor.protocol.cluster.Branch;
 import dev.rumor.protocol.cluster.Member;
+import dev.rumor.protocol.cluster.Proof;
 import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Gap;
 import dev.rumor.protocol.log.Origin;
@@ -24,12 +25,16 @@ import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 
 /// Converts one protobuf frame to a message of the core, and checks all values.
 final class PeerDecoder {
 
     private static final int MAX_SOFTWARE_CHARACTERS = 64;
+    private static final int MAX_KEY_CHARACTERS = 44;
+    private static final int MAX_ADMISSION_CHARACTERS = 24_000;
+    private static final int MAX_SIGNATURE_CHARACTERS = 512;
     private static final int MAX_REFUSAL_CHARACTERS = 1000;
 
     /// 253 for a host name, 1 for the colon, and 5 for the port.
@@ -165,7 +170,24 @@ final class PeerDecoder {
                 checkRange("a time", message.getJoinedMs(), 0, MAX_MILLIS),
                 message.getEphemeral(),
                 decodeAll(message.getAddressesList(), each -> checkText("an address", each, MAX_ADDRESS_CHARACTERS)),
-                checkText("a software version", message.getSoftware(), MAX_SOFTWARE_CHARACTERS));
+                checkText("a software version", message.getSoftware(), MAX_SOFTWARE_CHARACTERS),
+                proof(message.getProof()));
+    }
+
+    private static Proof proof(dev.rumor.proto.peer.v2.Proof message) throws MalformedException {
+        return new Proof(
+                checkBase64("a key", message.getKey(), MAX_KEY_CHARACTERS),
+                checkBase64("an admission", message.getAdmission(), MAX_ADMISSION_CHARACTERS),
+                checkBase64("a signature", message.getSignature(), MAX_SIGNATURE_CHARACTERS));
+    }
+
+    private static String checkBase64(String name, String text, int maxCharacters) throws MalformedException {
+        try {
+            Base64.getDecoder().decode(checkText(name, text, maxCharacters));
+            return text;
+        } catch (IllegalArgumentException invalid) {
+            throw new MalformedException(name + " is not in Base64");
+        }
     }
 
     private static Removal removal(Origin origin, dev.rumor.proto.peer.v2.Removal message) throws MalformedException {
@@ -180,7 +202,8 @@ final class PeerDecoder {
                 origin,
                 reason,
                 checkRange("a time", message.getRemovedMs(), 0, MAX_MILLIS),
-                checkNumber(message.getStoredUpTo()));
+                checkNumber(message.getStoredUpTo()),
+                proof(message.getProof()));
     }
 
     // --- records

@@ -30,6 +30,7 @@ import dev.rumor.proto.peer.v2.Vector;
 import dev.rumor.protocol.cluster.Absence;
 import dev.rumor.protocol.cluster.Branch;
 import dev.rumor.protocol.cluster.Member;
+import dev.rumor.protocol.cluster.Proof;
 import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Gap;
 import dev.rumor.protocol.log.Origin;
@@ -177,17 +178,25 @@ final class PeerEncoder {
     }
 
     private static dev.rumor.proto.peer.v2.Member.Builder member(Member member) {
-        return dev.rumor.proto.peer.v2.Member.newBuilder()
+        var message = dev.rumor.proto.peer.v2.Member.newBuilder()
                 .setVersion(member.version())
                 .setActive(member.isActive())
                 .setJoinedMs(member.joinedMillis())
                 .setEphemeral(member.isEphemeral())
                 .addAllAddresses(member.addresses())
                 .setSoftware(member.software());
+        return member.proof().isEmpty() ? message : message.setProof(proof(member.proof()));
+    }
+
+    private static dev.rumor.proto.peer.v2.Proof.Builder proof(Proof proof) {
+        return dev.rumor.proto.peer.v2.Proof.newBuilder()
+                .setKey(proof.key())
+                .setAdmission(proof.admission())
+                .setSignature(proof.signature());
     }
 
     private static dev.rumor.proto.peer.v2.Removal.Builder removal(Removal removal) {
-        return dev.rumor.proto.peer.v2.Removal.newBuilder()
+        var message = dev.rumor.proto.peer.v2.Removal.newBuilder()
                 .setReason(
                         switch (removal.reason()) {
                             case REPLACED -> dev.rumor.proto.peer.v2.Removal.Reason.REASON_REPLACED;
@@ -197,6 +206,7 @@ final class PeerEncoder {
                         })
                 .setRemovedMs(removal.removedMillis())
                 .setStoredUpTo(removal.storedUpTo());
+        return removal.proof().isEmpty() ? message : message.setProof(proof(removal.proof()));
     }
 
     private static Attach.Builder attach(Message.Attach message) {

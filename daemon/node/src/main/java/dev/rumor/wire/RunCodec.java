@@ -20,6 +20,8 @@ public final class RunCodec {
 
     private static final int POSITIONS_AND_CLOCK_BYTES = 4 * Long.BYTES;
 
+    private static final int SIGNATURE_BYTES = 64;
+
     private RunCodec() {}
 
     // --- runs
@@ -41,20 +43,29 @@ public final class RunCodec {
                 offset += record.length;
             }
         }
-        long hash = hash(own.previous().hash(), own.first(), own.clock(), lengths, bytes);
+        long hash = hash(digest(own.previous().hash(), own.first(), own.clock(), lengths, bytes));
         return new Run(own.origin(), own.previous(), own.first(), own.clock(), lengths, bytes, hash);
     }
 
     /// Whether the running hash of the run is correct.
     public static boolean verify(Run run) {
+        return run.end().hash() == hash(digest(run));
+    }
+
+    /// The SHA-256 digest that begins with the running hash of this run.
+    public static byte[] digest(Run run) {
         int[] lengths = new int[run.count()];
         for (int k = 0; k < lengths.length; k++) {
             lengths[k] = run.length(k);
         }
-        return run.end().hash() == hash(run.previous().hash(), run.first(), run.clock(), lengths, run.bytes());
+        return digest(run.previous().hash(), run.first(), run.clock(), lengths, run.bytes());
     }
 
-    private static long hash(long previous, long first, long clock, int[] lengths, byte[] bytes) {
+    private static long hash(byte[] digest) {
+        return ByteBuffer.wrap(digest).getLong();
+    }
+
+    private static byte[] digest(long previous, long first, long clock, int[] lengths, byte[] bytes) {
         ByteBuffer header = ByteBuffer.allocate(3 * Long.BYTES + (1 + lengths.length) * Integer.BYTES);
         header.putLong(previous).putLong(first).putLong(clock).putInt(lengths.length);
         for (int length : lengths) {
@@ -63,7 +74,7 @@ public final class RunCodec {
         MessageDigest digest = sha256();
         digest.update(header.array());
         digest.update(bytes);
-        return ByteBuffer.wrap(digest.digest()).getLong();
+        return digest.digest();
     }
 
     private static MessageDigest sha256() {
@@ -84,7 +95,7 @@ public final class RunCodec {
         for (int k = 0; k < run.count(); k++) {
             size += varintSize(run.length(k));
         }
-        return size;
+        return size + run.signature().length;
     }
 
     /// Writes the part of the block before the records. [Run#bytes] contains the records as the block does.
@@ -98,6 +109,7 @@ public final class RunCodec {
         for (int k = 0; k < run.count(); k++) {
             putVarint(target, run.length(k));
         }
+        target.put(run.signature());
     }
 
     /// Decodes a block that takes all remaining bytes of the buffer. The run does not refer to the buffer. To
@@ -126,12 +138,15 @@ public final class RunCodec {
                 lengths[k] = (int) length;
                 size += length;
             }
+            byte[] signature = new byte[block.remaining() == size + SIGNATURE_BYTES ? SIGNATURE_BYTES : 0];
+            block.get(signature);
             if (size != block.remaining()) {
                 throw new MalformedException("a run has " + block.remaining() + " bytes, but its records have " + size);
             }
             byte[] bytes = new byte[block.remaining()];
             block.get(bytes);
-            return new Run(origin, previous, first, clock, lengths, bytes, hash);
+            Run run = new Run(origin, previous, first, clock, lengths, bytes, hash);
+            return signature.length == 0 ? run : run.withSignature(signature);
         } catch (BufferUnderflowException e) {
             throw new MalformedException("a run is incomplete");
         } catch (IllegalArgumentException | ArithmeticException e) {

@@ -33,7 +33,9 @@ class PeerHandlerTest {
     @Test
     void aSilentPeerIsPingedAndThenClosed() {
         assertThat(connection.checkSilence()).isEqualTo(Silence.WAIT);
-        assertThat(connection.checkSilence()).isEqualTo(Silence.PING);
+        assertThat(connection.checkSilence())
+                .as("the peer has connected, so it pings first")
+                .isEqualTo(Silence.WAIT);
         assertThat(connection.checkSilence()).isEqualTo(Silence.PING);
         assertThat(connection.checkSilence()).isEqualTo(Silence.CLOSE);
         channel.writeInbound(Unpooled.wrappedBuffer(PeerCodec.encode(new Message.Ping(7))));

@@ -72,7 +72,8 @@ public final class SimulatedHost implements Endpoint {
 
     private void startNode(List<String> seeds) {
         settings = simulation.settings(name, !seeds.isEmpty());
-        node = new Node(settings, simulation.random().split());
+        node = new Node(
+                settings, simulation.random().split(), simulation.hasSecurity() ? new SimulatedSignatures(name) : null);
         start(node::handle, seeds);
     }
 
@@ -254,7 +255,8 @@ public final class SimulatedHost implements Endpoint {
     /// @return see [#broadcast(int, int)]
     public long evict(SimulatedHost other, boolean isForced) {
         reportFault(this + " evicts " + other);
-        return request(request -> new Event.EvictRequested(request, other.name(), isForced));
+        return request(
+                request -> new Event.EvictRequested(request, other.name(), isForced, SimulatedSignatures.APPROVAL));
     }
 
     private long request(LongFunction<Event> event) {

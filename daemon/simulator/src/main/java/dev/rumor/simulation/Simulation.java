@@ -40,6 +40,7 @@ public final class Simulation {
     private final List<String> names = new ArrayList<>();
     private boolean hasKeys;
     private long lastRequest;
+    private boolean hasSecurity;
 
     public Simulation(SimulationOptions options) {
         this.options = options;
@@ -70,14 +71,15 @@ public final class Simulation {
         List<Entry> members = new ArrayList<>(names.size());
         for (String name : names) {
             Settings settings = settings(name, false);
-            members.add(new Member(
+            Member member = new Member(
                     new Origin(name, random.nextInt(Origin.MAX_TAG)),
                     START_MILLIS,
                     true,
                     START_MILLIS - names.size() + members.size(),
                     settings.isEphemeral(),
                     settings.addresses(),
-                    settings.software()));
+                    settings.software());
+            members.add(member.withProof(new SimulatedSignatures(name).sign(member.statement(settings.cluster()))));
         }
         return members;
     }
@@ -230,5 +232,14 @@ public final class Simulation {
             }
         }
         return seeds;
+    }
+
+    /// Lets the nodes verify each other, as with security. Call this before they start.
+    public void useSecurity() {
+        hasSecurity = true;
+    }
+
+    boolean hasSecurity() {
+        return hasSecurity;
     }
 }

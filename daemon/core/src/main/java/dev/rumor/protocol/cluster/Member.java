@@ -20,7 +20,8 @@ public record Member(
         long joinedMillis,
         boolean isEphemeral,
         List<String> addresses,
-        String software)
+        String software,
+        Proof proof)
         implements Entry {
 
     /// Versions start at the wall clock in milliseconds, and no peer can raise them above this limit.
@@ -31,6 +32,32 @@ public record Member(
             throw new IllegalArgumentException("the version of a member is 1 to 2^50, not " + version);
         }
         addresses = List.copyOf(addresses);
+    }
+
+    /// An entry without security.
+    public Member(
+            Origin origin,
+            long version,
+            boolean isActive,
+            long joinedMillis,
+            boolean isEphemeral,
+            List<String> addresses,
+            String software) {
+        this(origin, version, isActive, joinedMillis, isEphemeral, addresses, software, Proof.NONE);
+    }
+
+    public Member withProof(Proof newProof) {
+        return new Member(origin, version, isActive, joinedMillis, isEphemeral, addresses, software, newProof);
+    }
+
+    /// The text that the member signs. Two different entries never have the same text.
+    public String statement(String cluster) {
+        StringBuilder text = new StringBuilder("member " + cluster + " " + origin + " " + version + " " + isActive + " "
+                + joinedMillis + " " + isEphemeral);
+        text.append(' ').append(software.length()).append(':').append(software);
+        addresses.forEach(
+                each -> text.append(' ').append(each.length()).append(':').append(each));
+        return text.toString();
     }
 
     public String name() {

@@ -3,13 +3,13 @@ package dev.rumor.protocol.cluster;
 import dev.rumor.protocol.log.Hash;
 import dev.rumor.protocol.log.Origin;
 
-/// A directory that is no longer a member. This is never undone: if the directory is used again, it joins with a
-/// new tag.
+/// A directory that is no longer a member. If the directory is used again, it joins with a new tag.
 ///
 /// @param removedMillis when it was removed, in milliseconds since 1970
 /// @param storedUpTo all members have stored the records of this origin up to this number, so they need not be
 ///     compared any more; 0 if this is not known yet
-public record Removal(Origin origin, Reason reason, long removedMillis, long storedUpTo) implements Entry {
+/// @param proof keeps the key of the member for its records. The member or an admin can have signed it
+public record Removal(Origin origin, Reason reason, long removedMillis, long storedUpTo, Proof proof) implements Entry {
 
     /// If several reasons are published, the last one of this list applies.
     public enum Reason {
@@ -23,8 +23,22 @@ public record Removal(Origin origin, Reason reason, long removedMillis, long sto
         LEFT
     }
 
+    /// A removal without security.
+    public Removal(Origin origin, Reason reason, long removedMillis, long storedUpTo) {
+        this(origin, reason, removedMillis, storedUpTo, Proof.NONE);
+    }
+
+    public Removal withProof(Proof newProof) {
+        return new Removal(origin, reason, removedMillis, storedUpTo, newProof);
+    }
+
+    /// The text that a node signs to remove one of its own origins.
+    public String statement(String cluster) {
+        return "remove " + cluster + " " + origin + " " + proof.key();
+    }
+
     public Removal withStoredUpTo(long number) {
-        return new Removal(origin, reason, removedMillis, number);
+        return new Removal(origin, reason, removedMillis, number, proof);
     }
 
     @Override
@@ -36,7 +50,7 @@ public record Removal(Origin origin, Reason reason, long removedMillis, long sto
         long earliest = Math.min(removedMillis, that.removedMillis);
         long highest = Math.max(storedUpTo, that.storedUpTo);
         boolean isUnchanged = last == reason && earliest == removedMillis && highest == storedUpTo;
-        return isUnchanged ? this : new Removal(origin, last, earliest, highest);
+        return isUnchanged ? this : new Removal(origin, last, earliest, highest, proof);
     }
 
     @Override

@@ -28,6 +28,7 @@ public final class Run {
     private final byte[] bytes;
     private final int size;
     private final Position end;
+    private final byte[] signature;
 
     /// @param previous end of the previous run of this origin
     /// @param first number of the first record; there can be unused numbers between `previous` and `first`
@@ -59,9 +60,11 @@ public final class Run {
         this.bytes = bytes;
         this.size = bytes.length;
         this.end = new Position(first + lengths.length - 1, hash);
+        this.signature = new byte[0];
     }
 
-    private Run(Origin origin, Run run) {
+    private Run(Origin origin, Run run, byte[] signature) {
+        this.signature = signature;
         this.origin = origin;
         this.previous = run.previous;
         this.first = run.first;
@@ -74,7 +77,16 @@ public final class Run {
 
     /// The same records in the log of another origin, see [dev.rumor.protocol.cluster.Branch].
     public Run withOrigin(Origin other) {
-        return new Run(other, this);
+        return new Run(other, this, signature);
+    }
+
+    public Run withSignature(byte[] newSignature) {
+        return new Run(origin, this, newSignature);
+    }
+
+    /// The signature of the origin, for the hosts; empty without security.
+    public byte[] signature() {
+        return signature;
     }
 
     public Origin origin() {

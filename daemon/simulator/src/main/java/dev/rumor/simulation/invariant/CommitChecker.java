@@ -46,6 +46,9 @@ final class CommitChecker {
                 <= known.getOrDefault(commit.origin(), Position.START).number()) {
             return;
         }
+        if (commit.members() == 0 && commit.upTo().number() <= closed.getOrDefault(commit.origin(), 0L)) {
+            return; // checked when the log was closed
+        }
         BroadcastRun run = run(process, commit.origin(), commit.upTo());
         Violation.unless(
                 directories.countStored(run) >= commit.members() || model.isInUndetectedBranch(run),

@@ -130,7 +130,7 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "no member collects the receipts for the records of an absent member",
                     3,
                     "protocol/Mesh.java",
-                    "|| linkToOrigin(origin) == null && isLowest()",
+                    "|| linkToOrigin(origin) == null && collectsForAbsent()",
                     "|| false"),
             new PlantedBug(
                     "a node never reports records as stored that follow lost ones",
@@ -231,11 +231,13 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "return !writes.covers(other.version) && !isExpired",
                     "return writes.covers(other.version) && !isExpired"),
             new PlantedBug(
-                    "a write names only the write that it replaces, and a conflict is reported only if two writes name the same one",
+                    "a write names only the write that it replaces, and a conflict is reported only if two"
+                            + " writes name the same one",
                     1,
                     "state/Entry.java",
                     "return !writes.covers(other.version) && !isExpired",
-                    "return writes.newest().stream().skip(1).findFirst().equals(other.writes.newest().stream().skip(1).findFirst()) && !isExpired"),
+                    "return writes.newest().stream().skip(1).findFirst()"
+                            + ".equals(other.writes.newest().stream().skip(1).findFirst()) && !isExpired"),
             new PlantedBug(
                     "a node claims to have copied a map after the first part",
                     16,

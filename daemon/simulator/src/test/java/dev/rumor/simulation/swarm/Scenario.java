@@ -142,6 +142,14 @@ record Scenario(
         return faults;
     }
 
+    /// Whether the members verify each other. They need a signed run as proof that a directory was copied. If all
+    /// such runs are damaged or trimmed, an operator has to help (see docs/threat-model.md).
+    boolean hasSecurity() {
+        boolean canLoseProof = canCopyDisks()
+                && (faults.containsKey(Fault.CORRUPT_DISK) || !retention.equals(Settings.Retention.DEFAULT));
+        return usesConnections && seed % 7 == 0 && !canLoseProof;
+    }
+
     /// Whether clients write keys.
     boolean usesKeys() {
         return usesConnections && seed % 2 == 0;
@@ -202,7 +210,7 @@ record Scenario(
         return List.of(
                 hosts + " hosts, " + (ephemeralHosts > 0 ? ephemeralHosts + " of them ephemeral, " : "")
                         + (existingCluster ? "existing cluster" : "joining") + ", "
-                        + (usesConnections ? "connections" : "datagrams"),
+                        + (usesConnections ? "connections" : "datagrams") + (hasSecurity() ? ", security" : ""),
                 gossip + ", " + tree + ", delivery budget " + deliveryBudget + ", forget after " + forgetAfter,
                 retention.equals(Settings.Retention.DEFAULT) ? "unlimited retention" : retention.toString(),
                 network.toString(),

@@ -47,6 +47,9 @@ final class ScenarioRun {
         this.scenario = scenario;
         this.random = new SplittableRandom(~scenario.seed());
         this.simulation = new Simulation(scenario.simulationOptions());
+        if (scenario.hasSecurity()) {
+            simulation.useSecurity();
+        }
         observers.apply(simulation).forEach(simulation::observe);
         this.checker = InvariantChecker.of(simulation);
         checker.allowStops(this::isAllowedStop);
