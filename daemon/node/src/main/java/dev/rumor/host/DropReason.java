@@ -25,6 +25,8 @@ public enum DropReason {
     INVALID_CLIENT_REQUEST,
     /// A frame arrived too slowly.
     SLOW_FRAME,
+    /// Two members reported different values for the same write, or a copy of the keys exceeded its limits.
+    UNCONFIRMED_KEYS,
     /// Incomplete frames and unsent data of all connections reached the memory limit.
     MEMORY_LIMIT,
     /// The operating system returned no connection, for example because the process has too many open files.

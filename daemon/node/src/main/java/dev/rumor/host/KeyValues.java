@@ -66,6 +66,11 @@ public final class KeyValues {
 
         void warn(String text);
 
+/// Whether the names of members are authenticated.
+boolean isSecure();
+
+void copyRefused(String text);
+
         Status status();
 
         /// Monotonic nanoseconds.
@@ -229,6 +234,10 @@ public final class KeyValues {
         public void warn(String text) {
             node.warn(text);
         }
+
+@Override public boolean verifiesCopies() { return node.isSecure(); }
+
+@Override public void copyRefused(String text) { node.copyRefused(text); }
 
         @Override
         public Status status() {

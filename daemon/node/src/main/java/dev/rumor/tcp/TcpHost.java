@@ -190,11 +190,13 @@ public final class TcpHost {
 
             @Override
             public void warn(String text) {
-                warnings.log(text);
-            }
+                warnings.log(text); }
 
-            @Override
-            public Status status() {
+@Override public boolean isSecure() { return options.secret() != null; }
+
+@Override public void copyRefused(String text) { drops.add(DropReason.UNCONFIRMED_KEYS, text); }
+
+@Override public Status status() {
                 return node.status();
             }
 

@@ -1,5 +1,6 @@
 package dev.rumor.state;
 
+import java.util.TreeMap;
 import dev.rumor.state.SyncMessage.ProgressMode;
 import java.util.List;
 import java.util.TreeSet;
@@ -9,9 +10,22 @@ final class Copier {
 
     private static final long TIMEOUT_NANOS = 10_000_000_000L;
 
-    private final Replica.Host host;
+    /// A copy that needs confirmation may take this time, plus the time for its data at 20 KB/s. A member therefore
+/// cannot delay it forever with small answers.
+private static final long REPORT_NANOS = 60_000_000_000L;
+
+private static final long NANOS_PER_BYTE = 50_000;
+
+/// The approximate memory for a range, without its keys.
+private static final int RANGE_BYTES = 100;
+
+private final Replica.Host host;
     private final StateMap map;
-    private final TreeSet<Long> links = new TreeSet<>();
+    private final CopyVerifier verifier;
+private final long maxReportedBytes;
+
+/// The name of the member at each link.
+private final TreeMap<Long, String> links = new TreeMap<>();
 
     /// The members that were asked since [#restart].
     private final TreeSet<Long> asked = new TreeSet<>();
@@ -19,17 +33,24 @@ final class Copier {
     /// Null if no copy is in progress.
     private MapSync sync;
 
-    private long source;
+    /// Null unless the current copy needs confirmation.
+private ReportedMap reported;
+
+private long reportedBytes;
+private long startedAt;
+private long source;
     private long deadline;
     private long lastNumber;
 
-    Copier(Replica.Host host, StateMap map) {
+    Copier(Replica.Host host, StateMap map, CopyVerifier verifier, Limits limits) {
+this.verifier = verifier;
+// Concurrent writes can exceed the limit of a map, and the ranges need memory too.
+this.maxReportedBytes = 2 * limits.maxBytes();
         this.host = host;
         this.map = map;
     }
 
-    void linked(long link) {
-        links.add(link);
+    void linked(long link, String member) { links.put(link, member);
     }
 
     void unlinked(long link) {
@@ -44,7 +65,9 @@ final class Copier {
         return !links.isEmpty();
     }
 
-    boolean isCopying() {
+    long linkedMembers() { return links.values().stream().distinct().count(); }
+
+boolean isCopying() {
         return sync != null;
     }
 
@@ -60,12 +83,12 @@ final class Copier {
 
     /// Copies from the next member. Returns false if all members were asked.
     boolean start(ProgressMode mode) {
-        Long next = links.higher(source);
+        Long next = links.higherKey(source);
         while (next != null && asked.contains(next)) {
-            next = links.higher(next);
+            next = links.higherKey(next);
         }
         if (next == null) {
-            next = links.stream()
+            next = links.keySet().stream()
                     .filter(link -> !asked.contains(link))
                     .findFirst()
                     .orElse(null);
@@ -75,7 +98,11 @@ final class Copier {
         }
         source = next;
         asked.add(source);
-        sync = new MapSync(map, ++lastNumber);
+        boolean needsConfirmation = host.verifiesCopies() && host.status().members().size() > 2;
+reported = needsConfirmation ? new ReportedMap(links.get(source), map) : null;
+reportedBytes = 0;
+startedAt = host.nanos();
+sync = needsConfirmation ? new MapSync(reported, ++lastNumber) : new MapSync(map, ++lastNumber);
         send(sync.start(mode));
         return true;
     }
@@ -95,14 +122,40 @@ final class Copier {
         if (!isCurrent(link, answer.number())) {
             return false;
         }
-        SyncMessage.Request next = sync.received(answer, events);
+        if (reported != null && !admit(answer)) {
+sync = null;
+reported = null;
+return false;
+}
+SyncMessage.Request next = sync.received(answer, events);
         if (next != null) {
             send(next);
             return false;
         }
         sync = null;
-        return true;
-    }
+if (reported == null) { return true; }
+boolean isEqual = reported.differingKeys().isEmpty();
+verifier.received(reported, events);
+reported = null;
+return isEqual && verifier.answers() == 1;
+}
+
+/// Counts the answer, and returns whether the copy is still within its limits.
+private boolean admit(SyncMessage.Answer answer) {
+for (SyncMessage.Content content : answer.contents()) {
+reportedBytes += content.entries().stream().mapToLong(Entry::cost).sum();
+}
+for (KeyRange range : answer.differing()) {
+reportedBytes += RANGE_BYTES + range.from().length() + range.to().length();
+}
+boolean isSlow = host.nanos() - startedAt > REPORT_NANOS + reportedBytes * NANOS_PER_BYTE;
+if (isSlow || reportedBytes > maxReportedBytes) {
+host.copyRefused("stopped copying the keys of " + reported.member() + ": "
++ (isSlow ? "it sends less than 20 KB/s" : "they need more than twice the size of --max-keys-bytes"));
+return false;
+}
+return true;
+}
 
     void received(long link, SyncMessage.NotReady refusal) {
         sync = isCurrent(link, refusal.number()) ? null : sync;

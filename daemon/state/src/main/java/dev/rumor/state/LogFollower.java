@@ -118,7 +118,9 @@ final class LogFollower {
         return !gaps.isEmpty();
     }
 
-    /// No other member has the missing records.
+    List<Origin> gaps() { return hasGaps() ? List.copyOf(gaps) : List.of(); }
+
+/// No other member has the missing records.
     void skipGaps() {
         for (Origin origin : gaps) {
             host.warn("changes of the keys by " + origin + " are lost, because no member has them any more");

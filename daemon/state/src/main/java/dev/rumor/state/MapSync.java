@@ -25,7 +25,26 @@ final class MapSync {
 
     private static final int MAX_RANGES = 64;
 
-    private final StateMap map;
+    /// Receives the differences.
+interface Target {
+
+Entries entries();
+
+List<StateEvent> merge(Content content, MapProgress other);
+
+void advance(MapProgress other);
+}
+
+private record OwnMap(StateMap map) implements Target {
+
+@Override public Entries entries() { return map.entries(); }
+
+@Override public List<StateEvent> merge(Content content, MapProgress other) { return map.merge(content, other); }
+
+@Override public void advance(MapProgress other) { map.advance(other); }
+}
+
+private final Target map;
     private final long number;
     private final Deque<KeyRange> differing = new ArrayDeque<>();
 
@@ -33,7 +52,9 @@ final class MapSync {
     private MapProgress progress;
 
     /// @param number identifies the messages of this comparison
-    MapSync(StateMap map, long number) {
+    MapSync(StateMap map, long number) { this(new OwnMap(map), number); }
+
+MapSync(Target map, long number) {
         this.map = map;
         this.number = number;
     }

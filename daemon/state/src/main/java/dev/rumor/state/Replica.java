@@ -46,6 +46,12 @@ public final class Replica {
 
         void warn(String text);
 
+/// Whether a second member must confirm a copied map. This requires that the names of members are authenticated.
+default boolean verifiesCopies() { return false; }
+
+/// The map of another member was not copied, or only in part, because the member may be compromised.
+default void copyRefused(String text) { warn(text); }
+
         Status status();
 
         /// Monotonic nanoseconds.
@@ -62,11 +68,17 @@ public final class Replica {
     /// How long other members are asked for records that are not in the log any more.
     private static final long GIVE_UP_NANOS = Duration.ofSeconds(30).toNanos();
 
-    private final Host host;
+    /// How long a second member is sought to confirm a copy: by a new member, and for missing records.
+private static final long CONFIRM_NEW_NANOS = Duration.ofSeconds(3).toNanos();
+
+private static final long CONFIRM_GAP_NANOS = Duration.ofSeconds(15).toNanos();
+private static final long CONFIRM_RETRY_NANOS = Duration.ofSeconds(1).toNanos();
+
+private final Host host;
     private final StateMap map;
     private final LocalWrites writes;
     private final LogFollower follower;
-    private final Copier copier;
+    private final Copier copier; private final CopyVerifier verifier;
     private final Members members;
 
     /// The records of this node that the map has not applied yet, by timestamp.
@@ -96,6 +108,9 @@ public final class Replica {
     private long nextCopy;
     private long nextComparison;
 
+/// Since when a copy is needed, or [Long#MAX_VALUE].
+private long unconfirmedSince = Long.MAX_VALUE;
+
     /// When records were missing for the first time, and for the last time. After the map has given up some of them,
     /// it does not wait again for the next ones.
     private long gapSince = -GIVE_UP_NANOS;
@@ -110,7 +125,7 @@ public final class Replica {
         this.map = map;
         this.writes = new LocalWrites(map, limits);
         this.follower = new LogFollower(host, map);
-        this.copier = new Copier(host, map);
+        this.verifier = new CopyVerifier(host, map, follower); this.copier = new Copier(host, map, verifier, limits);
         this.members = new Members(host, map, hideAfter);
     }
 
@@ -142,7 +157,7 @@ public final class Replica {
         switch (effect) {
             case Effect.Ready ready -> open(ready.origin());
             case Effect.Accept accept -> {
-                copier.linked(accept.link());
+                copier.linked(accept.link(), accept.name());
                 proceed();
             }
             case Effect.Deliver deliver -> extendLog(deliver.origin(), deliver.upTo());
@@ -218,7 +233,7 @@ public final class Replica {
     ///
     /// @param after number of the last record that was not moved
     private void moveLog(Origin from, long after, Origin to) {
-        map.moveRecords(from, after, to);
+        map.moveRecords(from, after, to); verifier.reset();
         follower.moved(from, after, to);
         proceed();
     }
@@ -295,9 +310,7 @@ public final class Replica {
                 }
                 case SyncMessage.Answer answer -> {
                     if (copier.received(link, answer, events)) {
-                        isIncomplete = false;
-                        follower.readNext();
-                        checkOwnLog();
+                        copied();
                     }
                 }
                 case SyncMessage.NotReady refusal -> copier.received(link, refusal);
@@ -309,14 +322,16 @@ public final class Replica {
         proceed();
     }
 
-    // --- time
+    private void copied() { isIncomplete = false; follower.readNext(); checkOwnLog(); }
+
+// --- time
 
     /// When the host must call [#wake], in the time of [Host#nanos].
     public long alarm() {
         long next = nextUpdate;
         if (copier.isCopying()) {
             next = Math.min(next, copier.deadline());
-        } else if (needsCopy()) {
+        } else if (verifier.isWaiting()) { next = Math.min(next, verifier.deadline()); } else if (needsCopy()) {
             next = Math.min(next, nextCopy);
         }
         long untilExpiry = Math.max(0, map.nextExpiry() - host.wallMillis());
@@ -373,28 +388,36 @@ public final class Replica {
         if (own == null) {
             return;
         }
-        isLoaded = isLoaded || follower.isCaughtUp();
-        if (copier.isCopying() || host.nanos() < nextCopy) {
+        if (verifier.tryAdvance()) {
+isLoaded &= !isIncomplete; // the newest values can still be in the log
+copied();
+}
+isLoaded = isLoaded || follower.isCaughtUp();
+        if (copier.isCopying() || verifier.isWaiting() || host.nanos() < nextCopy) {
             return;
         }
-        if (needsCopy()) {
-            copyMissing();
-        } else if (returned != null && isReady()) {
+        if (needsCopy()) { copyMissing(); return; } unconfirmedSince = Long.MAX_VALUE; if (returned != null && isReady()) {
             repeatReturned();
         } else if (host.nanos() >= nextComparison) {
             nextComparison = host.nanos() + COMPARE_NANOS;
             copier.restart();
-            copier.start(ProgressMode.IF_DIFFERENT);
-        }
+            verifier.reset(); copier.start(ProgressMode.IF_DIFFERENT);
+        } else if (!verifier.needsAnotherMap() || !copier.start(ProgressMode.ALWAYS)) { verifier.reset(); }
     }
 
     private void copyMissing() {
         gapSince = host.nanos() >= gapSeen + GIVE_UP_NANOS ? host.nanos() : gapSince;
+unconfirmedSince = Math.min(unconfirmedSince, host.nanos());
         gapSeen = host.nanos();
         if (copier.start(ProgressMode.ALWAYS)) {
             return;
         }
-        // No other member has more than this node.
+        if (isIncomplete && verifier.answers() > 0 || verifier.hasSources()) {
+endUnconfirmedRound();
+return;
+}
+verifier.reset();
+// No other member has more than this node.
         Status status = host.status();
         boolean isAlone = status.members().size() < 2;
         isIncomplete &= !isActive(status);
@@ -405,7 +428,20 @@ public final class Replica {
         nextCopy = host.nanos() + RETRY_NANOS;
     }
 
-    private void repeatReturned() {
+    /// Other members have more than this node, but no two of them have confirmed it.
+private void endUnconfirmedRound() {
+long waited = host.nanos() - unconfirmedSince;
+boolean hasAskedAll = copier.linkedMembers() >= host.status().members().size() - 1;
+if (isIncomplete && verifier.answers() == 1 && (hasAskedAll || waited >= CONFIRM_NEW_NANOS)) {
+publish(verifier.trustLastMap());
+}
+verifier.endRound(waited >= CONFIRM_GAP_NANOS);
+copier.restart();
+nextCopy = host.nanos() + CONFIRM_RETRY_NANOS;
+proceed();
+}
+
+private void repeatReturned() {
         if (returned.isComplete()) {
             List<Draft> drafts = writes.repeat(returned.records());
             returned = null;

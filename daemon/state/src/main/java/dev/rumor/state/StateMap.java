@@ -344,7 +344,14 @@ public final class StateMap {
         return update.publish();
     }
 
-    /// This map contains everything that another one had applied.
+    /// Applies the entries that a [MapAgreement] has accepted.
+List<StateEvent> write(List<Entry> accepted) {
+Update update = new Update();
+accepted.forEach(update::write);
+return update.publish();
+}
+
+/// This map contains everything that another one had applied.
     void advance(MapProgress other) {
         other.origins().forEach(this::advance);
         removedTimestamp = Math.max(removedTimestamp, other.removedTimestamp());
