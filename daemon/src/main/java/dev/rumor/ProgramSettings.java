@@ -90,7 +90,7 @@ public final class ProgramSettings {
     public static Config config(ConfigSources sources) {
         Config config = Config.of(sources);
         config.find(HttpSettings.HTTP)
-                .ifPresent(address -> config.checkOpenAddress(address, "HTTP has no encryption yet; use --insecure"));
+                .filter(address -> !config.isSecured()).ifPresent(address -> config.checkOpenAddress(address, "use --secret-file to encrypt all connections, or use --insecure"));
         return config;
     }
 

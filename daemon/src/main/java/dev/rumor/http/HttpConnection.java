@@ -1,5 +1,9 @@
 package dev.rumor.http;
 
+import dev.rumor.tcp.Sockets;
+import dev.rumor.host.RateLimitedLog;
+import io.netty.handler.ssl.SslHandler;
+import dev.rumor.client.security.Rights;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -46,16 +50,21 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     private static final String LONG_CURSOR = "; to continue after a longer cursor, use the Java client";
 
-    private final Router router;
+    private final Router router; private final AccessControl access;
     private final HttpConnectionLimits limits;
     private final Duration timeout;
     private final Consumer<HttpDropReason> onDrop;
-    private final Logger log;
+    private final Logger log; private final RateLimitedLog warnings;
     private Channel channel;
     private Future<?> deadline;
     private PendingRequest request;
     private Thread handlerThread;
     private int bodyBytes;
+
+/// The request that has not been answered yet, or null, and the rights with which it started.
+private Router.Match authorized;
+
+private Rights rights;
 
     /// The last request was answered, and the next has not started. Closing such a connection is not counted as
     /// a drop.
@@ -65,12 +74,12 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     private static final class PendingRequest {
         private final Router.Match match;
-        private final boolean keepAlive;
+        private final Rights rights; private final boolean keepAlive;
         private final boolean isHead;
         private final HttpVersion version;
         private final ByteArrayOutputStream body = new ByteArrayOutputStream(0);
 
-        private PendingRequest(Router.Match match, HttpRequest head) {
+        private PendingRequest(Router.Match match, Rights rights, HttpRequest head) { this.rights = rights;
             this.match = match;
             this.keepAlive = HttpUtil.isKeepAlive(head);
             this.isHead = head.method().equals(HttpMethod.HEAD);
@@ -79,12 +88,12 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
         private ApiRequest withBody() {
             ApiRequest head = match.request();
-            return new ApiRequest(head.pathParameters(), head.queryParameters(), head.headers(), body.toByteArray());
+            return new ApiRequest(head.pathParameters(), head.queryParameters(), head.headers(), body.toByteArray(), rights);
         }
     }
 
     HttpConnection(
-            Router router, HttpConnectionLimits limits, Duration timeout, Consumer<HttpDropReason> onDrop, Logger log) {
+            Router router, AccessControl access, HttpConnectionLimits limits, Duration timeout, Consumer<HttpDropReason> onDrop, Logger log, RateLimitedLog warnings) { this.access = access; this.warnings = warnings;
         this.router = router;
         this.limits = limits;
         this.timeout = timeout;
@@ -144,7 +153,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     }
 
     private void readHead(HttpRequest head) {
-        isKeptAlive = false;
+        isKeptAlive = false; rights = access.anonymousRights();
         Throwable failure = head.decoderResult().cause();
         if (failure != null) {
             reject(malformed(failure), HttpDropReason.MALFORMED);
@@ -156,7 +165,9 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
             return;
         }
         try {
-            request = new PendingRequest(router.match(head), head);
+            Router.Match match = router.match(head);
+if (!tryAuthenticate(match)) { return; }
+request = new PendingRequest(match, rights, head);
             setDeadline(timeout);
             if (HttpUtil.is100ContinueExpected(head)) {
                 channel.writeAndFlush(new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
@@ -176,7 +187,37 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         }
     }
 
-    private void readBody(HttpContent content) throws IOException {
+    /// Runs before the body is read, so that strangers cannot occupy the memory for bodies.
+private boolean tryAuthenticate(Router.Match match) {
+try {
+rights = access.authenticate(channel, match);
+authorized = match;
+return true;
+} catch (HttpError refused) {
+countRefusal(HttpDropReason.AUTHENTICATION_FAILED, refused.getMessage());
+write(refused.toResponse(), false);
+return false;
+}
+}
+
+/// Ends the current request or stream if the rights of its client have changed.
+void checkRights() {
+try {
+if (authorized == null || access.authenticate(channel, authorized).equals(rights)) { return; }
+countRefusal(HttpDropReason.AUTHENTICATION_FAILED, "the rights of '" + rights.name() + "' have changed");
+} catch (HttpError revoked) {
+countRefusal(HttpDropReason.AUTHENTICATION_FAILED, "the access of '" + rights.name() + "' was revoked");
+}
+ignoresInput = true;
+channel.close();
+}
+
+private void countRefusal(HttpDropReason reason, String message) {
+onDrop.accept(reason);
+warnings.log(reason, "refused an HTTP request from " + Sockets.describe(channel.remoteAddress()) + ": " + message);
+}
+
+private void readBody(HttpContent content) throws IOException {
         int bytes = content.content().readableBytes();
         if (content.decoderResult().isFailure()) {
             reject(malformed(content.decoderResult().cause()), HttpDropReason.MALFORMED);
@@ -251,7 +292,10 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         try {
             return route.handler().handle(received.withBody());
         } catch (HttpError error) {
-            return error.toResponse();
+            if (error.status() == HttpResponseStatus.FORBIDDEN.code()) {
+channel.eventLoop().execute(() -> countRefusal(HttpDropReason.PERMISSION_DENIED, error.getMessage()));
+}
+return error.toResponse();
         } catch (InterruptedException disconnected) {
             return ApiResponse.problem(
                     HttpResponseStatus.SERVICE_UNAVAILABLE.code(), "the client closed the connection");
@@ -313,7 +357,11 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     private void write(ApiResponse.Full response, boolean keepAlive) {
         ignoresInput |= !keepAlive;
-        limits.markBusy(channel);
+authorized = null;
+if (rights.equals(AccessControl.ANONYMOUS)) {
+// A stranger that does not read its response must not keep other clients out.
+limits.markIdle(channel);
+} else { limits.markBusy(channel); }
         channel.config().setAutoRead(false);
         request = null;
         handlerThread = null;
@@ -413,7 +461,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     private void closeAfterResponse() {
         ignoresInput = true;
         deadline.cancel(false);
-        ((SocketChannel) channel).shutdownOutput();
+        SslHandler tls = channel.pipeline().get(SslHandler.class);
+(tls == null ? channel.newSucceededFuture() : tls.closeOutbound()).addListener(sent -> ((SocketChannel) channel).shutdownOutput());
         channel.config().setAutoRead(true);
         channel.eventLoop().schedule(() -> channel.close(), LINGER.toNanos(), TimeUnit.NANOSECONDS);
     }

@@ -1,5 +1,8 @@
 package dev.rumor.http;
 
+import dev.rumor.tcp.Sockets;
+import java.net.InetSocketAddress;
+import java.util.List;
 import io.netty.channel.Channel;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -44,9 +47,11 @@ final class HttpConnectionLimits {
 
     /// Closes the new connection if the limit is reached and no other connection is idle.
     void add(Channel channel) {
-        if (open.size() >= limits.connections) {
+        List<Channel> sameAddress = fromSameAddress(channel);
+boolean isAddressFull = sameAddress.size() >= limits.connections / 2;
+if (isAddressFull || open.size() >= limits.connections) {
             onDrop.accept(HttpDropReason.TOO_MANY_CONNECTIONS);
-            Channel evicted = idle.isEmpty() ? channel : idle.iterator().next();
+            Channel evicted = idle.stream().filter(each -> !isAddressFull || sameAddress.contains(each)).findFirst().orElse(channel);
             removeIfIdle(evicted);
             evicted.close();
         }
@@ -58,7 +63,13 @@ final class HttpConnectionLimits {
         }
     }
 
-    private void removeIfIdle(Channel channel) {
+    /// Another host may use half of the connections. This host has no limit of its own, because it may run a proxy.
+private List<Channel> fromSameAddress(Channel channel) {
+if (!(channel.remoteAddress() instanceof InetSocketAddress remote) || Sockets.isSameHost(channel.localAddress(), remote)) { return List.of(); }
+return open.stream().filter(each -> each.remoteAddress() instanceof InetSocketAddress other && other.getAddress().equals(remote.getAddress())).toList();
+}
+
+private void removeIfIdle(Channel channel) {
         if (idle.remove(channel)) {
             open.remove(channel);
             connectionCount = open.size();
@@ -131,7 +142,8 @@ final class HttpConnectionLimits {
         return streamCount;
     }
 
-    void closeAllConnections() {
-        Set.copyOf(open).forEach(Channel::close);
+    List<Channel> channels() { return List.copyOf(open); }
+
+void closeAllConnections() { channels().forEach(Channel::close);
     }
 }

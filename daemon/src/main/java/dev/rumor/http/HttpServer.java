@@ -1,5 +1,8 @@
 package dev.rumor.http;
 
+import java.util.concurrent.RejectedExecutionException;
+import dev.rumor.host.RateLimitedLog;
+import dev.rumor.security.NodeSecurity;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -44,15 +47,15 @@ public final class HttpServer implements AutoCloseable {
     private final Consumer<HttpDropReason> onDrop;
     private final Logger log;
     private final HttpConnectionLimits limits;
-    private Channel server;
+    private final RateLimitedLog warnings; private Channel server;
     private InetSocketAddress address;
-    private volatile Router router = Router.EMPTY;
+    private volatile Router router = Router.EMPTY; private volatile AccessControl access = new AccessControl(null);
 
     private HttpServer(EventLoop loop, Duration timeout, Consumer<HttpDropReason> onDrop, Logger log) {
         this.loop = loop;
         this.timeout = timeout;
         this.onDrop = onDrop;
-        this.log = log;
+        this.log = log; this.warnings = new RateLimitedLog(log::warn, System::nanoTime);
         this.limits = new HttpConnectionLimits(
                 new HttpConnectionLimits.Limits(MAX_CONNECTIONS, MAX_REQUESTS, MAX_STREAMS, maxBufferedBytes()),
                 onDrop);
@@ -97,7 +100,7 @@ public final class HttpServer implements AutoCloseable {
                                 .addLast(
                                         new HttpServerCodec(decoder),
                                         new FlowControlHandler(),
-                                        new HttpConnection(router, limits, timeout, onDrop, log));
+                                        new HttpConnection(router, access, limits, timeout, onDrop, log, warnings)); access.addEncryption(channel);
                     }
                 });
     }
@@ -108,7 +111,22 @@ public final class HttpServer implements AutoCloseable {
         return Math.clamp(Runtime.getRuntime().maxMemory() / 8, 32L << 20, 256L << 20);
     }
 
-    /// Starts to accept connections.
+    /// Offers HTTPS, and requires credentials. Call this method before [#serve].
+public void secure(NodeSecurity security) {
+access = new AccessControl(security);
+security.onChange(() -> {
+try { loop.execute(this::checkRights); } catch (RejectedExecutionException serverClosed) { return; }
+});
+}
+
+private void checkRights() {
+for (Channel channel : limits.channels()) {
+HttpConnection connection = channel.pipeline().get(HttpConnection.class);
+if (connection != null) { connection.checkRights(); }
+}
+}
+
+/// Starts to accept connections.
     ///
     /// @param hostNames additional host names that the `Host` header may contain, in lower case
     public void serve(List<Route> routes, Set<String> hostNames) {

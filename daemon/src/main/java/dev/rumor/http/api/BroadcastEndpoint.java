@@ -1,5 +1,6 @@
 package dev.rumor.http.api;
 
+import dev.rumor.client.security.Rights;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.Wait;
 import dev.rumor.client.text.JsonFormat;
@@ -37,11 +38,11 @@ final class BroadcastEndpoint {
 
     /// The body is the payload. Its content type is ignored.
     ApiResponse broadcast(ApiRequest request) throws InterruptedException {
-        return broadcast(request.parameter("topic").orElse(""), request.body(), parseWait(request));
+        String topic = request.parameter("topic").orElse(""); request.require(Rights.Action.WRITE, topic); return broadcast(topic, request.body(), parseWait(request));
     }
 
     ApiResponse broadcastVersion(ApiRequest request) throws InterruptedException {
-        String version = new String(request.body(), StandardCharsets.US_ASCII).strip();
+        request.require(Rights.Action.WRITE, VERSION_TOPIC); String version = new String(request.body(), StandardCharsets.US_ASCII).strip();
         if (!version.matches("[0-9]{1,18}")) {
             throw new HttpError(400, "the body must be a version: a number of 1 to 18 digits");
         }

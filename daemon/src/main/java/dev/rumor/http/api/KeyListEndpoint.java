@@ -1,5 +1,6 @@
 package dev.rumor.http.api;
 
+import dev.rumor.client.security.Rights;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rumor.client.KeyEvent;
@@ -27,15 +28,15 @@ final class KeyListEndpoint {
     /// The current values as JSON lines. For a client that accepts server-sent events, the current values and then
     /// all changes.
     ApiResponse list(ApiRequest request) throws InterruptedException {
-        boolean asEvents = request.accepts(ApiResponse.EVENT_STREAM);
+        String prefix = request.parameter("prefix").orElse(""); request.refuseIf(request.rights().watchDenial(prefix)); boolean asEvents = request.accepts(ApiResponse.EVENT_STREAM);
         String cursor = asEvents ? request.header("last-event-id").orElse("") : "";
         CompletableFuture<KeyWatcher> watcher =
-                host.watch(request.parameter("prefix").orElse(""), cursor, asEvents);
+                host.watch(prefix, cursor, asEvents);
         try {
             KeyWatcher opened = NodeResponse.await(watcher);
             return asEvents
-                    ? new ApiResponse.Streamed(ApiResponse.EVENT_STREAM, new EventStream(opened, cursor.isEmpty()))
-                    : new ApiResponse.Streamed(ApiResponse.JSON_LINES, new ValueLines(opened));
+                    ? new ApiResponse.Streamed(ApiResponse.EVENT_STREAM, new EventStream(opened, request.rights(), cursor.isEmpty()))
+                    : new ApiResponse.Streamed(ApiResponse.JSON_LINES, new ValueLines(opened, request.rights()));
         } catch (HttpError | InterruptedException failed) {
             // The node may still open the watcher.
             watcher.thenAccept(KeyWatcher::close);
@@ -43,13 +44,13 @@ final class KeyListEndpoint {
         }
     }
 
-    private record ValueLines(KeyWatcher watcher) implements ApiResponse.StreamedBody {
+    private record ValueLines(KeyWatcher watcher, Rights rights) implements ApiResponse.StreamedBody {
 
         @Override
         public void writeTo(ResponseStream stream) throws InterruptedException {
             boolean isComplete = false;
             while (!isComplete) {
-                KeyBatch batch = NodeResponse.awaitBatch(watcher::next);
+                KeyBatch batch = rights.filter(NodeResponse.awaitBatch(watcher::next));
                 for (KeyEvent event : batch.events()) {
                     if (event instanceof KeyEvent.Changed(KeyValue value)) {
                         stream.write((JsonFormat.value(value) + "\n").getBytes(UTF_8));
@@ -71,7 +72,7 @@ final class KeyListEndpoint {
 
     /// @param isNew whether the client has not received any values yet. If its last connection was lost before the
     ///     first cursor, it has some, and must discard them.
-    private record EventStream(KeyWatcher watcher, boolean isNew) implements ApiResponse.StreamedBody {
+    private record EventStream(KeyWatcher watcher, Rights rights, boolean isNew) implements ApiResponse.StreamedBody {
 
         @Override
         public void writeTo(ResponseStream stream) throws InterruptedException {
@@ -80,7 +81,7 @@ final class KeyListEndpoint {
             }
             KeyBatch batch;
             do {
-                batch = NodeResponse.awaitBatch(watcher::next);
+                batch = rights.filter(NodeResponse.awaitBatch(watcher::next));
                 for (KeyEvent event : batch.events()) {
                     write(stream, event);
                 }

@@ -1,5 +1,6 @@
 package dev.rumor.http.api;
 
+import dev.rumor.client.security.Rights;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.host.QueueLevel.Unit;
 import dev.rumor.http.ApiRequest;
@@ -41,7 +42,9 @@ final class MetricsEndpoint implements AutoCloseable {
         return metrics.loopSilence();
     }
 
-    ApiResponse scrape(ApiRequest request) {
+    ApiResponse scrapeIfAllowed(ApiRequest request) { request.require(Rights.Action.METRICS, ""); return scrape(request); }
+
+ApiResponse scrape(ApiRequest request) {
         return ApiResponse.ok(CONTENT_TYPE, registry.scrape());
     }
 

@@ -1,5 +1,8 @@
 package dev.rumor.http.api;
 
+import dev.rumor.client.ReceivedRecord;
+import java.util.Optional;
+import dev.rumor.client.security.Rights;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rumor.client.ReadEvent;
@@ -35,12 +38,16 @@ final class RecordEndpoint {
     }
 
     ApiResponse record(ApiRequest request) throws InterruptedException {
-        RecordId id = StatusEndpoint.recordId(request);
+        RecordId id = StatusEndpoint.recordId(request); request.refuseIf(request.rights().readDenial(Optional.empty()));
         concurrentRecords.acquire();
         try {
             StoredRecord record = NodeResponse.await(host.findRecord(id))
                     .orElseThrow(() -> new HttpError(404, "this node does not have the record " + id));
-            return ApiResponse.json(JsonFormat.record(ApiMapper.record(record)));
+            ReceivedRecord found = ApiMapper.record(record);
+if (!request.rights().mayRead(found.topic())) {
+throw new HttpError(403, "permission denied: client '" + request.rights().name() + "' lacks the right 'read' for the topic of this record");
+}
+return ApiResponse.json(JsonFormat.record(found));
         } finally {
             concurrentRecords.release();
         }
@@ -72,7 +79,9 @@ final class RecordEndpoint {
 
     private LogReader openReader(ApiRequest request, String from, long limit, boolean follow)
             throws InterruptedException {
-        CompletableFuture<LogReader> reader = host.openReader(from, request.parameter("topic"), limit, follow);
+        Optional<String> topic = request.parameter("topic");
+request.refuseIf(request.rights().readDenial(topic));
+CompletableFuture<LogReader> reader = host.openReader(from, topic, limit, follow, request.rights()::mayRead);
         try {
             return NodeResponse.await(reader);
         } catch (HttpError | InterruptedException failed) {

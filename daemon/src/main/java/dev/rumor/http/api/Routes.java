@@ -1,5 +1,6 @@
 package dev.rumor.http.api;
 
+import dev.rumor.client.security.Rights;
 import dev.rumor.http.Route;
 import dev.rumor.node.Config;
 import dev.rumor.tcp.TcpHost;
@@ -38,10 +39,10 @@ final class Routes {
                 Route.get("/v1/status/*/*", status::receipts),
                 Route.get("/v1/members", status::members),
                 Route.get("/v1/watch", dashboard::watch),
-                Route.get("/", pages::dashboard),
-                Route.get("/openapi.yaml", pages::openApi),
-                Route.probe("/live", health::live),
-                Route.probe("/ready", health::ready),
-                Route.probe("/metrics", metrics::scrape));
+                Route.get("/", pages::dashboard).with(Route.Access.ENCRYPTED),
+                Route.get("/openapi.yaml", pages::openApi).with(Route.Access.OPEN),
+                Route.probe("/live", health::live).with(Route.Access.OPEN),
+                Route.probe("/ready", health::ready).with(Route.Access.OPEN),
+                config.get(HttpSettings.METRICS_OPEN) ? Route.probe("/metrics", metrics::scrape).with(Route.Access.OPEN) : Route.probe("/metrics", metrics::scrapeIfAllowed));
     }
 }

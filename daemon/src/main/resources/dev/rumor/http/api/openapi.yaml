@@ -7,9 +7,11 @@ info:
     The HTTP interface of a node. All nodes of a cluster offer the same interface, and a cursor from one node is valid
     at every other node.
 
-    There is no encryption or authentication yet. To protect the node from malicious web pages, requests with an unknown
-    host name and writes from web pages of another origin are refused. A request without exactly one valid `Host`
-    header is answered with 400.
+    A node that uses security answers 401 without valid credentials, and 403 if the client lacks a right. Lists and
+    streams contain only the records and keys that the client may read. Other hosts must use HTTPS on the same port.
+
+    To protect the node from malicious web pages, requests with an unknown host name and writes from web pages of
+    another origin are refused. A request without exactly one valid `Host` header is answered with 400.
   license:
     name: Apache-2.0
     identifier: Apache-2.0
@@ -20,6 +22,10 @@ tags:
   - name: keys
   - name: cluster
   - name: health
+security:
+  - token: []
+  - certificate: []
+  - {}
 paths:
   /v1/broadcast:
     post:
@@ -52,6 +58,7 @@ paths:
             application/json:
               schema: { $ref: "#/components/schemas/Acknowledged" }
         "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
         "403": { $ref: "#/components/responses/Problem" }
         "413": { $ref: "#/components/responses/Problem" }
         "421": { $ref: "#/components/responses/Problem" }
@@ -92,6 +99,8 @@ paths:
             text/event-stream:
               schema: { $ref: "#/components/schemas/KeyEvent" }
         "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
         "421": { $ref: "#/components/responses/Problem" }
         "503": { $ref: "#/components/responses/Problem" }
   /v1/keys/{key}:
@@ -134,6 +143,8 @@ paths:
           headers:
             ETag: { $ref: "#/components/headers/ETag" }
         "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
         "404": { $ref: "#/components/responses/Problem" }
         "421": { $ref: "#/components/responses/Problem" }
         "503": { $ref: "#/components/responses/Problem" }
@@ -189,6 +200,7 @@ paths:
             application/json:
               schema: { $ref: "#/components/schemas/Acknowledged" }
         "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
         "403": { $ref: "#/components/responses/Problem" }
         "412": { $ref: "#/components/responses/ConditionFailed" }
         "413": { $ref: "#/components/responses/Problem" }
@@ -219,6 +231,7 @@ paths:
             application/json:
               schema: { $ref: "#/components/schemas/Acknowledged" }
         "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
         "403": { $ref: "#/components/responses/Problem" }
         "412": { $ref: "#/components/responses/ConditionFailed" }
         "413": { $ref: "#/components/responses/Problem" }
@@ -250,6 +263,8 @@ paths:
             application/x-ndjson:
               schema: { $ref: "#/components/schemas/Event" }
         "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
         "421": { $ref: "#/components/responses/Problem" }
         "503": { $ref: "#/components/responses/Problem" }
   /v1/records/{origin}/{number}:
@@ -267,6 +282,8 @@ paths:
             application/json:
               schema: { $ref: "#/components/schemas/Record" }
         "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
         "404": { $ref: "#/components/responses/Problem" }
         "421": { $ref: "#/components/responses/Problem" }
         "503": { $ref: "#/components/responses/Problem" }
@@ -298,6 +315,8 @@ paths:
             text/event-stream:
               schema: { $ref: "#/components/schemas/Event" }
         "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
         "421": { $ref: "#/components/responses/Problem" }
         "503": { $ref: "#/components/responses/Problem" }
   /v1/status:
@@ -311,6 +330,8 @@ paths:
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Status" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
         "421": { $ref: "#/components/responses/Problem" }
         "503": { $ref: "#/components/responses/Problem" }
   /v1/status/{origin}/{number}:
@@ -328,6 +349,8 @@ paths:
             application/json:
               schema: { $ref: "#/components/schemas/Receipts" }
         "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
         "404": { $ref: "#/components/responses/Problem" }
         "421": { $ref: "#/components/responses/Problem" }
         "503": { $ref: "#/components/responses/Problem" }
@@ -344,6 +367,8 @@ paths:
               schema:
                 type: array
                 items: { $ref: "#/components/schemas/Member" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
         "421": { $ref: "#/components/responses/Problem" }
         "503": { $ref: "#/components/responses/Problem" }
   /v1/watch:
@@ -363,6 +388,8 @@ paths:
                 oneOf:
                   - { $ref: "#/components/schemas/Cluster" }
                   - { $ref: "#/components/schemas/Spread" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
         "421": { $ref: "#/components/responses/Problem" }
         "503": { $ref: "#/components/responses/Problem" }
   /gossip:
@@ -384,6 +411,7 @@ paths:
             application/json:
               schema: { $ref: "#/components/schemas/Acknowledged" }
         "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
         "403": { $ref: "#/components/responses/Problem" }
         "413": { $ref: "#/components/responses/Problem" }
         "421": { $ref: "#/components/responses/Problem" }
@@ -391,6 +419,7 @@ paths:
   /live:
     get:
       operationId: live
+      security: []
       tags: [health]
       summary: Check whether the node responds (liveness probe).
       responses:
@@ -403,6 +432,7 @@ paths:
   /ready:
     get:
       operationId: ready
+      security: []
       tags: [health]
       summary: Check whether the node has caught up with the cluster (readiness probe).
       responses:
@@ -425,9 +455,12 @@ paths:
           content:
             text/plain; version=0.0.4; charset=utf-8:
               schema: { type: string, pattern: "^# HELP " }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
   /openapi.yaml:
     get:
       operationId: description
+      security: []
       tags: [health]
       summary: Return this description.
       responses:
@@ -440,6 +473,7 @@ paths:
   /:
     get:
       operationId: page
+      security: []
       tags: [cluster]
       summary: Open the dashboard of the cluster.
       responses:
@@ -450,6 +484,14 @@ paths:
               schema: { type: string, pattern: "^<!doctype html>" }
         "421": { $ref: "#/components/responses/Problem" }
 components:
+  securitySchemes:
+    token:
+      type: http
+      scheme: bearer
+      description: The `bearer` value in a token file, see `rumor token`.
+    certificate:
+      type: mutualTLS
+      description: A client certificate, if the node uses `--tls-ca`.
   parameters:
     wait:
       name: wait
