@@ -214,7 +214,7 @@ channel.close();
 
 private void countRefusal(HttpDropReason reason, String message) {
 onDrop.accept(reason);
-warnings.log(reason, "refused an HTTP request from " + Sockets.describe(channel.remoteAddress()) + ": " + message);
+warnings.log(reason, "refused an HTTP request from " + Sockets.text(channel.remoteAddress()) + ": " + message);
 }
 
 private void readBody(HttpContent content) throws IOException {

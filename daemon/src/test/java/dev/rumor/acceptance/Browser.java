@@ -1,5 +1,6 @@
 package dev.rumor.acceptance;
 
+import java.util.stream.Stream;
 import dev.rumor.deploy.Checkout;
 import dev.rumor.deploy.ExternalTool;
 import java.nio.file.Files;
@@ -23,7 +24,8 @@ public final class Browser {
     }
 
     /// The script fails if the page is not correct.
-    public void check(String script, String page, Path screenshots) {
-        new ExternalTool("node").run("", SCRIPTS.resolve(script).toString(), page, screenshots.toString());
+    public void check(String script, String page, Path screenshots, String... more) {
+Stream<String> arguments = Stream.of(SCRIPTS.resolve(script).toString(), page, screenshots.toString());
+new ExternalTool("node").run("", Stream.concat(arguments, Stream.of(more)).toArray(String[]::new));
     }
 }

@@ -1,5 +1,7 @@
 package dev.rumor.http;
 
+import java.net.SocketAddress;
+import java.net.InetSocketAddress;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.ChannelHandlerContext;
@@ -66,4 +68,22 @@ class HttpConnectionLimitsTest {
         limits.markIdle(first);
         assertThat(limits.tryStartRequest(third)).isTrue();
     }
+
+@Test void anotherHostCanUseOnlyHalfOfTheConnections() {
+EmbeddedChannel other = connectFrom("192.0.2.1");
+EmbeddedChannel idle = connectFrom("192.0.2.2");
+for (int k = 0; k < 5; k++) { limits.markBusy(connectFrom("192.0.2.2")); }
+assertThat(idle.isOpen()).isFalse();
+assertThat(connectFrom("192.0.2.2").isOpen()).isFalse();
+assertThat(connectFrom("192.0.2.3").isOpen()).isTrue();
+assertThat(other.isOpen()).isTrue();
+}
+
+private EmbeddedChannel connectFrom(String host) {
+EmbeddedChannel channel = new EmbeddedChannel() {
+@Override protected SocketAddress remoteAddress0() { return new InetSocketAddress(host, 1); }
+};
+limits.add(channel);
+return channel;
+}
 }

@@ -52,7 +52,7 @@ public final class Sockets {
     }
 
     /// The address with an IP address instead of a host name. Does not query a name server.
-    static String text(SocketAddress address) {
+    public static String text(SocketAddress address) {
         return address instanceof InetSocketAddress inet && !inet.isUnresolved()
                 ? new Address(inet.getAddress().getHostAddress(), inet.getPort()).toString()
                 : String.valueOf(address);
@@ -64,7 +64,7 @@ public final class Sockets {
     }
 
     /// Whether the program at the other end of a connection runs on this host.
-    static boolean isSameHost(SocketAddress local, SocketAddress remote) {
+    public static boolean isSameHost(SocketAddress local, SocketAddress remote) {
         return local instanceof InetSocketAddress own
                 && remote instanceof InetSocketAddress other
                 && (other.getAddress().isLoopbackAddress() || other.getAddress().equals(own.getAddress()));

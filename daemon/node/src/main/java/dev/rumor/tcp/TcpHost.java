@@ -202,7 +202,7 @@ host.node = options.node().apply(host.address);
             public void warn(String text) {
                 warnings.log(text); }
 
-@Override public boolean isSecure() { return options.secret() != null; }
+@Override public boolean isSecure() { return options.security() != null; }
 
 @Override public void copyRefused(String text) { drops.add(DropReason.UNCONFIRMED_KEYS, text); }
 
