@@ -9,16 +9,37 @@
 # PROMETHEUS_PORT, GRAFANA_PORT                  at which ports of this host's loopback (9090, 3000)
 
 services:
+  # Creates the secret, the access file and the token for Prometheus at the first start.
+  init:
+    image: ${RUMOR_IMAGE:-rumor}
+    command: init /credentials --metrics-token /data/metrics.token
+    environment: &credentials
+      RUMOR_SECRET_FILE: /credentials/cluster.secret
+      RUMOR_ACCESS_FILE: /credentials/access
+    volumes:
+      - credentials:/credentials
+      - metrics-token:/data
+    network_mode: none
+    healthcheck:
+      disable: true
+    cap_drop: [ALL]
+    security_opt: ["no-new-privileges:true"]
+
   rumor:
     image: ${RUMOR_IMAGE:-rumor}
-    # All of them have the name `rumor` here, and who asks for its addresses has found everybody. In this network
-    # nobody else is; and of the ports, HTTP is on the host's loopback, each at one that is free.
-    command: daemon --insecure --seeds rumor:7400
+    # The name `rumor` resolves to the addresses of all daemons.
+    command: daemon --seeds rumor:7400
+    environment: *credentials
+    depends_on: &after-init
+      init:
+        condition: service_completed_successfully
+    # Each daemon gets a free port on the loopback address of the host.
     ports:
       - "127.0.0.1::7500"
     # The volume of each daemon has no name, so that there may be any number; it stays when its container is made anew.
     volumes:
       - /data
+      - credentials:/credentials:ro
     deploy:
       replicas: 5
       resources:
@@ -43,6 +64,10 @@ services:
     volumes:
       - ./prometheus:/etc/prometheus:ro
       - prometheus:/prometheus
+      - metrics-token:/run/secrets/rumor:ro
+    # This group can read the token.
+    group_add: ["65532"]
+    depends_on: *after-init
     restart: unless-stopped
 
   grafana:
@@ -63,5 +88,7 @@ services:
     restart: unless-stopped
 
 volumes:
+  credentials:
+  metrics-token:
   prometheus:
   grafana:

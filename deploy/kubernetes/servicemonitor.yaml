@@ -14,3 +14,11 @@ spec:
     - port: http
       path: /metrics
       interval: 15s
+      scheme: https
+      authorization:
+        credentials:
+          name: rumor-metrics
+          key: metrics.token
+      # With a secret, each daemon signs its own certificate. The token can read only metrics.
+      tlsConfig:
+        insecureSkipVerify: true

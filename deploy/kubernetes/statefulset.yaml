@@ -45,8 +45,10 @@ spec:
           imagePullPolicy: IfNotPresent
           args:
             - daemon
-            # Whoever reaches the ports can read and broadcast: a NetworkPolicy of yours says who that is.
-            - --insecure
+            - --secret-file
+            - /credentials/cluster.secret
+            - --access-file
+            - /credentials/access
             - --seeds
             - rumor:7400
             # A name that follows it to its next address.
@@ -96,6 +98,10 @@ spec:
           volumeMounts:
             - name: data
               mountPath: /data
+            # Without subPath, so that changes of the secret reach the running daemon.
+            - name: credentials
+              mountPath: /credentials
+              readOnly: true
             # The transport unpacks its native part there.
             - name: tmp
               mountPath: /tmp
@@ -103,6 +109,11 @@ spec:
         - name: tmp
           emptyDir:
             sizeLimit: 64Mi
+        # docs/kubernetes.md explains how to create this secret.
+        - name: credentials
+          secret:
+            secretName: rumor
+            defaultMode: 288 # r--r-----
   volumeClaimTemplates:
     - metadata:
         name: data

@@ -1,5 +1,11 @@
 package dev.rumor.containers;
 
+import dev.rumor.http.api.HttpTestClient;
+import dev.rumor.client.security.Certificates;
+import dev.rumor.client.security.Token;
+import org.junit.jupiter.api.io.TempDir;
+import java.nio.file.Path;
+import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -59,20 +65,28 @@ class ComposeIT {
     }
 
     @Test
-    void aRecordBroadcastOverHttpCanBeReadOnAnotherDaemon() throws IOException, InterruptedException {
-        URI broadcast = URI.create("http://" + compose.address("rumor", 1, 7500) + "/v1/broadcast?topic=greetings");
-        try (HttpClient client = HttpClient.newHttpClient()) {
-            HttpRequest request = HttpRequest.newBuilder(broadcast)
-                    .POST(HttpRequest.BodyPublishers.ofString("hello"))
-                    .build();
-            HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
-            assertThat(response.statusCode()).as(response.body()).isEqualTo(201);
-        }
+    void aRecordBroadcastOverHttpsCanBeReadOnAnotherDaemon(@TempDir Path directory) throws Exception {
+String token = compose.run("run", "--rm", "-T", "init", "token", "--as", "web", "--allow", "write greetings", "--access-file", "/credentials/access");
+String bearer = Token.read(Files.writeString(directory.resolve("web.token"), token)).bearer();
+String daemon = compose.daemons().getFirst();
+String address = Docker.run("port", daemon, "7500");
+Docker.run("cp", daemon + ":/data/https.crt", directory.toString());
+try (HttpClient client = HttpTestClient.trusting(Certificates.read(directory.resolve("https.crt")).getFirst())) {
+HttpRequest.Builder request = HttpRequest.newBuilder().header("Authorization", "Bearer " + bearer).POST(HttpRequest.BodyPublishers.ofString("hello"));
+String target = address + "/v1/broadcast?topic=greetings";
+await("the new token").until(() -> status(client, request, "https://" + target) == 201);
+assertThat(status(client, request, "http://" + target)).isEqualTo(403);
+assertThat(status(client, HttpRequest.newBuilder(), "http://" + address + "/")).isEqualTo(307);
+}
         await("the record at another")
                 .until(() -> compose.rumor(4, "read", "--topic", "greetings").equals("hello"));
     }
 
-    /// Sends the same request as the readiness probe of Kubernetes.
+    private static int status(HttpClient client, HttpRequest.Builder request, String url) throws Exception {
+return client.send(request.uri(URI.create(url)).build(), HttpResponse.BodyHandlers.discarding()).statusCode();
+}
+
+/// Sends the same request as the readiness probe of Kubernetes.
     private static boolean isReady(String address) {
         try {
             return ((HttpURLConnection) URI.create("http://" + address + "/ready")

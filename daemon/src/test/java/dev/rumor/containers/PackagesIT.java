@@ -20,7 +20,9 @@ class PackagesIT {
     private static final List<String> ACCOUNTS =
             List.of("/etc/passwd-", "/etc/group-", "/etc/shadow-", "/etc/gshadow-", "/etc/subuid-", "/etc/subgid-");
 
-    private String debian;
+    private static final String UNIT = "/lib/systemd/system/rumor.service";
+
+private String debian;
 
     @BeforeEach
     void startDebian(RumorImage built) {
@@ -41,7 +43,9 @@ class PackagesIT {
         List<String> before = files();
         long start = System.nanoTime();
         sh("dpkg --install /packages/rumor_*_amd64.deb");
-        startDaemon("n1", 7400);
+        // The container has no systemd, so the test runs the commands of the service.
+sh("sed -n 's/^ExecStartPre=[-+]*//p' " + UNIT + " | sh -e");
+startDaemon("n1", 7400);
         startDaemon("n2", 7401);
         startDaemon("n3", 7402);
         await("the first broadcast")
@@ -57,7 +61,9 @@ class PackagesIT {
         await("three members")
                 .untilAsserted(() -> assertThat(sh("rumor status")).containsPattern("members +3, 2 connected"));
 
-        Docker.run("restart", "--time", "0", debian); // ends the daemons
+        assertThat(sh("runuser -u nobody rumor status 2>&1 || true")).contains("token");
+
+Docker.run("restart", "--time", "0", debian); // ends the daemons
         sh("dpkg --remove rumor");
         assertThat(files())
                 .contains("/etc/rumor/rumor.env", "/var/lib/rumor/n1")
@@ -73,7 +79,7 @@ class PackagesIT {
     private void startDaemon(String name, int port) {
         String options = "--name %1$s --listen 127.0.0.1:%2$d --seeds 127.0.0.1:7400 --data-dir /var/lib/rumor/%1$s"
                 .formatted(name, port);
-        String command = "exec rumor daemon " + options + " >/tmp/" + name;
+        String command = "exec env $(sed -n 's/^Environment=//p' " + UNIT + ") rumor daemon " + options + " >/tmp/" + name;
         Docker.run("exec", "--detach", "--user", "rumor", debian, "sh", "-c", command);
     }
 

@@ -46,16 +46,17 @@ class RumorImageIT {
     }
 
     @Test
-    void refusesToListenOnAllAddressesWithoutInsecure(RumorImage image) {
-        assertThatThrownBy(() -> run(image.name()))
+    void refusesToListenOnAllAddressesWithoutASecret(RumorImage image) {
+        assertThatThrownBy(() -> run(image.name(), "daemon"))
                 .isInstanceOf(Docker.CommandFailedException.class)
                 .hasMessageContaining("use --insecure to allow this");
     }
 
     @Test
     void becomesHealthyAndStopsGracefully(RumorImage image) {
-        String container =
-                Docker.run("run", "--detach", "--health-interval", "1s", image.name(), "daemon", "--insecure");
+        String volume = Docker.run("volume", "create");
+run("--volume", volume + ":/credentials", image.name(), "init", "/credentials");
+String container = Docker.run("run", "--detach", "--health-interval", "1s", "--volume", volume + ":/credentials:ro", image.name());
         try {
             await("the health of the container")
                     .untilAsserted(
@@ -63,7 +64,7 @@ class RumorImageIT {
             Docker.run("stop", "--time", "8", container);
             assertThat(state(container, "ExitCode")).isEqualTo("0");
         } finally {
-            Docker.run("rm", "--force", "--volumes", container);
+            Docker.run("rm", "--force", "--volumes", container); Docker.run("volume", "rm", volume);
         }
     }
 

@@ -139,7 +139,7 @@ class KubernetesTest {
     @Test
     void onlyMountedDirectoriesAreWritable() {
         assertThat(daemon.getSecurityContext().getReadOnlyRootFilesystem()).isTrue();
-        assertThat(daemon.getVolumeMounts())
+        assertThat(daemon.getVolumeMounts()).filteredOn(each -> !Boolean.TRUE.equals(each.getReadOnly()))
                 .extracting(VolumeMount::getMountPath)
                 .containsExactlyInAnyOrder("/data", "/tmp");
         Stream<String> volumes = Stream.concat(

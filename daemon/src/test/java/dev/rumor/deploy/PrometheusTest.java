@@ -1,5 +1,9 @@
 package dev.rumor.deploy;
 
+import org.junit.jupiter.api.io.TempDir;
+import java.nio.file.Path;
+import java.nio.file.Files;
+import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -13,9 +17,14 @@ class PrometheusTest {
     private static final String EXAMPLES = "deploy/prometheus/alerts_test.yaml";
 
     @Test
-    void promtoolAcceptsTheConfiguration() {
+    void promtoolAcceptsTheConfiguration(@TempDir Path directory) throws IOException {
+// promtool checks that the token exists.
+Files.createFile(directory.resolve("metrics.token"));
+Files.writeString(directory.resolve("alerts.yaml"), Checkout.read(ALERTS));
+Path copy = Files.writeString(directory.resolve("prometheus.yaml"), Checkout.read("deploy/prometheus/prometheus.yaml").replace("/run/secrets/rumor/", ""));
+
         assertThat(ExternalTool.required("promtool")
-                        .run("", "check", "config", "--lint=all", "--lint-fatal", "deploy/prometheus/prometheus.yaml"))
+                        .run("", "check", "config", "--lint=all", "--lint-fatal", copy.toString()))
                 .contains("is valid prometheus config file syntax", "6 rules found");
     }
 

@@ -24,6 +24,7 @@ public final class ClientCommands {
         commands.put("status", () -> new StatusCommand(stdio).spec());
         commands.put("leave", () -> new LeaveCommand(stdio).spec());
         commands.put("evict", () -> new EvictCommand(stdio).spec());
+        commands.put("init", () -> new InitCommand(stdio).spec());
         commands.put("secret", () -> new SecretCommand(stdio).spec());
         return commands;
     }
