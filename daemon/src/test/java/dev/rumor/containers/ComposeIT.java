@@ -114,7 +114,7 @@ return client.send(request.uri(URI.create(url)).build(), HttpResponse.BodyHandle
         awaitData(queries, query -> true);
         System.out.printf(Locale.ROOT, "%d queries had data within %.1f s%n", count, secondsSince(start));
         assertThat(prometheus.rules())
-                .hasSize(6)
+                .hasSize(7)
                 .allSatisfy(rule -> assertThat(rule.path("health").asText()).isEqualTo("ok"));
     }
 

@@ -25,7 +25,7 @@ Path copy = Files.writeString(directory.resolve("prometheus.yaml"), Checkout.rea
 
         assertThat(ExternalTool.required("promtool")
                         .run("", "check", "config", "--lint=all", "--lint-fatal", copy.toString()))
-                .contains("is valid prometheus config file syntax", "6 rules found");
+                .contains("is valid prometheus config file syntax", "7 rules found");
     }
 
     @Test

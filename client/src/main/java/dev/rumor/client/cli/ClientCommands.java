@@ -26,7 +26,8 @@ public final class ClientCommands {
         commands.put("evict", () -> new EvictCommand(stdio).spec());
         commands.put("init", () -> new InitCommand(stdio).spec());
         commands.put("secret", () -> new SecretCommand(stdio).spec());
-        return commands;
+        commands.put("token", () -> new TokenCommand(stdio, System.getenv()).spec());
+return commands;
     }
 
     private ClientCommands() {}
