@@ -27,7 +27,7 @@ public final class ClientCommands {
         commands.put("init", () -> new InitCommand(stdio).spec());
         commands.put("secret", () -> new SecretCommand(stdio).spec());
         commands.put("token", () -> new TokenCommand(stdio, System.getenv()).spec());
-return commands;
+        return commands;
     }
 
     private ClientCommands() {}

@@ -1,12 +1,13 @@
 package dev.rumor.client.cli;
 
 import dev.rumor.client.security.Token;
-import java.util.Objects;
-import java.util.Map;
+import java.io.File;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.io.IOException;
-import java.io.File;
+import java.util.Map;
+import java.util.Objects;
+
 /// Finds the tokens that the daemons on this host have written to their data directories.
 final class LocalTokens {
 

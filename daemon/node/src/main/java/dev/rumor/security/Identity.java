@@ -1,8 +1,9 @@
 package dev.rumor.security;
 
-import java.util.List;
-import java.time.Instant;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.List;
+
 /// The credentials that the other side of a connection has proved. [NodeSecurity] decides whether they are accepted.
 ///
 /// @param keys for a peer, its identity key and the keys of its secrets; for a client, the key of its token, if any

@@ -4,14 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.tcp.TlsPipe;
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// Decodes generated frames. The decoder must return a message or throw a [MalformedException]. The node must
-/// handle each message without an exception, and the memory use must be limited.
+/// handle each message without an exception, and the memory use must be limited. The frames arrive through TLS.
 class GeneratedFramesIT {
 
     private static final int PEER_FRAMES = 1_500_000;
@@ -38,8 +42,8 @@ class GeneratedFramesIT {
     }
 
     @Test
-    void aNodeHandlesAnyFrameOfAPeer() {
-        FrameGenerator generator = FrameGenerator.forPeers(SEED);
+    void aNodeHandlesAnyFrameOfAPeer(@TempDir Path directory) throws IOException {
+        TlsPipe generator = new TlsPipe(FrameGenerator.forPeers(SEED), directory);
         long before = usedMemory();
         FuzzedNode node = new FuzzedNode();
         for (int k = 0; k < PEER_FRAMES; k++) {
@@ -53,8 +57,8 @@ class GeneratedFramesIT {
     }
 
     @Test
-    void anyFrameOfAClientIsDecodedOrRefused() {
-        FrameGenerator generator = FrameGenerator.forClients(SEED);
+    void anyFrameOfAClientIsDecodedOrRefused(@TempDir Path directory) throws IOException {
+        TlsPipe generator = new TlsPipe(FrameGenerator.forClients(SEED), directory);
         long before = usedMemory();
         for (int k = 0; k < CLIENT_FRAMES; k++) {
             decode(k, generator.next(), ClientCodec::decodeRequest, RoundTrip::checkClientFrame);
