@@ -13,7 +13,7 @@ WORKDIR /data
 VOLUME /data
 EXPOSE 7400 7500
 ENV PATH=/opt/rumor/bin LC_ALL=C.UTF-8 RUMOR_LISTEN=0.0.0.0:7400 RUMOR_HTTP=0.0.0.0:7500 RUMOR_DATA_DIR=/data
-HEALTHCHECK --interval=10s --timeout=30s --start-period=30s CMD ["rumor", "status"]
+HEALTHCHECK --interval=30s --timeout=30s --start-period=30s CMD ["rumor", "status"]
 ENTRYPOINT ["rumor"]
 # `rumor init /credentials` creates these files. All daemons of a cluster mount the same ones.
 CMD ["daemon", "--secret-file", "/credentials/cluster.secret", "--access-file", "/credentials/access"]

@@ -37,7 +37,9 @@ public final class DaemonNode implements AutoCloseable {
         try {
             Rumor rumor = Rumor.start(config, http.observer().and(observer));
             http.open(rumor);
-            if (!config.isSecured()) { Config.warnIfReachable(http.address(), log); }
+            if (!config.isSecured()) {
+                Config.warnIfReachable(http.address(), log);
+            }
             return new DaemonNode(rumor, Optional.of(http));
         } catch (IOException | RuntimeException failed) {
             http.close();

@@ -90,7 +90,9 @@ public final class ProgramSettings {
     public static Config config(ConfigSources sources) {
         Config config = Config.of(sources);
         config.find(HttpSettings.HTTP)
-                .filter(address -> !config.isSecured()).ifPresent(address -> config.checkOpenAddress(address, "use --secret-file to encrypt all connections, or use --insecure"));
+                .filter(address -> !config.isSecured())
+                .ifPresent(address -> config.checkOpenAddress(
+                        address, "use --secret-file to encrypt all connections, or use --insecure"));
         return config;
     }
 

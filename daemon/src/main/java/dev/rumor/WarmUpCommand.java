@@ -1,12 +1,19 @@
 package dev.rumor;
 
 import ch.qos.logback.classic.Level;
+import dev.rumor.client.cli.Stdio;
+import dev.rumor.client.security.ClusterSecrets;
+import dev.rumor.client.security.Token;
 import dev.rumor.host.NodeObserver;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// Runs a node until it is ready. `rumor create-caches` runs this command and caches the classes that it loads,
@@ -23,19 +30,40 @@ final class WarmUpCommand implements Callable<Integer> {
             description = "The program and its arguments. RUMOR_NODE contains the address of the node.")
     private List<String> program = List.of();
 
+    @Option(names = "--secured", description = "Use a secret and run 'rumor status', as a container does.")
+    private boolean isSecured;
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         Logging.start(LogLineFormat.TEXT, Level.INFO);
         try (TemporaryDirectory data = new TemporaryDirectory();
                 DaemonNode node = start(data)) {
             node.rumor().ready().join();
+            if (isSecured) {
+                runStatus(node, data.path().resolve("n1").resolve(Token.LOCAL_FILE));
+            }
             return program.isEmpty() ? 0 : runProgram(node.rumor().address().toString());
         }
     }
 
-    private static DaemonNode start(TemporaryDirectory data) throws IOException {
-        Map<String, String> settings = Map.of(
-                "name", "n1", "listen", "127.0.0.1:0", "data-dir", data.path().toString());
+    /// Ignores the result, because the first handshake can time out on a busy machine.
+    private static void runStatus(DaemonNode node, Path token) {
+        Main.commandLine(Stdio.system(), Map.of())
+                .execute("status", "--node", node.rumor().address().toString(), "--token-file", token.toString());
+    }
+
+    private DaemonNode start(TemporaryDirectory data) throws IOException {
+        Map<String, String> settings = new HashMap<>(Map.of(
+                "name",
+                "n1",
+                "listen",
+                "127.0.0.1:0",
+                "data-dir",
+                data.path().resolve("n1").toString()));
+        if (isSecured) {
+            Path secret = Files.writeString(data.path().resolve("secret"), ClusterSecrets.generate());
+            settings.put("secret-file", secret.toString());
+        }
         return DaemonNode.start(ProgramSettings.config(settings), NodeObserver.NONE);
     }
 

@@ -1,9 +1,8 @@
 package dev.rumor.http;
 
-import dev.rumor.tcp.Sockets;
-import dev.rumor.host.RateLimitedLog;
-import io.netty.handler.ssl.SslHandler;
 import dev.rumor.client.security.Rights;
+import dev.rumor.host.RateLimitedLog;
+import dev.rumor.tcp.Sockets;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -25,6 +24,7 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.Future;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -50,21 +50,23 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     private static final String LONG_CURSOR = "; to continue after a longer cursor, use the Java client";
 
-    private final Router router; private final AccessControl access;
+    private final Router router;
+    private final AccessControl access;
     private final HttpConnectionLimits limits;
     private final Duration timeout;
     private final Consumer<HttpDropReason> onDrop;
-    private final Logger log; private final RateLimitedLog warnings;
+    private final Logger log;
+    private final RateLimitedLog warnings;
     private Channel channel;
     private Future<?> deadline;
     private PendingRequest request;
     private Thread handlerThread;
     private int bodyBytes;
 
-/// The request that has not been answered yet, or null, and the rights with which it started.
-private Router.Match authorized;
+    /// The request that has not been answered yet, or null, and the rights with which it started.
+    private Router.Match authorized;
 
-private Rights rights;
+    private Rights rights;
 
     /// The last request was answered, and the next has not started. Closing such a connection is not counted as
     /// a drop.
@@ -74,12 +76,14 @@ private Rights rights;
 
     private static final class PendingRequest {
         private final Router.Match match;
-        private final Rights rights; private final boolean keepAlive;
+        private final Rights rights;
+        private final boolean keepAlive;
         private final boolean isHead;
         private final HttpVersion version;
         private final ByteArrayOutputStream body = new ByteArrayOutputStream(0);
 
-        private PendingRequest(Router.Match match, Rights rights, HttpRequest head) { this.rights = rights;
+        private PendingRequest(Router.Match match, Rights rights, HttpRequest head) {
+            this.rights = rights;
             this.match = match;
             this.keepAlive = HttpUtil.isKeepAlive(head);
             this.isHead = head.method().equals(HttpMethod.HEAD);
@@ -88,12 +92,21 @@ private Rights rights;
 
         private ApiRequest withBody() {
             ApiRequest head = match.request();
-            return new ApiRequest(head.pathParameters(), head.queryParameters(), head.headers(), body.toByteArray(), rights);
+            return new ApiRequest(
+                    head.pathParameters(), head.queryParameters(), head.headers(), body.toByteArray(), rights);
         }
     }
 
     HttpConnection(
-            Router router, AccessControl access, HttpConnectionLimits limits, Duration timeout, Consumer<HttpDropReason> onDrop, Logger log, RateLimitedLog warnings) { this.access = access; this.warnings = warnings;
+            Router router,
+            AccessControl access,
+            HttpConnectionLimits limits,
+            Duration timeout,
+            Consumer<HttpDropReason> onDrop,
+            Logger log,
+            RateLimitedLog warnings) {
+        this.access = access;
+        this.warnings = warnings;
         this.router = router;
         this.limits = limits;
         this.timeout = timeout;
@@ -153,7 +166,8 @@ private Rights rights;
     }
 
     private void readHead(HttpRequest head) {
-        isKeptAlive = false; rights = access.anonymousRights();
+        isKeptAlive = false;
+        rights = access.anonymousRights();
         Throwable failure = head.decoderResult().cause();
         if (failure != null) {
             reject(malformed(failure), HttpDropReason.MALFORMED);
@@ -166,8 +180,10 @@ private Rights rights;
         }
         try {
             Router.Match match = router.match(head);
-if (!tryAuthenticate(match)) { return; }
-request = new PendingRequest(match, rights, head);
+            if (!tryAuthenticate(match)) {
+                return;
+            }
+            request = new PendingRequest(match, rights, head);
             setDeadline(timeout);
             if (HttpUtil.is100ContinueExpected(head)) {
                 channel.writeAndFlush(new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
@@ -188,36 +204,38 @@ request = new PendingRequest(match, rights, head);
     }
 
     /// Runs before the body is read, so that strangers cannot occupy the memory for bodies.
-private boolean tryAuthenticate(Router.Match match) {
-try {
-rights = access.authenticate(channel, match);
-authorized = match;
-return true;
-} catch (HttpError refused) {
-countRefusal(HttpDropReason.AUTHENTICATION_FAILED, refused.getMessage());
-write(refused.toResponse(), false);
-return false;
-}
-}
+    private boolean tryAuthenticate(Router.Match match) {
+        try {
+            rights = access.authenticate(channel, match);
+            authorized = match;
+            return true;
+        } catch (HttpError refused) {
+            countRefusal(HttpDropReason.AUTHENTICATION_FAILED, refused.getMessage());
+            write(refused.toResponse(), false);
+            return false;
+        }
+    }
 
-/// Ends the current request or stream if the rights of its client have changed.
-void checkRights() {
-try {
-if (authorized == null || access.authenticate(channel, authorized).equals(rights)) { return; }
-countRefusal(HttpDropReason.AUTHENTICATION_FAILED, "the rights of '" + rights.name() + "' have changed");
-} catch (HttpError revoked) {
-countRefusal(HttpDropReason.AUTHENTICATION_FAILED, "the access of '" + rights.name() + "' was revoked");
-}
-ignoresInput = true;
-channel.close();
-}
+    /// Ends the current request or stream if the rights of its client have changed.
+    void checkRights() {
+        try {
+            if (authorized == null || access.authenticate(channel, authorized).equals(rights)) {
+                return;
+            }
+            countRefusal(HttpDropReason.AUTHENTICATION_FAILED, "the rights of '" + rights.name() + "' have changed");
+        } catch (HttpError revoked) {
+            countRefusal(HttpDropReason.AUTHENTICATION_FAILED, "the access of '" + rights.name() + "' was revoked");
+        }
+        ignoresInput = true;
+        channel.close();
+    }
 
-private void countRefusal(HttpDropReason reason, String message) {
-onDrop.accept(reason);
-warnings.log(reason, "refused an HTTP request from " + Sockets.text(channel.remoteAddress()) + ": " + message);
-}
+    private void countRefusal(HttpDropReason reason, String message) {
+        onDrop.accept(reason);
+        warnings.log(reason, "refused an HTTP request from " + Sockets.text(channel.remoteAddress()) + ": " + message);
+    }
 
-private void readBody(HttpContent content) throws IOException {
+    private void readBody(HttpContent content) throws IOException {
         int bytes = content.content().readableBytes();
         if (content.decoderResult().isFailure()) {
             reject(malformed(content.decoderResult().cause()), HttpDropReason.MALFORMED);
@@ -293,9 +311,9 @@ private void readBody(HttpContent content) throws IOException {
             return route.handler().handle(received.withBody());
         } catch (HttpError error) {
             if (error.status() == HttpResponseStatus.FORBIDDEN.code()) {
-channel.eventLoop().execute(() -> countRefusal(HttpDropReason.PERMISSION_DENIED, error.getMessage()));
-}
-return error.toResponse();
+                channel.eventLoop().execute(() -> countRefusal(HttpDropReason.PERMISSION_DENIED, error.getMessage()));
+            }
+            return error.toResponse();
         } catch (InterruptedException disconnected) {
             return ApiResponse.problem(
                     HttpResponseStatus.SERVICE_UNAVAILABLE.code(), "the client closed the connection");
@@ -357,11 +375,13 @@ return error.toResponse();
 
     private void write(ApiResponse.Full response, boolean keepAlive) {
         ignoresInput |= !keepAlive;
-authorized = null;
-if (rights.equals(AccessControl.ANONYMOUS)) {
-// A stranger that does not read its response must not keep other clients out.
-limits.markIdle(channel);
-} else { limits.markBusy(channel); }
+        authorized = null;
+        if (rights.equals(AccessControl.ANONYMOUS)) {
+            // A stranger that does not read its response must not keep other clients out.
+            limits.markIdle(channel);
+        } else {
+            limits.markBusy(channel);
+        }
         channel.config().setAutoRead(false);
         request = null;
         handlerThread = null;
@@ -462,7 +482,8 @@ limits.markIdle(channel);
         ignoresInput = true;
         deadline.cancel(false);
         SslHandler tls = channel.pipeline().get(SslHandler.class);
-(tls == null ? channel.newSucceededFuture() : tls.closeOutbound()).addListener(sent -> ((SocketChannel) channel).shutdownOutput());
+        (tls == null ? channel.newSucceededFuture() : tls.closeOutbound())
+                .addListener(sent -> ((SocketChannel) channel).shutdownOutput());
         channel.config().setAutoRead(true);
         channel.eventLoop().schedule(() -> channel.close(), LINGER.toNanos(), TimeUnit.NANOSECONDS);
     }

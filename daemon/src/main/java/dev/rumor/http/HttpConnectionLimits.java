@@ -1,12 +1,12 @@
 package dev.rumor.http;
 
 import dev.rumor.tcp.Sockets;
-import java.net.InetSocketAddress;
-import java.util.List;
 import io.netty.channel.Channel;
+import java.net.InetSocketAddress;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -48,10 +48,13 @@ final class HttpConnectionLimits {
     /// Closes the new connection if the limit is reached and no other connection is idle.
     void add(Channel channel) {
         List<Channel> sameAddress = fromSameAddress(channel);
-boolean isAddressFull = sameAddress.size() >= limits.connections / 2;
-if (isAddressFull || open.size() >= limits.connections) {
+        boolean isAddressFull = sameAddress.size() >= limits.connections / 2;
+        if (isAddressFull || open.size() >= limits.connections) {
             onDrop.accept(HttpDropReason.TOO_MANY_CONNECTIONS);
-            Channel evicted = idle.stream().filter(each -> !isAddressFull || sameAddress.contains(each)).findFirst().orElse(channel);
+            Channel evicted = idle.stream()
+                    .filter(each -> !isAddressFull || sameAddress.contains(each))
+                    .findFirst()
+                    .orElse(channel);
             removeIfIdle(evicted);
             evicted.close();
         }
@@ -64,12 +67,18 @@ if (isAddressFull || open.size() >= limits.connections) {
     }
 
     /// Another host may use half of the connections. This host has no limit of its own, because it may run a proxy.
-private List<Channel> fromSameAddress(Channel channel) {
-if (!(channel.remoteAddress() instanceof InetSocketAddress remote) || Sockets.isSameHost(channel.localAddress(), remote)) { return List.of(); }
-return open.stream().filter(each -> each.remoteAddress() instanceof InetSocketAddress other && other.getAddress().equals(remote.getAddress())).toList();
-}
+    private List<Channel> fromSameAddress(Channel channel) {
+        if (!(channel.remoteAddress() instanceof InetSocketAddress remote)
+                || Sockets.isSameHost(channel.localAddress(), remote)) {
+            return List.of();
+        }
+        return open.stream()
+                .filter(each -> each.remoteAddress() instanceof InetSocketAddress other
+                        && other.getAddress().equals(remote.getAddress()))
+                .toList();
+    }
 
-private void removeIfIdle(Channel channel) {
+    private void removeIfIdle(Channel channel) {
         if (idle.remove(channel)) {
             open.remove(channel);
             connectionCount = open.size();
@@ -142,8 +151,11 @@ private void removeIfIdle(Channel channel) {
         return streamCount;
     }
 
-    List<Channel> channels() { return List.copyOf(open); }
+    List<Channel> channels() {
+        return List.copyOf(open);
+    }
 
-void closeAllConnections() { channels().forEach(Channel::close);
+    void closeAllConnections() {
+        channels().forEach(Channel::close);
     }
 }

@@ -13,10 +13,10 @@ public enum HttpDropReason {
     MALFORMED,
     /// The `Host` header names an unknown host, or a web page of another origin tried to write.
     UNTRUSTED_ORIGIN,
-/// The request has no valid credentials or no encryption, or the rights of its client have changed.
-AUTHENTICATION_FAILED,
-/// The client lacks the right for the request.
-PERMISSION_DENIED,
+    /// The request has no valid credentials or no encryption, or the rights of its client have changed.
+    AUTHENTICATION_FAILED,
+    /// The client lacks the right for the request.
+    PERMISSION_DENIED,
     /// The limit for request bodies, concurrent requests or concurrent streams was reached.
     OVERLOAD,
     /// The limit for unsent response data was reached, and this connection had the oldest data.

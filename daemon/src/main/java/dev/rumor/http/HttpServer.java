@@ -1,6 +1,5 @@
 package dev.rumor.http;
 
-import java.util.concurrent.RejectedExecutionException;
 import dev.rumor.host.RateLimitedLog;
 import dev.rumor.security.NodeSecurity;
 import io.netty.bootstrap.ServerBootstrap;
@@ -18,6 +17,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 
@@ -47,15 +47,18 @@ public final class HttpServer implements AutoCloseable {
     private final Consumer<HttpDropReason> onDrop;
     private final Logger log;
     private final HttpConnectionLimits limits;
-    private final RateLimitedLog warnings; private Channel server;
+    private final RateLimitedLog warnings;
+    private Channel server;
     private InetSocketAddress address;
-    private volatile Router router = Router.EMPTY; private volatile AccessControl access = new AccessControl(null);
+    private volatile Router router = Router.EMPTY;
+    private volatile AccessControl access = new AccessControl(null);
 
     private HttpServer(EventLoop loop, Duration timeout, Consumer<HttpDropReason> onDrop, Logger log) {
         this.loop = loop;
         this.timeout = timeout;
         this.onDrop = onDrop;
-        this.log = log; this.warnings = new RateLimitedLog(log::warn, System::nanoTime);
+        this.log = log;
+        this.warnings = new RateLimitedLog(log::warn, System::nanoTime);
         this.limits = new HttpConnectionLimits(
                 new HttpConnectionLimits.Limits(MAX_CONNECTIONS, MAX_REQUESTS, MAX_STREAMS, maxBufferedBytes()),
                 onDrop);
@@ -100,7 +103,8 @@ public final class HttpServer implements AutoCloseable {
                                 .addLast(
                                         new HttpServerCodec(decoder),
                                         new FlowControlHandler(),
-                                        new HttpConnection(router, access, limits, timeout, onDrop, log, warnings)); access.addEncryption(channel);
+                                        new HttpConnection(router, access, limits, timeout, onDrop, log, warnings));
+                        access.addEncryption(channel);
                     }
                 });
     }
@@ -112,21 +116,27 @@ public final class HttpServer implements AutoCloseable {
     }
 
     /// Offers HTTPS, and requires credentials. Call this method before [#serve].
-public void secure(NodeSecurity security) {
-access = new AccessControl(security);
-security.onChange(() -> {
-try { loop.execute(this::checkRights); } catch (RejectedExecutionException serverClosed) { return; }
-});
-}
+    public void secure(NodeSecurity security) {
+        access = new AccessControl(security);
+        security.onChange(() -> {
+            try {
+                loop.execute(this::checkRights);
+            } catch (RejectedExecutionException serverClosed) {
+                return;
+            }
+        });
+    }
 
-private void checkRights() {
-for (Channel channel : limits.channels()) {
-HttpConnection connection = channel.pipeline().get(HttpConnection.class);
-if (connection != null) { connection.checkRights(); }
-}
-}
+    private void checkRights() {
+        for (Channel channel : limits.channels()) {
+            HttpConnection connection = channel.pipeline().get(HttpConnection.class);
+            if (connection != null) {
+                connection.checkRights();
+            }
+        }
+    }
 
-/// Starts to accept connections.
+    /// Starts to accept connections.
     ///
     /// @param hostNames additional host names that the `Host` header may contain, in lower case
     public void serve(List<Route> routes, Set<String> hostNames) {

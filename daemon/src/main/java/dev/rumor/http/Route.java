@@ -20,22 +20,25 @@ public record Route(
         int maxBodyBytes,
         Set<String> queryParameters,
         boolean isProbe,
-        boolean isWrite, Access access, RouteHandler handler) {
+        boolean isWrite,
+        Access access,
+        RouteHandler handler) {
 
-/// The requirements for a request if the node uses security.
-public enum Access {
-OPEN,
-/// The request uses HTTPS, or comes from the same host.
-ENCRYPTED,
-/// The request also has a token or a client certificate. The handler checks the rights.
-AUTHENTICATED
-}
+    /// The requirements for a request if the node uses security.
+    public enum Access {
+        OPEN,
+        /// The request uses HTTPS, or comes from the same host.
+        ENCRYPTED,
+        /// The request also has a token or a client certificate. The handler checks the rights.
+        AUTHENTICATED
+    }
 
     private static final String ANY = "*";
     private static final String REST = "**";
 
     public static Route get(String path, RouteHandler handler, String... queryParameters) {
-        return new Route("GET", segments(path), 0, Set.of(queryParameters), false, false, Access.AUTHENTICATED, handler);
+        return new Route(
+                "GET", segments(path), 0, Set.of(queryParameters), false, false, Access.AUTHENTICATED, handler);
     }
 
     public static Route probe(String path, RouteHandler handler) {
@@ -44,9 +47,20 @@ AUTHENTICATED
 
     public static Route write(
             String method, String path, int maxBodyBytes, RouteHandler handler, String... queryParameters) {
-        return new Route(method, segments(path), maxBodyBytes, Set.of(queryParameters), false, true, Access.AUTHENTICATED, handler); }
+        return new Route(
+                method,
+                segments(path),
+                maxBodyBytes,
+                Set.of(queryParameters),
+                false,
+                true,
+                Access.AUTHENTICATED,
+                handler);
+    }
 
-public Route with(Access required) { return new Route(method, path, maxBodyBytes, queryParameters, isProbe, isWrite, required, handler); }
+    public Route with(Access required) {
+        return new Route(method, path, maxBodyBytes, queryParameters, isProbe, isWrite, required, handler);
+    }
 
     static List<String> segments(String path) {
         return Arrays.asList(path.split("/", -1));

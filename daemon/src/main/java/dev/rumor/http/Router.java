@@ -48,7 +48,13 @@ final class Router {
             request.headers()
                     .forEach(each -> headers.putIfAbsent(each.getKey().toLowerCase(Locale.ROOT), each.getValue()));
             return new Match(
-                    route, new ApiRequest(found.getValue(), queryParameters(route, url), headers, new byte[0], AccessControl.ANONYMOUS));
+                    route,
+                    new ApiRequest(
+                            found.getValue(),
+                            queryParameters(route, url),
+                            headers,
+                            new byte[0],
+                            AccessControl.ANONYMOUS));
         } catch (IllegalArgumentException invalid) {
             throw HttpError.of(HttpResponseStatus.BAD_REQUEST, "invalid percent-encoding in the URL");
         }

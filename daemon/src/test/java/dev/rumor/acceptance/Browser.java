@@ -1,10 +1,10 @@
 package dev.rumor.acceptance;
 
-import java.util.stream.Stream;
 import dev.rumor.deploy.Checkout;
 import dev.rumor.deploy.ExternalTool;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 
 /// Chromium, controlled by the scripts in `src/test/browser`. In CI it must be installed (Debian: chromium,
 /// nodejs and npm); elsewhere, tests that need it are skipped if it is missing.
@@ -25,7 +25,8 @@ public final class Browser {
 
     /// The script fails if the page is not correct.
     public void check(String script, String page, Path screenshots, String... more) {
-Stream<String> arguments = Stream.of(SCRIPTS.resolve(script).toString(), page, screenshots.toString());
-new ExternalTool("node").run("", Stream.concat(arguments, Stream.of(more)).toArray(String[]::new));
+        Stream<String> arguments = Stream.of(SCRIPTS.resolve(script).toString(), page, screenshots.toString());
+        new ExternalTool("node")
+                .run("", Stream.concat(arguments, Stream.of(more)).toArray(String[]::new));
     }
 }

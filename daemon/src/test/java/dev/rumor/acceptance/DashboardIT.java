@@ -1,7 +1,5 @@
 package dev.rumor.acceptance;
 
-import dev.rumor.client.security.ClusterSecrets;
-import dev.rumor.client.security.Token;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
@@ -9,6 +7,8 @@ import dev.rumor.DaemonNode;
 import dev.rumor.ProgramSettings;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.Wait;
+import dev.rumor.client.security.ClusterSecrets;
+import dev.rumor.client.security.Token;
 import dev.rumor.deploy.Checkout;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.node.Rumor;
@@ -57,18 +57,23 @@ class DashboardIT {
         browser.check("page.mjs", "http://" + server.httpAddress().orElseThrow() + "/", SCREENSHOTS);
     }
 
-    @Test void theDashboardOfASecuredNodeAsksForATokenOnce() throws Exception {
-Browser browser = Browser.required();
-Token token = Token.generate("viewer", Token.Trust.ofKeys(List.of()));
-Path secret = Files.writeString(directory.resolve("secret"), ClusterSecrets.generate());
-Path access = Files.writeString(directory.resolve("access"), "viewer get flags/\nviewer token " + token.id());
-DaemonNode server = start("n1", Map.of("http", "127.0.0.1:0", "secret-file", secret.toString(), "access-file", access.toString()));
-setKeys(server.rumor());
-Files.createDirectories(SCREENSHOTS);
-browser.check("sign-in.mjs", "https://" + server.httpAddress().orElseThrow() + "/", SCREENSHOTS, token.encode());
-}
+    @Test
+    void theDashboardOfASecuredNodeAsksForATokenOnce() throws Exception {
+        Browser browser = Browser.required();
+        Token token = Token.generate("viewer", Token.Trust.ofKeys(List.of()));
+        Path secret = Files.writeString(directory.resolve("secret"), ClusterSecrets.generate());
+        Path access = Files.writeString(directory.resolve("access"), "viewer get flags/\nviewer token " + token.id());
+        DaemonNode server = start(
+                "n1",
+                Map.of("http", "127.0.0.1:0", "secret-file", secret.toString(), "access-file", access.toString()));
+        server.rumor().ready().join();
+        setKeys(server.rumor());
+        Files.createDirectories(SCREENSHOTS);
+        browser.check(
+                "sign-in.mjs", "https://" + server.httpAddress().orElseThrow() + "/", SCREENSHOTS, token.encode());
+    }
 
-private static void setKeys(Rumor node) {
+    private static void setKeys(Rumor node) {
         List<KeyChange> changes = new ArrayList<>();
         for (int k = 0; k < 1_500; k++) {
             changes.add(KeyChange.set("hosts/web-" + k, "10.0.0.1:80".getBytes(UTF_8)));

@@ -1,16 +1,13 @@
 package dev.rumor.containers;
 
-import dev.rumor.http.api.HttpTestClient;
-import dev.rumor.client.security.Certificates;
-import dev.rumor.client.security.Token;
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Path;
-import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.rumor.client.security.Certificates;
+import dev.rumor.client.security.Token;
 import dev.rumor.deploy.Checkout;
 import dev.rumor.deploy.GrafanaDashboard;
+import dev.rumor.http.api.HttpTestClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
@@ -18,6 +15,8 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,6 +30,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 
 /// Starts `deploy/compose.yaml` as described in docs/docker.md: five daemons, and Prometheus with the alerts.
 /// Runs all queries of the Grafana dashboards while clients broadcast and one daemon is stopped.
@@ -66,27 +66,44 @@ class ComposeIT {
 
     @Test
     void aRecordBroadcastOverHttpsCanBeReadOnAnotherDaemon(@TempDir Path directory) throws Exception {
-String token = compose.run("run", "--rm", "-T", "init", "token", "--as", "web", "--allow", "write greetings", "--access-file", "/credentials/access");
-String bearer = Token.read(Files.writeString(directory.resolve("web.token"), token)).bearer();
-String daemon = compose.daemons().getFirst();
-String address = Docker.run("port", daemon, "7500");
-Docker.run("cp", daemon + ":/data/https.crt", directory.toString());
-try (HttpClient client = HttpTestClient.trusting(Certificates.read(directory.resolve("https.crt")).getFirst())) {
-HttpRequest.Builder request = HttpRequest.newBuilder().header("Authorization", "Bearer " + bearer).POST(HttpRequest.BodyPublishers.ofString("hello"));
-String target = address + "/v1/broadcast?topic=greetings";
-await("the new token").until(() -> status(client, request, "https://" + target) == 201);
-assertThat(status(client, request, "http://" + target)).isEqualTo(403);
-assertThat(status(client, HttpRequest.newBuilder(), "http://" + address + "/")).isEqualTo(307);
-}
+        String token = compose.run(
+                "run",
+                "--rm",
+                "-T",
+                "init",
+                "token",
+                "--as",
+                "web",
+                "--allow",
+                "write greetings",
+                "--access-file",
+                "/credentials/access");
+        String bearer = Token.read(Files.writeString(directory.resolve("web.token"), token))
+                .bearer();
+        String daemon = compose.daemons().getFirst();
+        String address = Docker.run("port", daemon, "7500");
+        Docker.run("cp", daemon + ":/data/https.crt", directory.toString());
+        try (HttpClient client = HttpTestClient.trusting(
+                Certificates.read(directory.resolve("https.crt")).getFirst())) {
+            HttpRequest.Builder request = HttpRequest.newBuilder()
+                    .header("Authorization", "Bearer " + bearer)
+                    .POST(HttpRequest.BodyPublishers.ofString("hello"));
+            String target = address + "/v1/broadcast?topic=greetings";
+            await("the new token").until(() -> status(client, request, "https://" + target) == 201);
+            assertThat(status(client, request, "http://" + target)).isEqualTo(403);
+            assertThat(status(client, HttpRequest.newBuilder(), "http://" + address + "/"))
+                    .isEqualTo(307);
+        }
         await("the record at another")
                 .until(() -> compose.rumor(4, "read", "--topic", "greetings").equals("hello"));
     }
 
     private static int status(HttpClient client, HttpRequest.Builder request, String url) throws Exception {
-return client.send(request.uri(URI.create(url)).build(), HttpResponse.BodyHandlers.discarding()).statusCode();
-}
+        return client.send(request.uri(URI.create(url)).build(), HttpResponse.BodyHandlers.discarding())
+                .statusCode();
+    }
 
-/// Sends the same request as the readiness probe of Kubernetes.
+    /// Sends the same request as the readiness probe of Kubernetes.
     private static boolean isReady(String address) {
         try {
             return ((HttpURLConnection) URI.create("http://" + address + "/ready")

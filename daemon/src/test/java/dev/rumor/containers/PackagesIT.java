@@ -22,7 +22,7 @@ class PackagesIT {
 
     private static final String UNIT = "/lib/systemd/system/rumor.service";
 
-private String debian;
+    private String debian;
 
     @BeforeEach
     void startDebian(RumorImage built) {
@@ -44,8 +44,8 @@ private String debian;
         long start = System.nanoTime();
         sh("dpkg --install /packages/rumor_*_amd64.deb");
         // The container has no systemd, so the test runs the commands of the service.
-sh("sed -n 's/^ExecStartPre=[-+]*//p' " + UNIT + " | sh -e");
-startDaemon("n1", 7400);
+        sh("sed -n 's/^ExecStartPre=[-+]*//p' " + UNIT + " | sh -e");
+        startDaemon("n1", 7400);
         startDaemon("n2", 7401);
         startDaemon("n3", 7402);
         await("the first broadcast")
@@ -63,7 +63,7 @@ startDaemon("n1", 7400);
 
         assertThat(sh("runuser -u nobody rumor status 2>&1 || true")).contains("token");
 
-Docker.run("restart", "--time", "0", debian); // ends the daemons
+        Docker.run("restart", "--time", "0", debian); // ends the daemons
         sh("dpkg --remove rumor");
         assertThat(files())
                 .contains("/etc/rumor/rumor.env", "/var/lib/rumor/n1")
@@ -79,7 +79,8 @@ Docker.run("restart", "--time", "0", debian); // ends the daemons
     private void startDaemon(String name, int port) {
         String options = "--name %1$s --listen 127.0.0.1:%2$d --seeds 127.0.0.1:7400 --data-dir /var/lib/rumor/%1$s"
                 .formatted(name, port);
-        String command = "exec env $(sed -n 's/^Environment=//p' " + UNIT + ") rumor daemon " + options + " >/tmp/" + name;
+        String command =
+                "exec env $(sed -n 's/^Environment=//p' " + UNIT + ") rumor daemon " + options + " >/tmp/" + name;
         Docker.run("exec", "--detach", "--user", "rumor", debian, "sh", "-c", command);
     }
 

@@ -55,8 +55,9 @@ class RumorImageIT {
     @Test
     void becomesHealthyAndStopsGracefully(RumorImage image) {
         String volume = Docker.run("volume", "create");
-run("--volume", volume + ":/credentials", image.name(), "init", "/credentials");
-String container = Docker.run("run", "--detach", "--health-interval", "1s", "--volume", volume + ":/credentials:ro", image.name());
+        run("--volume", volume + ":/credentials", image.name(), "init", "/credentials");
+        String container = Docker.run(
+                "run", "--detach", "--health-interval", "1s", "--volume", volume + ":/credentials:ro", image.name());
         try {
             await("the health of the container")
                     .untilAsserted(
@@ -64,7 +65,8 @@ String container = Docker.run("run", "--detach", "--health-interval", "1s", "--v
             Docker.run("stop", "--time", "8", container);
             assertThat(state(container, "ExitCode")).isEqualTo("0");
         } finally {
-            Docker.run("rm", "--force", "--volumes", container); Docker.run("volume", "rm", volume);
+            Docker.run("rm", "--force", "--volumes", container);
+            Docker.run("volume", "rm", volume);
         }
     }
 

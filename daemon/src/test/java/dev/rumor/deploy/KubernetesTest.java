@@ -139,7 +139,8 @@ class KubernetesTest {
     @Test
     void onlyMountedDirectoriesAreWritable() {
         assertThat(daemon.getSecurityContext().getReadOnlyRootFilesystem()).isTrue();
-        assertThat(daemon.getVolumeMounts()).filteredOn(each -> !Boolean.TRUE.equals(each.getReadOnly()))
+        assertThat(daemon.getVolumeMounts())
+                .filteredOn(each -> !Boolean.TRUE.equals(each.getReadOnly()))
                 .extracting(VolumeMount::getMountPath)
                 .containsExactlyInAnyOrder("/data", "/tmp");
         Stream<String> volumes = Stream.concat(

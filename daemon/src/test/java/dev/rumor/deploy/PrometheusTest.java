@@ -1,14 +1,14 @@
 package dev.rumor.deploy;
 
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// Tests `deploy/prometheus` with promtool (Debian: package prometheus).
 class PrometheusTest {
@@ -18,10 +18,12 @@ class PrometheusTest {
 
     @Test
     void promtoolAcceptsTheConfiguration(@TempDir Path directory) throws IOException {
-// promtool checks that the token exists.
-Files.createFile(directory.resolve("metrics.token"));
-Files.writeString(directory.resolve("alerts.yaml"), Checkout.read(ALERTS));
-Path copy = Files.writeString(directory.resolve("prometheus.yaml"), Checkout.read("deploy/prometheus/prometheus.yaml").replace("/run/secrets/rumor/", ""));
+        // promtool checks that the token exists.
+        Files.createFile(directory.resolve("metrics.token"));
+        Files.writeString(directory.resolve("alerts.yaml"), Checkout.read(ALERTS));
+        Path copy = Files.writeString(
+                directory.resolve("prometheus.yaml"),
+                Checkout.read("deploy/prometheus/prometheus.yaml").replace("/run/secrets/rumor/", ""));
 
         assertThat(ExternalTool.required("promtool")
                         .run("", "check", "config", "--lint=all", "--lint-fatal", copy.toString()))

@@ -43,7 +43,9 @@ class SystemdTest {
         String unit = Checkout.read("deploy/systemd/" + name);
         assertThat(unit).contains("\nExecStart=rumor ");
         Path file = directory.resolve(name);
-        Files.writeString(file, unit.replaceAll("(ExecStart=|ExecStartPre=\\+)rumor ", "$1" + Checkout.ROOT.resolve("rumor") + " "));
+        Files.writeString(
+                file,
+                unit.replaceAll("(ExecStart=|ExecStartPre=\\+)rumor ", "$1" + Checkout.ROOT.resolve("rumor") + " "));
         return file.toString();
     }
 }

@@ -1,7 +1,5 @@
 package dev.rumor.http;
 
-import java.net.SocketAddress;
-import java.net.InetSocketAddress;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.ChannelHandlerContext;
@@ -9,6 +7,8 @@ import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.util.ReferenceCountUtil;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -69,21 +69,27 @@ class HttpConnectionLimitsTest {
         assertThat(limits.tryStartRequest(third)).isTrue();
     }
 
-@Test void anotherHostCanUseOnlyHalfOfTheConnections() {
-EmbeddedChannel other = connectFrom("192.0.2.1");
-EmbeddedChannel idle = connectFrom("192.0.2.2");
-for (int k = 0; k < 5; k++) { limits.markBusy(connectFrom("192.0.2.2")); }
-assertThat(idle.isOpen()).isFalse();
-assertThat(connectFrom("192.0.2.2").isOpen()).isFalse();
-assertThat(connectFrom("192.0.2.3").isOpen()).isTrue();
-assertThat(other.isOpen()).isTrue();
-}
+    @Test
+    void anotherHostCanUseOnlyHalfOfTheConnections() {
+        EmbeddedChannel other = connectFrom("192.0.2.1");
+        EmbeddedChannel idle = connectFrom("192.0.2.2");
+        for (int k = 0; k < 5; k++) {
+            limits.markBusy(connectFrom("192.0.2.2"));
+        }
+        assertThat(idle.isOpen()).isFalse();
+        assertThat(connectFrom("192.0.2.2").isOpen()).isFalse();
+        assertThat(connectFrom("192.0.2.3").isOpen()).isTrue();
+        assertThat(other.isOpen()).isTrue();
+    }
 
-private EmbeddedChannel connectFrom(String host) {
-EmbeddedChannel channel = new EmbeddedChannel() {
-@Override protected SocketAddress remoteAddress0() { return new InetSocketAddress(host, 1); }
-};
-limits.add(channel);
-return channel;
-}
+    private EmbeddedChannel connectFrom(String host) {
+        EmbeddedChannel channel = new EmbeddedChannel() {
+            @Override
+            protected SocketAddress remoteAddress0() {
+                return new InetSocketAddress(host, 1);
+            }
+        };
+        limits.add(channel);
+        return channel;
+    }
 }

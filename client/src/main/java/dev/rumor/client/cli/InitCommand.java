@@ -18,63 +18,89 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 /// The files in `deploy` run this command before each start. The container image has no shell that could do this.
 final class InitCommand implements Callable<Integer> {
 
-private static final String[] DESCRIPTION = {
-"Create a secret and an access file, unless they exist.", "",
-"Start the daemons with --secret-file DIR/cluster.secret --access-file DIR/access.", ""
-};
+    private static final String[] DESCRIPTION = {
+        "Create a secret and an access file, unless they exist.", "",
+        "Start the daemons with --secret-file DIR/cluster.secret --access-file DIR/access.", ""
+    };
 
-private static final String OWNER = "rw-------";
-private static final String OWNER_AND_GROUP = "rw-r-----";
+    private static final String OWNER = "rw-------";
+    private static final String OWNER_AND_GROUP = "rw-r-----";
 
-private final Stdio stdio;
-private Path directory;
-private Path metricsToken;
+    private final Stdio stdio;
+    private Path directory;
+    private Path metricsToken;
 
-InitCommand(Stdio stdio) { this.stdio = stdio; }
+    InitCommand(Stdio stdio) {
+        this.stdio = stdio;
+    }
 
-CommandSpec spec() {
-return new CommandBuilder("init", this, DESCRIPTION)
-.parameter(PositionalParamSpec.builder().paramLabel("DIR").arity("1").required(true).description("The directory for both files."), Path::of, value -> directory = value)
-.option(OptionSpec.builder("--metrics-token").paramLabel("FILE").description("Also create this file with a bearer value for Prometheus, unless it exists. The group of the"
-+ " file can read it."), Path::of, value -> metricsToken = value)
-.spec();
-}
+    CommandSpec spec() {
+        return new CommandBuilder("init", this, DESCRIPTION)
+                .parameter(
+                        PositionalParamSpec.builder()
+                                .paramLabel("DIR")
+                                .arity("1")
+                                .required(true)
+                                .description("The directory for both files."),
+                        Path::of,
+                        value -> directory = value)
+                .option(
+                        OptionSpec.builder("--metrics-token")
+                                .paramLabel("FILE")
+                                .description(
+                                        "Also create this file with a bearer value for Prometheus, unless it exists. The group of the"
+                                                + " file can read it."),
+                        Path::of,
+                        value -> metricsToken = value)
+                .spec();
+    }
 
-@Override public Integer call() {
-Path access = directory.resolve("access");
-create(directory.resolve("cluster.secret"), ClusterSecrets.generate() + "\n", OWNER);
-create(access, "# The clients and their rights, see 'rumor token --help'.\n", OWNER);
-if (metricsToken != null && !Files.exists(metricsToken)) {
-Token token = Token.generate("prometheus", Token.Trust.ofKeys(List.of()));
-append(access, "\nprometheus metrics\nprometheus token " + token.id() + "\n");
-create(metricsToken, token.bearer(), OWNER_AND_GROUP);
-}
-return ExitCode.DONE.number();
-}
+    @Override
+    public Integer call() {
+        Path access = directory.resolve("access");
+        create(directory.resolve("cluster.secret"), ClusterSecrets.generate() + "\n", OWNER);
+        create(access, "# The clients and their rights, see 'rumor token --help'.\n", OWNER);
+        if (metricsToken != null && !Files.exists(metricsToken)) {
+            Token token = Token.generate("prometheus", Token.Trust.ofKeys(List.of()));
+            append(access, "\nprometheus metrics\nprometheus token " + token.id() + "\n");
+            create(metricsToken, token.bearer(), OWNER_AND_GROUP);
+        }
+        return ExitCode.DONE.number();
+    }
 
-/// Renames a complete temporary file, so that a crash leaves no partial file behind.
-private void create(Path file, String text, String permissions) {
-if (Files.exists(file)) { return; }
-try {
-Path parent = Files.createDirectories(file.toAbsolutePath().getParent());
-Path temporary = Files.createTempFile(parent, ".rumor", null);
-try {
-Files.writeString(temporary, text, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
-if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-Files.setPosixFilePermissions(temporary, PosixFilePermissions.fromString(permissions));
-}
-Files.move(temporary, file);
-} finally { Files.deleteIfExists(temporary); }
-} catch (IOException e) { throw cannotWrite(file, e); }
-stdio.out().println("created " + file);
-stdio.out().flush();
-}
+    /// Renames a complete temporary file, so that a crash leaves no partial file behind.
+    private void create(Path file, String text, String permissions) {
+        if (Files.exists(file)) {
+            return;
+        }
+        try {
+            Path parent = Files.createDirectories(file.toAbsolutePath().getParent());
+            Path temporary = Files.createTempFile(parent, ".rumor", null);
+            try {
+                Files.writeString(temporary, text, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+                if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+                    Files.setPosixFilePermissions(temporary, PosixFilePermissions.fromString(permissions));
+                }
+                Files.move(temporary, file);
+            } finally {
+                Files.deleteIfExists(temporary);
+            }
+        } catch (IOException e) {
+            throw cannotWrite(file, e);
+        }
+        stdio.out().println("created " + file);
+        stdio.out().flush();
+    }
 
-private static void append(Path file, String text) {
-try { Files.writeString(file, text, StandardOpenOption.APPEND, StandardOpenOption.SYNC); } catch (IOException e) { throw cannotWrite(file, e); }
-}
+    private static void append(Path file, String text) {
+        try {
+            Files.writeString(file, text, StandardOpenOption.APPEND, StandardOpenOption.SYNC);
+        } catch (IOException e) {
+            throw cannotWrite(file, e);
+        }
+    }
 
-private static RumorException cannotWrite(Path file, IOException cause) {
-return RumorException.failed("cannot write " + file + ": " + CredentialFiles.reason(cause));
-}
+    private static RumorException cannotWrite(Path file, IOException cause) {
+        return RumorException.failed("cannot write " + file + ": " + CredentialFiles.reason(cause));
+    }
 }

@@ -66,10 +66,10 @@ public final class KeyValues {
 
         void warn(String text);
 
-/// Whether the names of members are authenticated.
-boolean isSecure();
+        /// Whether the names of members are authenticated.
+        boolean isSecure();
 
-void copyRefused(String text);
+        void copyRefused(String text);
 
         Status status();
 
@@ -235,9 +235,15 @@ void copyRefused(String text);
             node.warn(text);
         }
 
-@Override public boolean verifiesCopies() { return node.isSecure(); }
+        @Override
+        public boolean verifiesCopies() {
+            return node.isSecure();
+        }
 
-@Override public void copyRefused(String text) { node.copyRefused(text); }
+        @Override
+        public void copyRefused(String text) {
+            node.copyRefused(text);
+        }
 
         @Override
         public Status status() {

@@ -201,13 +201,21 @@ public final class TcpHost {
 
             @Override
             public void warn(String text) {
-                warnings.log(text); }
+                warnings.log(text);
+            }
 
-@Override public boolean isSecure() { return options.security() != null; }
+            @Override
+            public boolean isSecure() {
+                return options.security() != null;
+            }
 
-@Override public void copyRefused(String text) { drops.add(DropReason.UNCONFIRMED_KEYS, text); }
+            @Override
+            public void copyRefused(String text) {
+                drops.add(DropReason.UNCONFIRMED_KEYS, text);
+            }
 
-@Override public Status status() {
+            @Override
+            public Status status() {
                 return node.status();
             }
 

@@ -1,8 +1,8 @@
 package dev.rumor.http.api;
 
-import dev.rumor.client.security.Rights;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.Wait;
+import dev.rumor.client.security.Rights;
 import dev.rumor.client.text.JsonFormat;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.host.ApiMapper;
@@ -38,11 +38,14 @@ final class BroadcastEndpoint {
 
     /// The body is the payload. Its content type is ignored.
     ApiResponse broadcast(ApiRequest request) throws InterruptedException {
-        String topic = request.parameter("topic").orElse(""); request.require(Rights.Action.WRITE, topic); return broadcast(topic, request.body(), parseWait(request));
+        String topic = request.parameter("topic").orElse("");
+        request.require(Rights.Action.WRITE, topic);
+        return broadcast(topic, request.body(), parseWait(request));
     }
 
     ApiResponse broadcastVersion(ApiRequest request) throws InterruptedException {
-        request.require(Rights.Action.WRITE, VERSION_TOPIC); String version = new String(request.body(), StandardCharsets.US_ASCII).strip();
+        request.require(Rights.Action.WRITE, VERSION_TOPIC);
+        String version = new String(request.body(), StandardCharsets.US_ASCII).strip();
         if (!version.matches("[0-9]{1,18}")) {
             throw new HttpError(400, "the body must be a version: a number of 1 to 18 digits");
         }

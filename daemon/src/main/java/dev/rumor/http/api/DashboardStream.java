@@ -1,6 +1,5 @@
 package dev.rumor.http.api;
 
-import dev.rumor.client.security.Rights;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rumor.client.text.JsonObject;
@@ -40,7 +39,7 @@ final class DashboardStream {
     }
 
     /// Like the status and the receipts, the events are for all clients, so they must not contain topics or keys.
-ApiResponse watch(ApiRequest request) {
+    ApiResponse watch(ApiRequest request) {
         return new ApiResponse.Streamed(ApiResponse.EVENT_STREAM, this::writeTo);
     }
 

@@ -55,7 +55,8 @@ public final class HttpApi implements AutoCloseable {
     /// Starts to accept connections.
     public void open(Rumor rumor) {
         TcpHost host = rumor.host();
-        host.security().ifPresent(server::secure); server.serve(Routes.of(config, host, spreads, metrics), hostNames());
+        host.security().ifPresent(server::secure);
+        server.serve(Routes.of(config, host, spreads, metrics), hostNames());
     }
 
     private Set<String> hostNames() {

@@ -1,11 +1,11 @@
 package dev.rumor.http.api;
 
-import dev.rumor.client.security.Rights;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.Wait;
+import dev.rumor.client.security.Rights;
 import dev.rumor.client.text.JsonFormat;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.host.KeyMapper;
@@ -68,7 +68,8 @@ final class KeyEndpoint {
     // --- reading
 
     ApiResponse get(ApiRequest request) throws InterruptedException {
-        String key = key(request); request.require(Rights.Action.GET, key);
+        String key = key(request);
+        request.require(Rights.Action.GET, key);
         Optional<KeyValue> value = find(key, request.parameter("after").orElse(""));
         if (flag(request, "history")) {
             return history(key);
@@ -141,12 +142,13 @@ final class KeyEndpoint {
         if (readOnly) {
             throw new HttpError(403, "this node refuses changes of keys over HTTP (--http-read-only)");
         }
-        KeyChange conditional = withCondition(change, request); request.refuseIf(request.rights().changeDenial(conditional));
+        KeyChange conditional = withCondition(change, request);
+        request.refuseIf(request.rights().changeDenial(conditional));
         Wait wait = BroadcastEndpoint.parseWait(request);
         boolean exists = find(change.key(), "").isPresent();
         // The status must not reveal whether a key exists that the client may not get.
-boolean mayGet = request.rights().allows(Rights.Action.GET, change.key());
-int successStatus = exists || !mayGet || change.value() == null ? 200 : 201;
+        boolean mayGet = request.rights().allows(Rights.Action.GET, change.key());
+        int successStatus = exists || !mayGet || change.value() == null ? 200 : 201;
         CompletableFuture<ApiResponse> response = new CompletableFuture<>();
         Runnable cancel = host.write(List.of(conditional), wait, new KeyValues.WriteCallback() {
             @Override

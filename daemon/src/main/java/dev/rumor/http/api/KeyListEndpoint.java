@@ -1,11 +1,11 @@
 package dev.rumor.http.api;
 
-import dev.rumor.client.security.Rights;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.protocol.KeyBatch;
+import dev.rumor.client.security.Rights;
 import dev.rumor.client.text.JsonFormat;
 import dev.rumor.host.KeyWatcher;
 import dev.rumor.http.ApiRequest;
@@ -28,14 +28,16 @@ final class KeyListEndpoint {
     /// The current values as JSON lines. For a client that accepts server-sent events, the current values and then
     /// all changes.
     ApiResponse list(ApiRequest request) throws InterruptedException {
-        String prefix = request.parameter("prefix").orElse(""); request.refuseIf(request.rights().watchDenial(prefix)); boolean asEvents = request.accepts(ApiResponse.EVENT_STREAM);
+        String prefix = request.parameter("prefix").orElse("");
+        request.refuseIf(request.rights().watchDenial(prefix));
+        boolean asEvents = request.accepts(ApiResponse.EVENT_STREAM);
         String cursor = asEvents ? request.header("last-event-id").orElse("") : "";
-        CompletableFuture<KeyWatcher> watcher =
-                host.watch(prefix, cursor, asEvents);
+        CompletableFuture<KeyWatcher> watcher = host.watch(prefix, cursor, asEvents);
         try {
             KeyWatcher opened = NodeResponse.await(watcher);
             return asEvents
-                    ? new ApiResponse.Streamed(ApiResponse.EVENT_STREAM, new EventStream(opened, request.rights(), cursor.isEmpty()))
+                    ? new ApiResponse.Streamed(
+                            ApiResponse.EVENT_STREAM, new EventStream(opened, request.rights(), cursor.isEmpty()))
                     : new ApiResponse.Streamed(ApiResponse.JSON_LINES, new ValueLines(opened, request.rights()));
         } catch (HttpError | InterruptedException failed) {
             // The node may still open the watcher.

@@ -42,9 +42,12 @@ final class MetricsEndpoint implements AutoCloseable {
         return metrics.loopSilence();
     }
 
-    ApiResponse scrapeIfAllowed(ApiRequest request) { request.require(Rights.Action.METRICS, ""); return scrape(request); }
+    ApiResponse scrapeIfAllowed(ApiRequest request) {
+        request.require(Rights.Action.METRICS, "");
+        return scrape(request);
+    }
 
-ApiResponse scrape(ApiRequest request) {
+    ApiResponse scrape(ApiRequest request) {
         return ApiResponse.ok(CONTENT_TYPE, registry.scrape());
     }
 

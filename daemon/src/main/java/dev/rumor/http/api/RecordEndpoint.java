@@ -1,11 +1,9 @@
 package dev.rumor.http.api;
 
-import dev.rumor.client.ReceivedRecord;
-import java.util.Optional;
-import dev.rumor.client.security.Rights;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rumor.client.ReadEvent;
+import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.protocol.RecordBatch;
 import dev.rumor.client.text.JsonFormat;
@@ -20,6 +18,7 @@ import dev.rumor.http.ResponseStream;
 import dev.rumor.tcp.TcpHost;
 import dev.rumor.wire.StoredRecord;
 import java.util.Iterator;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 
@@ -38,16 +37,20 @@ final class RecordEndpoint {
     }
 
     ApiResponse record(ApiRequest request) throws InterruptedException {
-        RecordId id = StatusEndpoint.recordId(request); request.refuseIf(request.rights().readDenial(Optional.empty()));
+        RecordId id = StatusEndpoint.recordId(request);
+        request.refuseIf(request.rights().readDenial(Optional.empty()));
         concurrentRecords.acquire();
         try {
             StoredRecord record = NodeResponse.await(host.findRecord(id))
                     .orElseThrow(() -> new HttpError(404, "this node does not have the record " + id));
             ReceivedRecord found = ApiMapper.record(record);
-if (!request.rights().mayRead(found.topic())) {
-throw new HttpError(403, "permission denied: client '" + request.rights().name() + "' lacks the right 'read' for the topic of this record");
-}
-return ApiResponse.json(JsonFormat.record(found));
+            if (!request.rights().mayRead(found.topic())) {
+                throw new HttpError(
+                        403,
+                        "permission denied: client '" + request.rights().name()
+                                + "' lacks the right 'read' for the topic of this record");
+            }
+            return ApiResponse.json(JsonFormat.record(found));
         } finally {
             concurrentRecords.release();
         }
@@ -80,8 +83,8 @@ return ApiResponse.json(JsonFormat.record(found));
     private LogReader openReader(ApiRequest request, String from, long limit, boolean follow)
             throws InterruptedException {
         Optional<String> topic = request.parameter("topic");
-request.refuseIf(request.rights().readDenial(topic));
-CompletableFuture<LogReader> reader = host.openReader(from, topic, limit, follow, request.rights()::mayRead);
+        request.refuseIf(request.rights().readDenial(topic));
+        CompletableFuture<LogReader> reader = host.openReader(from, topic, limit, follow, request.rights()::mayRead);
         try {
             return NodeResponse.await(reader);
         } catch (HttpError | InterruptedException failed) {

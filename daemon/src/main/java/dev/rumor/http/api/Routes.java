@@ -1,6 +1,5 @@
 package dev.rumor.http.api;
 
-import dev.rumor.client.security.Rights;
 import dev.rumor.http.Route;
 import dev.rumor.node.Config;
 import dev.rumor.tcp.TcpHost;
@@ -43,6 +42,8 @@ final class Routes {
                 Route.get("/openapi.yaml", pages::openApi).with(Route.Access.OPEN),
                 Route.probe("/live", health::live).with(Route.Access.OPEN),
                 Route.probe("/ready", health::ready).with(Route.Access.OPEN),
-                config.get(HttpSettings.METRICS_OPEN) ? Route.probe("/metrics", metrics::scrape).with(Route.Access.OPEN) : Route.probe("/metrics", metrics::scrapeIfAllowed));
+                config.get(HttpSettings.METRICS_OPEN)
+                        ? Route.probe("/metrics", metrics::scrape).with(Route.Access.OPEN)
+                        : Route.probe("/metrics", metrics::scrapeIfAllowed));
     }
 }

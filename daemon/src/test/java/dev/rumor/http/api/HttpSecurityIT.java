@@ -1,31 +1,28 @@
 package dev.rumor.http.api;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+
 import dev.rumor.DaemonNode;
 import dev.rumor.ProgramSettings;
-import dev.rumor.host.NodeObserver;
-import dev.rumor.client.security.Token;
 import dev.rumor.client.security.ClusterSecrets;
+import dev.rumor.client.security.Token;
+import dev.rumor.host.NodeObserver;
 import dev.rumor.security.NodeSecurity;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.KeyStore;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Iterator;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,104 +31,162 @@ import org.slf4j.helpers.NOPLogger;
 /// Tokens and rights over HTTPS.
 class HttpSecurityIT {
 
-private final Token billing = Token.generate("billing", Token.Trust.ofKeys(List.of()));
+    private final Token billing = Token.generate("billing", Token.Trust.ofKeys(List.of()));
 
-@TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
-private DaemonNode node;
-private NodeSecurity security;
-private Token admin;
-private HttpClient client;
+    private DaemonNode node;
+    private NodeSecurity security;
+    private Token admin;
+    private HttpClient client;
 
-private void start(String rights, boolean metricsOpen) throws Exception {
-Path secret = Files.writeString(directory.resolve("secret"), ClusterSecrets.generate());
-Map<String, String> settings = Map.of("name", "n1", "listen", "127.0.0.1:0", "http", "0.0.0.0:0", "ephemeral", "true", "metrics-open", "" + metricsOpen, "secret-file", secret.toString(), "access-file", grant(rights).toString());
-node = DaemonNode.start(ProgramSettings.config(settings), NodeObserver.NONE);
-security = node.rumor().host().security().orElseThrow();
-admin = security.localToken();
-client = HttpTestClient.trusting(security.httpsCertificate());
-await().until(() -> send(null, "GET /ready").statusCode() == 200);
-}
+    private void start(String rights, boolean metricsOpen) throws Exception {
+        Path secret = Files.writeString(directory.resolve("secret"), ClusterSecrets.generate());
+        Map<String, String> settings = Map.of(
+                "name",
+                "n1",
+                "listen",
+                "127.0.0.1:0",
+                "http",
+                "0.0.0.0:0",
+                "ephemeral",
+                "true",
+                "metrics-open",
+                "" + metricsOpen,
+                "secret-file",
+                secret.toString(),
+                "access-file",
+                grant(rights).toString());
+        node = DaemonNode.start(ProgramSettings.config(settings), NodeObserver.NONE);
+        security = node.rumor().host().security().orElseThrow();
+        admin = security.localToken();
+        client = HttpTestClient.trusting(security.httpsCertificate());
+        await().until(() -> send(null, "GET /ready").statusCode() == 200);
+    }
 
-private Path grant(String rights) throws IOException {
-return Files.writeString(directory.resolve("access"), "billing token " + billing.id() + "\nbilling " + rights);
-}
+    private Path grant(String rights) throws IOException {
+        return Files.writeString(directory.resolve("access"), "billing token " + billing.id() + "\nbilling " + rights);
+    }
 
-@AfterEach void stop() { client.shutdownNow(); node.close(); }
+    @AfterEach
+    void stop() {
+        client.shutdownNow();
+        node.close();
+    }
 
-private HttpRequest.Builder request(Token token, String line) {
-String[] parts = line.split(" ");
-HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("https://127.0.0.1:" + node.httpAddress().orElseThrow().port() + parts[1]))
-.method(parts[0], BodyPublishers.ofString(parts.length > 2 ? parts[2] : ""));
-return token == null ? request : request.header("Authorization", "Bearer " + token.bearer());
-}
+    private HttpRequest.Builder request(Token token, String line) {
+        String[] parts = line.split(" ");
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(
+                        "https://127.0.0.1:" + node.httpAddress().orElseThrow().port() + parts[1]))
+                .method(parts[0], BodyPublishers.ofString(parts.length > 2 ? parts[2] : ""));
+        return token == null ? request : request.header("Authorization", "Bearer " + token.bearer());
+    }
 
-/// @param line the method, the path, and optionally the body
-private HttpResponse<String> send(Token token, String line) throws Exception { return client.send(request(token, line).build(), BodyHandlers.ofString()); }
+    /// @param line the method, the path, and optionally the body
+    private HttpResponse<String> send(Token token, String line) throws Exception {
+        return client.send(request(token, line).build(), BodyHandlers.ofString());
+    }
 
-private Iterator<String> events(Token token, String path) throws Exception {
-return client.send(request(token, "GET " + path).header("Accept", "text/event-stream").build(), BodyHandlers.ofLines()).body()
-.filter(line -> line.contains("\"payload\"") || line.contains("\"key\"")).iterator();
-}
+    private Iterator<String> events(Token token, String path) throws Exception {
+        return client.send(
+                        request(token, "GET " + path)
+                                .header("Accept", "text/event-stream")
+                                .build(),
+                        BodyHandlers.ofLines())
+                .body()
+                .filter(line -> line.contains("\"payload\"") || line.contains("\"key\""))
+                .iterator();
+    }
 
-private void expect(int status, Token token, String... lines) throws Exception {
-for (String line : lines) { assertThat(send(token, line).statusCode()).as(line).isEqualTo(status); }
-}
+    private void expect(int status, Token token, String... lines) throws Exception {
+        for (String line : lines) {
+            assertThat(send(token, line).statusCode()).as(line).isEqualTo(status);
+        }
+    }
 
-@Test void onlyHealthChecksAndStaticPagesAreOpen() throws Exception {
-start("metrics", false);
-List<String> open = List.of("GET /", "GET /live", "GET /ready", "GET /openapi.yaml");
-for (String operation : new OpenApi(send(null, "GET /openapi.yaml").body()).operations()) {
-expect(open.contains(operation) ? 200 : 401, null, operation.replaceAll("[{}]", ""));
-}
-expect(401, Token.generate("billing", billing.trust()), "GET /v1/status");
-expect(200, billing, "GET /v1/status", "GET /v1/members");
-expect(403, billing, "GET /v1/records", "GET /v1/stream", "GET /v1/keys");
-assertThat(send(billing, "GET /metrics").body()).containsPattern("http_authentication_failed\"} [1-9]").contains("http_permission_denied\"} 3");
-}
+    @Test
+    void onlyHealthChecksAndStaticPagesAreOpen() throws Exception {
+        start("metrics", false);
+        List<String> open = List.of("GET /", "GET /live", "GET /ready", "GET /openapi.yaml");
+        for (String operation : new OpenApi(send(null, "GET /openapi.yaml").body()).operations()) {
+            expect(open.contains(operation) ? 200 : 401, null, operation.replaceAll("[{}]", ""));
+        }
+        expect(401, Token.generate("billing", billing.trust()), "GET /v1/status");
+        expect(200, billing, "GET /v1/status", "GET /v1/members");
+        expect(403, billing, "GET /v1/records", "GET /v1/stream", "GET /v1/keys");
+        assertThat(send(billing, "GET /metrics").body())
+                .containsPattern("http_authentication_failed\"} [1-9]")
+                .contains("http_permission_denied\"} 3");
+    }
 
-@Test void theMetricsCanBeOpened() throws Exception {
-start("", true);
-expect(200, null, "GET /metrics");
-expect(401, null, "GET /v1/status");
-}
+    @Test
+    void theMetricsCanBeOpened() throws Exception {
+        start("", true);
+        expect(200, null, "GET /metrics");
+        expect(401, null, "GET /v1/status");
+    }
 
-@Test void aClientUsesOnlyItsTopics() throws Exception {
-start("write orders.* read orders.*", false);
-String hidden = send(admin, "POST /v1/broadcast?topic=wages hidden").headers().firstValue("location").orElseThrow();
-expect(201, billing, "POST /v1/broadcast?topic=orders.new visible" + "x".repeat(200_000));
-expect(403, billing, "POST /v1/broadcast?topic=wages x", "POST /v1/broadcast x", "PUT /gossip 1", "GET /v1/stream?topic=wages", "GET " + hidden, "GET /metrics");
-assertThat(send(billing, "GET " + hidden).body()).doesNotContain("wages");
-assertThat(send(billing, "GET /v1/records").body()).contains("visible").doesNotContain("hidden");
-assertThat(events(billing, "/v1/stream?from=start").next()).contains("visible");
-}
+    @Test
+    void aClientUsesOnlyItsTopics() throws Exception {
+        start("write orders.* read orders.*", false);
+        String hidden = send(admin, "POST /v1/broadcast?topic=wages hidden")
+                .headers()
+                .firstValue("location")
+                .orElseThrow();
+        expect(201, billing, "POST /v1/broadcast?topic=orders.new visible" + "x".repeat(200_000));
+        expect(
+                403,
+                billing,
+                "POST /v1/broadcast?topic=wages x",
+                "POST /v1/broadcast x",
+                "PUT /gossip 1",
+                "GET /v1/stream?topic=wages",
+                "GET " + hidden,
+                "GET /metrics");
+        assertThat(send(billing, "GET " + hidden).body()).doesNotContain("wages");
+        assertThat(send(billing, "GET /v1/records").body()).contains("visible").doesNotContain("hidden");
+        assertThat(events(billing, "/v1/stream?from=start").next()).contains("visible");
+    }
 
-@Test void aClientUsesOnlyItsKeys() throws Exception {
-start("set billing/ get billing/ set inbox/", false);
-expect(201, admin, "PUT /v1/keys/a hidden");
-expect(201, billing, "PUT /v1/keys/billing/a visible");
-expect(200, billing, "GET /v1/keys/billing/a", "PUT /v1/keys/inbox/a hidden");
-expect(403, billing, "GET /v1/keys/a", "GET /v1/keys/a?history", "PUT /v1/keys/a x", "DELETE /v1/keys/a", "GET /v1/keys?prefix=a");
-HttpRequest conditional = request(billing, "PUT /v1/keys/inbox/a x").header("If-None-Match", "*").build();
-assertThat(client.send(conditional, BodyHandlers.discarding()).statusCode()).isEqualTo(403);
-assertThat(send(billing, "GET /v1/keys").body()).contains("visible").doesNotContain("hidden");
-assertThat(events(billing, "/v1/keys").next()).contains("visible");
-}
+    @Test
+    void aClientUsesOnlyItsKeys() throws Exception {
+        start("set billing/ get billing/ set inbox/", false);
+        expect(201, admin, "PUT /v1/keys/a hidden");
+        expect(201, billing, "PUT /v1/keys/billing/a visible");
+        expect(200, billing, "GET /v1/keys/billing/a", "PUT /v1/keys/inbox/a hidden");
+        expect(
+                403,
+                billing,
+                "GET /v1/keys/a",
+                "GET /v1/keys/a?history",
+                "PUT /v1/keys/a x",
+                "DELETE /v1/keys/a",
+                "GET /v1/keys?prefix=a");
+        HttpRequest conditional = request(billing, "PUT /v1/keys/inbox/a x")
+                .header("If-None-Match", "*")
+                .build();
+        assertThat(client.send(conditional, BodyHandlers.discarding()).statusCode())
+                .isEqualTo(403);
+        assertThat(send(billing, "GET /v1/keys").body()).contains("visible").doesNotContain("hidden");
+        assertThat(events(billing, "/v1/keys").next()).contains("visible");
+    }
 
-@Test void aChangeOfRightsEndsOnlyTheStreamsOfThatClient() throws Exception {
-start("read * get *", false);
-Iterator<String> unaffected = events(admin, "/v1/stream");
-Iterator<String> records = events(billing, "/v1/stream");
-grant("get *");
-security.refresh(NOPLogger.NOP_LOGGER);
-assertThatThrownBy(records::next).isInstanceOf(UncheckedIOException.class);
+    @Test
+    void aChangeOfRightsEndsOnlyTheStreamsOfThatClient() throws Exception {
+        start("read * get *", false);
+        Iterator<String> unaffected = events(admin, "/v1/stream");
+        Iterator<String> records = events(billing, "/v1/stream");
+        grant("get *");
+        security.refresh(NOPLogger.NOP_LOGGER);
+        assertThatThrownBy(records::next).isInstanceOf(UncheckedIOException.class);
 
-Iterator<String> keys = events(billing, "/v1/keys");
-Files.writeString(directory.resolve("access"), "# nobody");
-security.refresh(NOPLogger.NOP_LOGGER);
-assertThatThrownBy(keys::next).isInstanceOf(UncheckedIOException.class);
-expect(401, billing, "GET /v1/status");
-expect(201, admin, "POST /v1/broadcast later");
-assertThat(unaffected.next()).contains("later");
-}
+        Iterator<String> keys = events(billing, "/v1/keys");
+        Files.writeString(directory.resolve("access"), "# nobody");
+        security.refresh(NOPLogger.NOP_LOGGER);
+        assertThatThrownBy(keys::next).isInstanceOf(UncheckedIOException.class);
+        expect(401, billing, "GET /v1/status");
+        expect(201, admin, "POST /v1/broadcast later");
+        assertThat(unaffected.next()).contains("later");
+    }
 }

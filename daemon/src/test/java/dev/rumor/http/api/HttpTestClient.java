@@ -1,10 +1,5 @@
 package dev.rumor.http.api;
 
-import javax.net.ssl.TrustManagerFactory;
-import javax.net.ssl.SSLContext;
-import java.security.cert.X509Certificate;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rumor.DaemonNode;
@@ -20,9 +15,14 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.X509Certificate;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
 
 /// An HTTP client for the nodes of a test.
 public final class HttpTestClient implements AutoCloseable {
@@ -34,18 +34,18 @@ public final class HttpTestClient implements AutoCloseable {
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     /// A client for HTTPS that accepts only this certificate.
-public static HttpClient trusting(X509Certificate certificate) throws IOException, GeneralSecurityException {
-KeyStore trusted = KeyStore.getInstance("PKCS12");
-trusted.load(null, null);
-trusted.setCertificateEntry("node", certificate);
-TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-trust.init(trusted);
-SSLContext tls = SSLContext.getInstance("TLS");
-tls.init(null, trust.getTrustManagers(), null);
-return HttpClient.newBuilder().sslContext(tls).build();
-}
+    public static HttpClient trusting(X509Certificate certificate) throws IOException, GeneralSecurityException {
+        KeyStore trusted = KeyStore.getInstance("PKCS12");
+        trusted.load(null, null);
+        trusted.setCertificateEntry("node", certificate);
+        TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+        trust.init(trusted);
+        SSLContext tls = SSLContext.getInstance("TLS");
+        tls.init(null, trust.getTrustManagers(), null);
+        return HttpClient.newBuilder().sslContext(tls).build();
+    }
 
-/// Starts a node with an HTTP interface.
+    /// Starts a node with an HTTP interface.
     public Rumor start(Map<String, String> settings, NodeObserver observer) throws IOException {
         Map<String, String> all = new HashMap<>(settings);
         all.putIfAbsent("http", "127.0.0.1:0");

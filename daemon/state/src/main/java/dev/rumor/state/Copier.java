@@ -1,8 +1,8 @@
 package dev.rumor.state;
 
-import java.util.TreeMap;
 import dev.rumor.state.SyncMessage.ProgressMode;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /// Copies the map of one other member at a time, and lets other members copy this one.
@@ -11,21 +11,21 @@ final class Copier {
     private static final long TIMEOUT_NANOS = 10_000_000_000L;
 
     /// A copy that needs confirmation may take this time, plus the time for its data at 20 KB/s. A member therefore
-/// cannot delay it forever with small answers.
-private static final long REPORT_NANOS = 60_000_000_000L;
+    /// cannot delay it forever with small answers.
+    private static final long REPORT_NANOS = 60_000_000_000L;
 
-private static final long NANOS_PER_BYTE = 50_000;
+    private static final long NANOS_PER_BYTE = 50_000;
 
-/// The approximate memory for a range, without its keys.
-private static final int RANGE_BYTES = 100;
+    /// The approximate memory for a range, without its keys.
+    private static final int RANGE_BYTES = 100;
 
-private final Replica.Host host;
+    private final Replica.Host host;
     private final StateMap map;
     private final CopyVerifier verifier;
-private final long maxReportedBytes;
+    private final long maxReportedBytes;
 
-/// The name of the member at each link.
-private final TreeMap<Long, String> links = new TreeMap<>();
+    /// The name of the member at each link.
+    private final TreeMap<Long, String> links = new TreeMap<>();
 
     /// The members that were asked since [#restart].
     private final TreeSet<Long> asked = new TreeSet<>();
@@ -34,23 +34,24 @@ private final TreeMap<Long, String> links = new TreeMap<>();
     private MapSync sync;
 
     /// Null unless the current copy needs confirmation.
-private ReportedMap reported;
+    private ReportedMap reported;
 
-private long reportedBytes;
-private long startedAt;
-private long source;
+    private long reportedBytes;
+    private long startedAt;
+    private long source;
     private long deadline;
     private long lastNumber;
 
     Copier(Replica.Host host, StateMap map, CopyVerifier verifier, Limits limits) {
-this.verifier = verifier;
-// Concurrent writes can exceed the limit of a map, and the ranges need memory too.
-this.maxReportedBytes = 2 * limits.maxBytes();
+        this.verifier = verifier;
+        // Concurrent writes can exceed the limit of a map, and the ranges need memory too.
+        this.maxReportedBytes = 2 * limits.maxBytes();
         this.host = host;
         this.map = map;
     }
 
-    void linked(long link, String member) { links.put(link, member);
+    void linked(long link, String member) {
+        links.put(link, member);
     }
 
     void unlinked(long link) {
@@ -65,9 +66,11 @@ this.maxReportedBytes = 2 * limits.maxBytes();
         return !links.isEmpty();
     }
 
-    long linkedMembers() { return links.values().stream().distinct().count(); }
+    long linkedMembers() {
+        return links.values().stream().distinct().count();
+    }
 
-boolean isCopying() {
+    boolean isCopying() {
         return sync != null;
     }
 
@@ -98,11 +101,12 @@ boolean isCopying() {
         }
         source = next;
         asked.add(source);
-        boolean needsConfirmation = host.verifiesCopies() && host.status().members().size() > 2;
-reported = needsConfirmation ? new ReportedMap(links.get(source), map) : null;
-reportedBytes = 0;
-startedAt = host.nanos();
-sync = needsConfirmation ? new MapSync(reported, ++lastNumber) : new MapSync(map, ++lastNumber);
+        boolean needsConfirmation =
+                host.verifiesCopies() && host.status().members().size() > 2;
+        reported = needsConfirmation ? new ReportedMap(links.get(source), map) : null;
+        reportedBytes = 0;
+        startedAt = host.nanos();
+        sync = needsConfirmation ? new MapSync(reported, ++lastNumber) : new MapSync(map, ++lastNumber);
         send(sync.start(mode));
         return true;
     }
@@ -123,39 +127,43 @@ sync = needsConfirmation ? new MapSync(reported, ++lastNumber) : new MapSync(map
             return false;
         }
         if (reported != null && !admit(answer)) {
-sync = null;
-reported = null;
-return false;
-}
-SyncMessage.Request next = sync.received(answer, events);
+            sync = null;
+            reported = null;
+            return false;
+        }
+        SyncMessage.Request next = sync.received(answer, events);
         if (next != null) {
             send(next);
             return false;
         }
         sync = null;
-if (reported == null) { return true; }
-boolean isEqual = reported.differingKeys().isEmpty();
-verifier.received(reported, events);
-reported = null;
-return isEqual && verifier.answers() == 1;
-}
+        if (reported == null) {
+            return true;
+        }
+        boolean isEqual = reported.differingKeys().isEmpty();
+        verifier.received(reported, events);
+        reported = null;
+        return isEqual && verifier.answers() == 1;
+    }
 
-/// Counts the answer, and returns whether the copy is still within its limits.
-private boolean admit(SyncMessage.Answer answer) {
-for (SyncMessage.Content content : answer.contents()) {
-reportedBytes += content.entries().stream().mapToLong(Entry::cost).sum();
-}
-for (KeyRange range : answer.differing()) {
-reportedBytes += RANGE_BYTES + range.from().length() + range.to().length();
-}
-boolean isSlow = host.nanos() - startedAt > REPORT_NANOS + reportedBytes * NANOS_PER_BYTE;
-if (isSlow || reportedBytes > maxReportedBytes) {
-host.copyRefused("stopped copying the keys of " + reported.member() + ": "
-+ (isSlow ? "it sends less than 20 KB/s" : "they need more than twice the size of --max-keys-bytes"));
-return false;
-}
-return true;
-}
+    /// Counts the answer, and returns whether the copy is still within its limits.
+    private boolean admit(SyncMessage.Answer answer) {
+        for (SyncMessage.Content content : answer.contents()) {
+            reportedBytes += content.entries().stream().mapToLong(Entry::cost).sum();
+        }
+        for (KeyRange range : answer.differing()) {
+            reportedBytes += RANGE_BYTES + range.from().length() + range.to().length();
+        }
+        boolean isSlow = host.nanos() - startedAt > REPORT_NANOS + reportedBytes * NANOS_PER_BYTE;
+        if (isSlow || reportedBytes > maxReportedBytes) {
+            host.copyRefused("stopped copying the keys of " + reported.member() + ": "
+                    + (isSlow
+                            ? "it sends less than 20 KB/s"
+                            : "they need more than twice the size of --max-keys-bytes"));
+            return false;
+        }
+        return true;
+    }
 
     void received(long link, SyncMessage.NotReady refusal) {
         sync = isCurrent(link, refusal.number()) ? null : sync;

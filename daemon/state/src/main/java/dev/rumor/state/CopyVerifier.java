@@ -12,110 +12,125 @@ import java.util.TreeSet;
 /// Each map is compared with the previous one. A round asks all connected members, until two of them agree.
 final class CopyVerifier {
 
-/// How long to wait for records that only one of two members has reported.
-private static final long AWAIT_NANOS = 3_000_000_000L;
+    /// How long to wait for records that only one of two members has reported.
+    private static final long AWAIT_NANOS = 3_000_000_000L;
 
-private final Replica.Host host;
-private final StateMap map;
-private final LogFollower follower;
+    private final Replica.Host host;
+    private final StateMap map;
+    private final LogFollower follower;
 
-/// The progress of the members that have answered in this round.
-private final TreeMap<String, MapProgress> answers = new TreeMap<>();
+    /// The progress of the members that have answered in this round.
+    private final TreeMap<String, MapProgress> answers = new TreeMap<>();
 
-/// The only member that has the missing records of an origin.
-private final TreeMap<Origin, String> onlySources = new TreeMap<>();
+    /// The only member that has the missing records of an origin.
+    private final TreeMap<Origin, String> onlySources = new TreeMap<>();
 
-private ReportedMap previous;
-private boolean needsAnotherMap;
+    private ReportedMap previous;
+    private boolean needsAnotherMap;
 
-/// The agreement that waits for records, or null.
-private MapAgreement waiting;
+    /// The agreement that waits for records, or null.
+    private MapAgreement waiting;
 
-private long deadline;
+    private long deadline;
 
-CopyVerifier(Replica.Host host, StateMap map, LogFollower follower) {
-this.host = host;
-this.map = map;
-this.follower = follower;
-}
+    CopyVerifier(Replica.Host host, StateMap map, LogFollower follower) {
+        this.host = host;
+        this.map = map;
+        this.follower = follower;
+    }
 
-void received(ReportedMap reported, List<StateEvent> events) {
-answers.put(reported.member(), reported.progress());
-needsAnotherMap = !reported.differingKeys().isEmpty();
-TreeSet<Origin> trusted = new TreeSet<>(onlySources.keySet());
-trusted.removeIf(origin -> !onlySources.remove(origin, reported.member()));
-if (!trusted.isEmpty()) {
-host.warn("copying the keys of " + trusted + " from " + reported.member() + " without confirmation, because no other connected member has them");
-events.addAll(apply(reported, new ReportedMap("this node", map), trusted));
-} else if (previous != null && !previous.member().equals(reported.member())) {
-events.addAll(apply(reported, previous, trusted));
-}
-previous = reported;
-}
+    void received(ReportedMap reported, List<StateEvent> events) {
+        answers.put(reported.member(), reported.progress());
+        needsAnotherMap = !reported.differingKeys().isEmpty();
+        TreeSet<Origin> trusted = new TreeSet<>(onlySources.keySet());
+        trusted.removeIf(origin -> !onlySources.remove(origin, reported.member()));
+        if (!trusted.isEmpty()) {
+            host.warn("copying the keys of " + trusted + " from " + reported.member()
+                    + " without confirmation, because no other connected member has them");
+            events.addAll(apply(reported, new ReportedMap("this node", map), trusted));
+        } else if (previous != null && !previous.member().equals(reported.member())) {
+            events.addAll(apply(reported, previous, trusted));
+        }
+        previous = reported;
+    }
 
-private List<StateEvent> apply(ReportedMap first, ReportedMap second, Set<Origin> trusted) {
-MapAgreement agreement = new MapAgreement(map, first, second, trusted);
-needsAnotherMap = agreement.disputedKey() != null;
-if (needsAnotherMap) {
-host.copyRefused("did not copy the key '" + agreement.disputedKey() + "', because " + first.member() + " and " + second.member()
-+ " report different values; if this continues, set the key again or evict the member with the wrong value");
-}
-waiting = agreement.isComplete() ? agreement : null;
-deadline = host.nanos() + AWAIT_NANOS;
-return map.write(agreement.accepted());
-}
+    private List<StateEvent> apply(ReportedMap first, ReportedMap second, Set<Origin> trusted) {
+        MapAgreement agreement = new MapAgreement(map, first, second, trusted);
+        needsAnotherMap = agreement.disputedKey() != null;
+        if (needsAnotherMap) {
+            host.copyRefused(
+                    "did not copy the key '" + agreement.disputedKey() + "', because " + first.member() + " and "
+                            + second.member()
+                            + " report different values; if this continues, set the key again or evict the member with the wrong value");
+        }
+        waiting = agreement.isComplete() ? agreement : null;
+        deadline = host.nanos() + AWAIT_NANOS;
+        return map.write(agreement.accepted());
+    }
 
-/// Advances the map if the awaited records have arrived, and returns whether it did.
-boolean tryAdvance() {
-if (waiting != null && waiting.hasAwaitedRecords(follower::available)) {
-map.advance(waiting.progress());
-waiting = null;
-return true;
-}
-waiting = host.nanos() >= deadline ? null : waiting;
-return false;
-}
+    /// Advances the map if the awaited records have arrived, and returns whether it did.
+    boolean tryAdvance() {
+        if (waiting != null && waiting.hasAwaitedRecords(follower::available)) {
+            map.advance(waiting.progress());
+            waiting = null;
+            return true;
+        }
+        waiting = host.nanos() >= deadline ? null : waiting;
+        return false;
+    }
 
-boolean isWaiting() { return waiting != null; }
+    boolean isWaiting() {
+        return waiting != null;
+    }
 
-/// When [#tryAdvance] stops waiting.
-long deadline() { return deadline; }
+    /// When [#tryAdvance] stops waiting.
+    long deadline() {
+        return deadline;
+    }
 
-boolean needsAnotherMap() { return needsAnotherMap; }
+    boolean needsAnotherMap() {
+        return needsAnotherMap;
+    }
 
-/// The number of members that have answered in this round.
-int answers() { return answers.size(); }
+    /// The number of members that have answered in this round.
+    int answers() {
+        return answers.size();
+    }
 
-/// Whether a member has reported records that the log lacks.
-boolean hasSources() {
-return follower.gaps().stream().anyMatch(origin -> !sources(origin).isEmpty());
-}
+    /// Whether a member has reported records that the log lacks.
+    boolean hasSources() {
+        return follower.gaps().stream().anyMatch(origin -> !sources(origin).isEmpty());
+    }
 
-private List<String> sources(Origin origin) {
-return answers.keySet().stream().filter(member -> answers.get(member).of(origin).number() > map.applied(origin)).toList();
-}
+    private List<String> sources(Origin origin) {
+        return answers.keySet().stream()
+                .filter(member -> answers.get(member).of(origin).number() > map.applied(origin))
+                .toList();
+    }
 
-/// Applies the last map without confirmation.
-List<StateEvent> trustLastMap() { return apply(previous, previous, new TreeSet<>()); }
+    /// Applies the last map without confirmation.
+    List<StateEvent> trustLastMap() {
+        return apply(previous, previous, new TreeSet<>());
+    }
 
-/// @param trustsOnlySources whether the next round accepts missing records that only one member has
-void endRound(boolean trustsOnlySources) {
-onlySources.clear();
-for (Origin origin : follower.gaps()) {
-List<String> sources = sources(origin);
-if (trustsOnlySources && sources.size() == 1) {
-onlySources.put(origin, sources.getFirst());
-}
-}
-answers.clear();
-}
+    /// @param trustsOnlySources whether the next round accepts missing records that only one member has
+    void endRound(boolean trustsOnlySources) {
+        onlySources.clear();
+        for (Origin origin : follower.gaps()) {
+            List<String> sources = sources(origin);
+            if (trustsOnlySources && sources.size() == 1) {
+                onlySources.put(origin, sources.getFirst());
+            }
+        }
+        answers.clear();
+    }
 
-/// Discards all reported maps.
-void reset() {
-answers.clear();
-onlySources.clear();
-previous = null;
-waiting = null;
-needsAnotherMap = false;
-}
+    /// Discards all reported maps.
+    void reset() {
+        answers.clear();
+        onlySources.clear();
+        previous = null;
+        waiting = null;
+        needsAnotherMap = false;
+    }
 }

@@ -118,9 +118,11 @@ final class LogFollower {
         return !gaps.isEmpty();
     }
 
-    List<Origin> gaps() { return hasGaps() ? List.copyOf(gaps) : List.of(); }
+    List<Origin> gaps() {
+        return hasGaps() ? List.copyOf(gaps) : List.of();
+    }
 
-/// No other member has the missing records.
+    /// No other member has the missing records.
     void skipGaps() {
         for (Origin origin : gaps) {
             host.warn("changes of the keys by " + origin + " are lost, because no member has them any more");

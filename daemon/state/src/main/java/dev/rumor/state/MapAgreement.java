@@ -15,122 +15,142 @@ import java.util.function.ToLongFunction;
 /// write of a key, this node takes that write from its log, where the origin has signed it.
 final class MapAgreement {
 
-private final ReportedMap first;
-private final ReportedMap second;
-private final Set<Origin> trusted;
-private final MapProgress ownProgress;
-private final MapProgress progress;
-private final List<Entry> accepted = new ArrayList<>();
+    private final ReportedMap first;
+    private final ReportedMap second;
+    private final Set<Origin> trusted;
+    private final MapProgress ownProgress;
+    private final MapProgress progress;
+    private final List<Entry> accepted = new ArrayList<>();
 
-/// The last record of each origin that only one member has reported.
-private final TreeMap<Origin, Long> awaited = new TreeMap<>();
+    /// The last record of each origin that only one member has reported.
+    private final TreeMap<Origin, Long> awaited = new TreeMap<>();
 
-private final boolean bothKnowOwnDeletions;
-private final boolean haveSameDeletions;
-private final boolean hasTrustedDeletions;
-private boolean isComplete = true;
-private String disputedKey;
+    private final boolean bothKnowOwnDeletions;
+    private final boolean haveSameDeletions;
+    private final boolean hasTrustedDeletions;
+    private boolean isComplete = true;
+    private String disputedKey;
 
-/// @param trusted the origins whose new records need only the report of the first member
-MapAgreement(StateMap own, ReportedMap first, ReportedMap second, Set<Origin> trusted) {
-this.first = first;
-this.second = second;
-this.trusted = trusted;
-ownProgress = own.progress();
-progress = commonProgress();
-bothKnowOwnDeletions = first.progress().includesDeletionsOf(ownProgress) && second.progress().includesDeletionsOf(ownProgress);
-haveSameDeletions = first.progress().includesDeletionsOf(second.progress()) && second.progress().includesDeletionsOf(first.progress());
-hasTrustedDeletions = trusted.stream().anyMatch(origin -> progress.of(origin).removed() > own.applied(origin));
-trusted.forEach(origin -> awaited.put(origin, progress.of(origin).number()));
-TreeSet<String> keys = new TreeSet<>(first.differingKeys());
-keys.addAll(second.differingKeys());
-keys.forEach(key -> compare(own.find(key), first.entries().get(key), second.entries().get(key)));
-}
+    /// @param trusted the origins whose new records need only the report of the first member
+    MapAgreement(StateMap own, ReportedMap first, ReportedMap second, Set<Origin> trusted) {
+        this.first = first;
+        this.second = second;
+        this.trusted = trusted;
+        ownProgress = own.progress();
+        progress = commonProgress();
+        bothKnowOwnDeletions = first.progress().includesDeletionsOf(ownProgress)
+                && second.progress().includesDeletionsOf(ownProgress);
+        haveSameDeletions = first.progress().includesDeletionsOf(second.progress())
+                && second.progress().includesDeletionsOf(first.progress());
+        hasTrustedDeletions =
+                trusted.stream().anyMatch(origin -> progress.of(origin).removed() > own.applied(origin));
+        trusted.forEach(origin -> awaited.put(origin, progress.of(origin).number()));
+        TreeSet<String> keys = new TreeSet<>(first.differingKeys());
+        keys.addAll(second.differingKeys());
+        keys.forEach(key -> compare(
+                own.find(key), first.entries().get(key), second.entries().get(key)));
+    }
 
-private MapProgress commonProgress() {
-TreeMap<Origin, Progress> common = new TreeMap<>();
-first.progress().origins().forEach((origin, each) -> {
-if (trusted.contains(origin)) {
-common.put(origin, each);
-} else if (second.progress().origins().containsKey(origin)) {
-common.put(origin, each.min(second.progress().of(origin)));
-}
-});
-return new MapProgress(common, Math.min(first.progress().removedTimestamp(), second.progress().removedTimestamp()));
-}
+    private MapProgress commonProgress() {
+        TreeMap<Origin, Progress> common = new TreeMap<>();
+        first.progress().origins().forEach((origin, each) -> {
+            if (trusted.contains(origin)) {
+                common.put(origin, each);
+            } else if (second.progress().origins().containsKey(origin)) {
+                common.put(origin, each.min(second.progress().of(origin)));
+            }
+        });
+        return new MapProgress(
+                common,
+                Math.min(first.progress().removedTimestamp(), second.progress().removedTimestamp()));
+    }
 
-/// Each entry is null if its map lacks the key.
-private void compare(Entry own, Entry ofFirst, Entry ofSecond) {
-if (ofFirst == null && (ofSecond == null || hasTrustedDeletions)) {
-if (own != null && progress.includes(own.version().id())) {
-accepted.add(own.toTombstone());
-}
-} else if (ofFirst != null && ofSecond != null && isSameWrite(ofFirst, ofSecond)) {
-accept(own, ofFirst.merge(ofSecond));
-} else if (ofFirst != null && isTrusted(ofFirst.version().id())) {
-accept(own, ofFirst);
-} else if (isNewer(ofFirst, ofSecond)) {
-checkUnconfirmed(own, ofFirst, second);
-} else {
-checkUnconfirmed(own, ofSecond, first);
-}
-}
+    /// Each entry is null if its map lacks the key.
+    private void compare(Entry own, Entry ofFirst, Entry ofSecond) {
+        if (ofFirst == null && (ofSecond == null || hasTrustedDeletions)) {
+            if (own != null && progress.includes(own.version().id())) {
+                accepted.add(own.toTombstone());
+            }
+        } else if (ofFirst != null && ofSecond != null && isSameWrite(ofFirst, ofSecond)) {
+            accept(own, ofFirst.merge(ofSecond));
+        } else if (ofFirst != null && isTrusted(ofFirst.version().id())) {
+            accept(own, ofFirst);
+        } else if (isNewer(ofFirst, ofSecond)) {
+            checkUnconfirmed(own, ofFirst, second);
+        } else {
+            checkUnconfirmed(own, ofSecond, first);
+        }
+    }
 
-private boolean isTrusted(RecordId id) {
-return trusted.contains(id.origin()) && progress.includes(id) && !ownProgress.includes(id);
-}
+    private boolean isTrusted(RecordId id) {
+        return trusted.contains(id.origin()) && progress.includes(id) && !ownProgress.includes(id);
+    }
 
-private static boolean isNewer(Entry entry, Entry other) {
-return entry != null && (other == null || entry.version().compareTo(other.version()) > 0);
-}
+    private static boolean isNewer(Entry entry, Entry other) {
+        return entry != null && (other == null || entry.version().compareTo(other.version()) > 0);
+    }
 
-/// Members notice the end of a lifetime at different times.
-private static boolean isSameWrite(Entry one, Entry other) {
-boolean hasEnded = !one.lifetime().isPermanent() && (one.isTombstone() || other.isTombstone());
-return one.version().equals(other.version()) && one.wallMillis() == other.wallMillis()
-&& one.lifetime().equals(other.lifetime()) && (hasEnded || Arrays.equals(one.value(), other.value()));
-}
+    /// Members notice the end of a lifetime at different times.
+    private static boolean isSameWrite(Entry one, Entry other) {
+        boolean hasEnded = !one.lifetime().isPermanent() && (one.isTombstone() || other.isTombstone());
+        return one.version().equals(other.version())
+                && one.wallMillis() == other.wallMillis()
+                && one.lifetime().equals(other.lifetime())
+                && (hasEnded || Arrays.equals(one.value(), other.value()));
+    }
 
-/// If this node has applied the write and lacks the key, the key was deleted, and must not return. But if both
-/// members know all those deletions and still have the value, this node has lost it.
-private void accept(Entry own, Entry entry) {
-if (own != null || !ownProgress.includes(entry.version().id()) || bothKnowOwnDeletions && !entry.isTombstone()) {
-accepted.add(entry);
-}
-}
+    /// If this node has applied the write and lacks the key, the key was deleted, and must not return. But if both
+    /// members know all those deletions and still have the value, this node has lost it.
+    private void accept(Entry own, Entry entry) {
+        if (own != null
+                || !ownProgress.includes(entry.version().id())
+                || bothKnowOwnDeletions && !entry.isTombstone()) {
+            accepted.add(entry);
+        }
+    }
 
-/// @param other the map that lacks the entry
-private void checkUnconfirmed(Entry own, Entry entry, ReportedMap other) {
-RecordId id = entry.version().id();
-boolean isAbsent = other.entries().get(entry.key()) == null;
-boolean isNeeded = !ownProgress.includes(id) && isNewer(entry, own);
-if (!progress.includes(id)) {
-if (isNeeded) {
-awaited.merge(id.origin(), id.number(), Math::max);
-}
-} else if (isAbsent && entry.isTombstone() && entry.version().timestamp() <= other.progress().removedTimestamp()) {
-accept(own, entry);
-} else {
-isComplete &= !isNeeded;
-boolean mayBeDeleted = entry.isTombstone() || !entry.lifetime().isPermanent() || !haveSameDeletions;
-if (!isAbsent || !mayBeDeleted) {
-disputedKey = entry.key();
-}
-}
-}
+    /// @param other the map that lacks the entry
+    private void checkUnconfirmed(Entry own, Entry entry, ReportedMap other) {
+        RecordId id = entry.version().id();
+        boolean isAbsent = other.entries().get(entry.key()) == null;
+        boolean isNeeded = !ownProgress.includes(id) && isNewer(entry, own);
+        if (!progress.includes(id)) {
+            if (isNeeded) {
+                awaited.merge(id.origin(), id.number(), Math::max);
+            }
+        } else if (isAbsent
+                && entry.isTombstone()
+                && entry.version().timestamp() <= other.progress().removedTimestamp()) {
+            accept(own, entry);
+        } else {
+            isComplete &= !isNeeded;
+            boolean mayBeDeleted = entry.isTombstone() || !entry.lifetime().isPermanent() || !haveSameDeletions;
+            if (!isAbsent || !mayBeDeleted) {
+                disputedKey = entry.key();
+            }
+        }
+    }
 
-List<Entry> accepted() { return accepted; }
+    List<Entry> accepted() {
+        return accepted;
+    }
 
-MapProgress progress() { return progress; }
+    MapProgress progress() {
+        return progress;
+    }
 
-/// Whether the accepted entries and the awaited records cover all writes up to [#progress].
-boolean isComplete() { return isComplete; }
+    /// Whether the accepted entries and the awaited records cover all writes up to [#progress].
+    boolean isComplete() {
+        return isComplete;
+    }
 
-/// @param lastRecord returns the end of a log of this node
-boolean hasAwaitedRecords(ToLongFunction<Origin> lastRecord) {
-return awaited.entrySet().stream().allMatch(each -> lastRecord.applyAsLong(each.getKey()) >= each.getValue());
-}
+    /// @param lastRecord returns the end of a log of this node
+    boolean hasAwaitedRecords(ToLongFunction<Origin> lastRecord) {
+        return awaited.entrySet().stream().allMatch(each -> lastRecord.applyAsLong(each.getKey()) >= each.getValue());
+    }
 
-/// A key that differs although both members claim to have applied its newest write, or null.
-String disputedKey() { return disputedKey; }
+    /// A key that differs although both members claim to have applied its newest write, or null.
+    String disputedKey() {
+        return disputedKey;
+    }
 }

@@ -12,10 +12,13 @@ record MapProgress(SortedMap<Origin, Progress> origins, long removedTimestamp) {
         return id.number() <= origins.getOrDefault(id.origin(), Progress.NONE).number();
     }
 
-Progress of(Origin origin) { return origins.getOrDefault(origin, Progress.NONE); }
+    Progress of(Origin origin) {
+        return origins.getOrDefault(origin, Progress.NONE);
+    }
 
-/// Whether this map has applied all deletions whose tombstones the other map has removed.
-boolean includesDeletionsOf(MapProgress other) {
-return other.origins.entrySet().stream().allMatch(each -> of(each.getKey()).number() >= each.getValue().removed());
-}
+    /// Whether this map has applied all deletions whose tombstones the other map has removed.
+    boolean includesDeletionsOf(MapProgress other) {
+        return other.origins.entrySet().stream()
+                .allMatch(each -> of(each.getKey()).number() >= each.getValue().removed());
+    }
 }

@@ -26,25 +26,34 @@ final class MapSync {
     private static final int MAX_RANGES = 64;
 
     /// Receives the differences.
-interface Target {
+    interface Target {
 
-Entries entries();
+        Entries entries();
 
-List<StateEvent> merge(Content content, MapProgress other);
+        List<StateEvent> merge(Content content, MapProgress other);
 
-void advance(MapProgress other);
-}
+        void advance(MapProgress other);
+    }
 
-private record OwnMap(StateMap map) implements Target {
+    private record OwnMap(StateMap map) implements Target {
 
-@Override public Entries entries() { return map.entries(); }
+        @Override
+        public Entries entries() {
+            return map.entries();
+        }
 
-@Override public List<StateEvent> merge(Content content, MapProgress other) { return map.merge(content, other); }
+        @Override
+        public List<StateEvent> merge(Content content, MapProgress other) {
+            return map.merge(content, other);
+        }
 
-@Override public void advance(MapProgress other) { map.advance(other); }
-}
+        @Override
+        public void advance(MapProgress other) {
+            map.advance(other);
+        }
+    }
 
-private final Target map;
+    private final Target map;
     private final long number;
     private final Deque<KeyRange> differing = new ArrayDeque<>();
 
@@ -52,9 +61,11 @@ private final Target map;
     private MapProgress progress;
 
     /// @param number identifies the messages of this comparison
-    MapSync(StateMap map, long number) { this(new OwnMap(map), number); }
+    MapSync(StateMap map, long number) {
+        this(new OwnMap(map), number);
+    }
 
-MapSync(Target map, long number) {
+    MapSync(Target map, long number) {
         this.map = map;
         this.number = number;
     }

@@ -14,7 +14,8 @@ record Progress(long number, long timestamp, long removed) {
                 Math.max(number, other.number), Math.max(timestamp, other.timestamp), Math.max(removed, other.removed));
     }
 
-Progress min(Progress other) {
-return new Progress(Math.min(number, other.number), Math.min(timestamp, other.timestamp), Math.min(removed, other.removed));
-}
+    Progress min(Progress other) {
+        return new Progress(
+                Math.min(number, other.number), Math.min(timestamp, other.timestamp), Math.min(removed, other.removed));
+    }
 }

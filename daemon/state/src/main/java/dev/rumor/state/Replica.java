@@ -46,11 +46,16 @@ public final class Replica {
 
         void warn(String text);
 
-/// Whether a second member must confirm a copied map. This requires that the names of members are authenticated.
-default boolean verifiesCopies() { return false; }
+        /// Whether a second member must confirm a copied map. This requires that the names of members are
+        /// authenticated.
+        default boolean verifiesCopies() {
+            return false;
+        }
 
-/// The map of another member was not copied, or only in part, because the member may be compromised.
-default void copyRefused(String text) { warn(text); }
+        /// The map of another member was not copied, or only in part, because the member may be compromised.
+        default void copyRefused(String text) {
+            warn(text);
+        }
 
         Status status();
 
@@ -69,16 +74,17 @@ default void copyRefused(String text) { warn(text); }
     private static final long GIVE_UP_NANOS = Duration.ofSeconds(30).toNanos();
 
     /// How long a second member is sought to confirm a copy: by a new member, and for missing records.
-private static final long CONFIRM_NEW_NANOS = Duration.ofSeconds(3).toNanos();
+    private static final long CONFIRM_NEW_NANOS = Duration.ofSeconds(3).toNanos();
 
-private static final long CONFIRM_GAP_NANOS = Duration.ofSeconds(15).toNanos();
-private static final long CONFIRM_RETRY_NANOS = Duration.ofSeconds(1).toNanos();
+    private static final long CONFIRM_GAP_NANOS = Duration.ofSeconds(15).toNanos();
+    private static final long CONFIRM_RETRY_NANOS = Duration.ofSeconds(1).toNanos();
 
-private final Host host;
+    private final Host host;
     private final StateMap map;
     private final LocalWrites writes;
     private final LogFollower follower;
-    private final Copier copier; private final CopyVerifier verifier;
+    private final Copier copier;
+    private final CopyVerifier verifier;
     private final Members members;
 
     /// The records of this node that the map has not applied yet, by timestamp.
@@ -108,8 +114,8 @@ private final Host host;
     private long nextCopy;
     private long nextComparison;
 
-/// Since when a copy is needed, or [Long#MAX_VALUE].
-private long unconfirmedSince = Long.MAX_VALUE;
+    /// Since when a copy is needed, or [Long#MAX_VALUE].
+    private long unconfirmedSince = Long.MAX_VALUE;
 
     /// When records were missing for the first time, and for the last time. After the map has given up some of them,
     /// it does not wait again for the next ones.
@@ -125,7 +131,8 @@ private long unconfirmedSince = Long.MAX_VALUE;
         this.map = map;
         this.writes = new LocalWrites(map, limits);
         this.follower = new LogFollower(host, map);
-        this.verifier = new CopyVerifier(host, map, follower); this.copier = new Copier(host, map, verifier, limits);
+        this.verifier = new CopyVerifier(host, map, follower);
+        this.copier = new Copier(host, map, verifier, limits);
         this.members = new Members(host, map, hideAfter);
     }
 
@@ -233,7 +240,8 @@ private long unconfirmedSince = Long.MAX_VALUE;
     ///
     /// @param after number of the last record that was not moved
     private void moveLog(Origin from, long after, Origin to) {
-        map.moveRecords(from, after, to); verifier.reset();
+        map.moveRecords(from, after, to);
+        verifier.reset();
         follower.moved(from, after, to);
         proceed();
     }
@@ -322,16 +330,22 @@ private long unconfirmedSince = Long.MAX_VALUE;
         proceed();
     }
 
-    private void copied() { isIncomplete = false; follower.readNext(); checkOwnLog(); }
+    private void copied() {
+        isIncomplete = false;
+        follower.readNext();
+        checkOwnLog();
+    }
 
-// --- time
+    // --- time
 
     /// When the host must call [#wake], in the time of [Host#nanos].
     public long alarm() {
         long next = nextUpdate;
         if (copier.isCopying()) {
             next = Math.min(next, copier.deadline());
-        } else if (verifier.isWaiting()) { next = Math.min(next, verifier.deadline()); } else if (needsCopy()) {
+        } else if (verifier.isWaiting()) {
+            next = Math.min(next, verifier.deadline());
+        } else if (needsCopy()) {
             next = Math.min(next, nextCopy);
         }
         long untilExpiry = Math.max(0, map.nextExpiry() - host.wallMillis());
@@ -389,35 +403,43 @@ private long unconfirmedSince = Long.MAX_VALUE;
             return;
         }
         if (verifier.tryAdvance()) {
-isLoaded &= !isIncomplete; // the newest values can still be in the log
-copied();
-}
-isLoaded = isLoaded || follower.isCaughtUp();
+            isLoaded &= !isIncomplete; // the newest values can still be in the log
+            copied();
+        }
+        isLoaded = isLoaded || follower.isCaughtUp();
         if (copier.isCopying() || verifier.isWaiting() || host.nanos() < nextCopy) {
             return;
         }
-        if (needsCopy()) { copyMissing(); return; } unconfirmedSince = Long.MAX_VALUE; if (returned != null && isReady()) {
+        if (needsCopy()) {
+            copyMissing();
+            return;
+        }
+        unconfirmedSince = Long.MAX_VALUE;
+        if (returned != null && isReady()) {
             repeatReturned();
         } else if (host.nanos() >= nextComparison) {
             nextComparison = host.nanos() + COMPARE_NANOS;
             copier.restart();
-            verifier.reset(); copier.start(ProgressMode.IF_DIFFERENT);
-        } else if (!verifier.needsAnotherMap() || !copier.start(ProgressMode.ALWAYS)) { verifier.reset(); }
+            verifier.reset();
+            copier.start(ProgressMode.IF_DIFFERENT);
+        } else if (!verifier.needsAnotherMap() || !copier.start(ProgressMode.ALWAYS)) {
+            verifier.reset();
+        }
     }
 
     private void copyMissing() {
         gapSince = host.nanos() >= gapSeen + GIVE_UP_NANOS ? host.nanos() : gapSince;
-unconfirmedSince = Math.min(unconfirmedSince, host.nanos());
+        unconfirmedSince = Math.min(unconfirmedSince, host.nanos());
         gapSeen = host.nanos();
         if (copier.start(ProgressMode.ALWAYS)) {
             return;
         }
         if (isIncomplete && verifier.answers() > 0 || verifier.hasSources()) {
-endUnconfirmedRound();
-return;
-}
-verifier.reset();
-// No other member has more than this node.
+            endUnconfirmedRound();
+            return;
+        }
+        verifier.reset();
+        // No other member has more than this node.
         Status status = host.status();
         boolean isAlone = status.members().size() < 2;
         isIncomplete &= !isActive(status);
@@ -429,19 +451,19 @@ verifier.reset();
     }
 
     /// Other members have more than this node, but no two of them have confirmed it.
-private void endUnconfirmedRound() {
-long waited = host.nanos() - unconfirmedSince;
-boolean hasAskedAll = copier.linkedMembers() >= host.status().members().size() - 1;
-if (isIncomplete && verifier.answers() == 1 && (hasAskedAll || waited >= CONFIRM_NEW_NANOS)) {
-publish(verifier.trustLastMap());
-}
-verifier.endRound(waited >= CONFIRM_GAP_NANOS);
-copier.restart();
-nextCopy = host.nanos() + CONFIRM_RETRY_NANOS;
-proceed();
-}
+    private void endUnconfirmedRound() {
+        long waited = host.nanos() - unconfirmedSince;
+        boolean hasAskedAll = copier.linkedMembers() >= host.status().members().size() - 1;
+        if (isIncomplete && verifier.answers() == 1 && (hasAskedAll || waited >= CONFIRM_NEW_NANOS)) {
+            publish(verifier.trustLastMap());
+        }
+        verifier.endRound(waited >= CONFIRM_GAP_NANOS);
+        copier.restart();
+        nextCopy = host.nanos() + CONFIRM_RETRY_NANOS;
+        proceed();
+    }
 
-private void repeatReturned() {
+    private void repeatReturned() {
         if (returned.isComplete()) {
             List<Draft> drafts = writes.repeat(returned.records());
             returned = null;

@@ -345,13 +345,13 @@ public final class StateMap {
     }
 
     /// Applies the entries that a [MapAgreement] has accepted.
-List<StateEvent> write(List<Entry> accepted) {
-Update update = new Update();
-accepted.forEach(update::write);
-return update.publish();
-}
+    List<StateEvent> write(List<Entry> accepted) {
+        Update update = new Update();
+        accepted.forEach(update::write);
+        return update.publish();
+    }
 
-/// This map contains everything that another one had applied.
+    /// This map contains everything that another one had applied.
     void advance(MapProgress other) {
         other.origins().forEach(this::advance);
         removedTimestamp = Math.max(removedTimestamp, other.removedTimestamp());
