@@ -1,9 +1,12 @@
 package dev.rumor.http;
 
+import dev.rumor.tcp.Sockets;
 import io.netty.channel.Channel;
+import java.net.InetSocketAddress;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -44,9 +47,14 @@ final class HttpConnectionLimits {
 
     /// Closes the new connection if the limit is reached and no other connection is idle.
     void add(Channel channel) {
-        if (open.size() >= limits.connections) {
+        List<Channel> sameAddress = fromSameAddress(channel);
+        boolean isAddressFull = sameAddress.size() >= limits.connections / 2;
+        if (isAddressFull || open.size() >= limits.connections) {
             onDrop.accept(HttpDropReason.TOO_MANY_CONNECTIONS);
-            Channel evicted = idle.isEmpty() ? channel : idle.iterator().next();
+            Channel evicted = idle.stream()
+                    .filter(each -> !isAddressFull || sameAddress.contains(each))
+                    .findFirst()
+                    .orElse(channel);
             removeIfIdle(evicted);
             evicted.close();
         }
@@ -56,6 +64,18 @@ final class HttpConnectionLimits {
             connectionCount = open.size();
             channel.closeFuture().addListener(closed -> removeIfIdle(channel));
         }
+    }
+
+    /// Another host may use half of the connections. This host has no limit of its own, because it may run a proxy.
+    private List<Channel> fromSameAddress(Channel channel) {
+        if (!(channel.remoteAddress() instanceof InetSocketAddress remote)
+                || Sockets.isSameHost(channel.localAddress(), remote)) {
+            return List.of();
+        }
+        return open.stream()
+                .filter(each -> each.remoteAddress() instanceof InetSocketAddress other
+                        && other.getAddress().equals(remote.getAddress()))
+                .toList();
     }
 
     private void removeIfIdle(Channel channel) {
@@ -131,7 +151,11 @@ final class HttpConnectionLimits {
         return streamCount;
     }
 
+    List<Channel> channels() {
+        return List.copyOf(open);
+    }
+
     void closeAllConnections() {
-        Set.copyOf(open).forEach(Channel::close);
+        channels().forEach(Channel::close);
     }
 }

@@ -7,6 +7,8 @@ import dev.rumor.DaemonNode;
 import dev.rumor.ProgramSettings;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.Wait;
+import dev.rumor.client.security.ClusterSecrets;
+import dev.rumor.client.security.Token;
 import dev.rumor.deploy.Checkout;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.node.Rumor;
@@ -53,6 +55,22 @@ class DashboardIT {
                 first.members().stream().anyMatch(each -> each.reachability().equals("absent")));
         Files.createDirectories(SCREENSHOTS);
         browser.check("page.mjs", "http://" + server.httpAddress().orElseThrow() + "/", SCREENSHOTS);
+    }
+
+    @Test
+    void theDashboardOfASecuredNodeAsksForATokenOnce() throws Exception {
+        Browser browser = Browser.required();
+        Token token = Token.generate("viewer", Token.Trust.ofKeys(List.of()));
+        Path secret = Files.writeString(directory.resolve("secret"), ClusterSecrets.generate());
+        Path access = Files.writeString(directory.resolve("access"), "viewer get flags/\nviewer token " + token.id());
+        DaemonNode server = start(
+                "n1",
+                Map.of("http", "127.0.0.1:0", "secret-file", secret.toString(), "access-file", access.toString()));
+        server.rumor().ready().join();
+        setKeys(server.rumor());
+        Files.createDirectories(SCREENSHOTS);
+        browser.check(
+                "sign-in.mjs", "https://" + server.httpAddress().orElseThrow() + "/", SCREENSHOTS, token.encode());
     }
 
     private static void setKeys(Rumor node) {

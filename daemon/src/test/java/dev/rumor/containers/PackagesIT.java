@@ -20,6 +20,8 @@ class PackagesIT {
     private static final List<String> ACCOUNTS =
             List.of("/etc/passwd-", "/etc/group-", "/etc/shadow-", "/etc/gshadow-", "/etc/subuid-", "/etc/subgid-");
 
+    private static final String UNIT = "/lib/systemd/system/rumor.service";
+
     private String debian;
 
     @BeforeEach
@@ -41,6 +43,8 @@ class PackagesIT {
         List<String> before = files();
         long start = System.nanoTime();
         sh("dpkg --install /packages/rumor_*_amd64.deb");
+        // The container has no systemd, so the test runs the commands of the service.
+        sh("sed -n 's/^ExecStartPre=[-+]*//p' " + UNIT + " | sh -e");
         startDaemon("n1", 7400);
         startDaemon("n2", 7401);
         startDaemon("n3", 7402);
@@ -56,6 +60,8 @@ class PackagesIT {
                 (System.nanoTime() - start) / 1e9);
         await("three members")
                 .untilAsserted(() -> assertThat(sh("rumor status")).containsPattern("members +3, 2 connected"));
+
+        assertThat(sh("runuser -u nobody rumor status 2>&1 || true")).contains("token");
 
         Docker.run("restart", "--time", "0", debian); // ends the daemons
         sh("dpkg --remove rumor");
@@ -73,7 +79,8 @@ class PackagesIT {
     private void startDaemon(String name, int port) {
         String options = "--name %1$s --listen 127.0.0.1:%2$d --seeds 127.0.0.1:7400 --data-dir /var/lib/rumor/%1$s"
                 .formatted(name, port);
-        String command = "exec rumor daemon " + options + " >/tmp/" + name;
+        String command =
+                "exec env $(sed -n 's/^Environment=//p' " + UNIT + ") rumor daemon " + options + " >/tmp/" + name;
         Docker.run("exec", "--detach", "--user", "rumor", debian, "sh", "-c", command);
     }
 

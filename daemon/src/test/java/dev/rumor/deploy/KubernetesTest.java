@@ -140,6 +140,7 @@ class KubernetesTest {
     void onlyMountedDirectoriesAreWritable() {
         assertThat(daemon.getSecurityContext().getReadOnlyRootFilesystem()).isTrue();
         assertThat(daemon.getVolumeMounts())
+                .filteredOn(each -> !Boolean.TRUE.equals(each.getReadOnly()))
                 .extracting(VolumeMount::getMountPath)
                 .containsExactlyInAnyOrder("/data", "/tmp");
         Stream<String> volumes = Stream.concat(

@@ -210,6 +210,16 @@ public final class TcpHost {
             }
 
             @Override
+            public boolean isSecure() {
+                return options.security() != null;
+            }
+
+            @Override
+            public void copyRefused(String text) {
+                drops.add(DropReason.UNCONFIRMED_KEYS, text);
+            }
+
+            @Override
             public Status status() {
                 return node.status();
             }

@@ -38,6 +38,7 @@ final class DashboardStream {
         this.readOnly = readOnly;
     }
 
+    /// Like the status and the receipts, the events are for all clients, so they must not contain topics or keys.
     ApiResponse watch(ApiRequest request) {
         return new ApiResponse.Streamed(ApiResponse.EVENT_STREAM, this::writeTo);
     }

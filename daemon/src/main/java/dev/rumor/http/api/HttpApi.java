@@ -55,6 +55,7 @@ public final class HttpApi implements AutoCloseable {
     /// Starts to accept connections.
     public void open(Rumor rumor) {
         TcpHost host = rumor.host();
+        host.security().ifPresent(server::secure);
         server.serve(Routes.of(config, host, spreads, metrics), hostNames());
     }
 

@@ -5,6 +5,7 @@ import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.Wait;
+import dev.rumor.client.security.Rights;
 import dev.rumor.client.text.JsonFormat;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.host.KeyMapper;
@@ -68,6 +69,7 @@ final class KeyEndpoint {
 
     ApiResponse get(ApiRequest request) throws InterruptedException {
         String key = key(request);
+        request.require(Rights.Action.GET, key);
         Optional<KeyValue> value = find(key, request.parameter("after").orElse(""));
         if (flag(request, "history")) {
             return history(key);
@@ -141,9 +143,12 @@ final class KeyEndpoint {
             throw new HttpError(403, "this node refuses changes of keys over HTTP (--http-read-only)");
         }
         KeyChange conditional = withCondition(change, request);
+        request.refuseIf(request.rights().changeDenial(conditional));
         Wait wait = BroadcastEndpoint.parseWait(request);
         boolean exists = find(change.key(), "").isPresent();
-        int successStatus = exists || change.value() == null ? 200 : 201;
+        // The status must not reveal whether a key exists that the client may not get.
+        boolean mayGet = request.rights().allows(Rights.Action.GET, change.key());
+        int successStatus = exists || !mayGet || change.value() == null ? 200 : 201;
         CompletableFuture<ApiResponse> response = new CompletableFuture<>();
         Runnable cancel = host.write(List.of(conditional), wait, new KeyValues.WriteCallback() {
             @Override

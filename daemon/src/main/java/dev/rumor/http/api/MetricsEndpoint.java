@@ -1,5 +1,6 @@
 package dev.rumor.http.api;
 
+import dev.rumor.client.security.Rights;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.host.QueueLevel.Unit;
 import dev.rumor.http.ApiRequest;
@@ -39,6 +40,11 @@ final class MetricsEndpoint implements AutoCloseable {
 
     Duration loopSilence() {
         return metrics.loopSilence();
+    }
+
+    ApiResponse scrapeIfAllowed(ApiRequest request) {
+        request.require(Rights.Action.METRICS, "");
+        return scrape(request);
     }
 
     ApiResponse scrape(ApiRequest request) {

@@ -38,10 +38,12 @@ final class Routes {
                 Route.get("/v1/status/*/*", status::receipts),
                 Route.get("/v1/members", status::members),
                 Route.get("/v1/watch", dashboard::watch),
-                Route.get("/", pages::dashboard),
-                Route.get("/openapi.yaml", pages::openApi),
-                Route.probe("/live", health::live),
-                Route.probe("/ready", health::ready),
-                Route.probe("/metrics", metrics::scrape));
+                Route.get("/", pages::dashboard).with(Route.Access.ENCRYPTED),
+                Route.get("/openapi.yaml", pages::openApi).with(Route.Access.OPEN),
+                Route.probe("/live", health::live).with(Route.Access.OPEN),
+                Route.probe("/ready", health::ready).with(Route.Access.OPEN),
+                config.get(HttpSettings.METRICS_OPEN)
+                        ? Route.probe("/metrics", metrics::scrape).with(Route.Access.OPEN)
+                        : Route.probe("/metrics", metrics::scrapeIfAllowed));
     }
 }

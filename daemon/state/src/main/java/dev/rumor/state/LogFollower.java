@@ -118,6 +118,10 @@ final class LogFollower {
         return !gaps.isEmpty();
     }
 
+    List<Origin> gaps() {
+        return hasGaps() ? List.copyOf(gaps) : List.of();
+    }
+
     /// No other member has the missing records.
     void skipGaps() {
         for (Origin origin : gaps) {
