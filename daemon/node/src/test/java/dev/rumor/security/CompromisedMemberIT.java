@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.rumor.client.RecordId;
-import dev.rumor.client.Token;
 import dev.rumor.client.Wait;
+import dev.rumor.client.security.Token;
 import dev.rumor.host.ApiMapper;
 import dev.rumor.metrics.NodeMetrics;
 import dev.rumor.node.Config;
