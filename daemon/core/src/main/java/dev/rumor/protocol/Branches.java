@@ -105,7 +105,7 @@ final class Branches {
             OriginLog moved = logs.move(branch);
             if (moved != null) {
                 receipts.moved(log, moved);
-                applyAgain(moved.origin);
+                applyAgain(branch);
             }
             if (directory.isOwn(branch.origin())) {
                 directory.renew("was copied, and both copies have written records");
@@ -114,9 +114,11 @@ final class Branches {
     }
 
     /// A branch can have branches of its own, and their entries can have arrived first.
-    private void applyAgain(Origin origin) {
+    private void applyAgain(Branch outer) {
         for (Branch branch : membership.branches()) {
-            if (branch.origin().equals(origin) && applied.remove(branch)) {
+            boolean isInner = branch.origin().equals(outer.target())
+                    && branch.first().number() > outer.first().number();
+            if (isInner && applied.remove(branch)) {
                 apply(branch);
             }
         }

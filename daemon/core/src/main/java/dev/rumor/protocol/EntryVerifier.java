@@ -38,6 +38,8 @@ final class EntryVerifier {
     /// How long a removed member can take to learn of its removal after it has connected.
     private static final long RETURN_NANOS = Duration.ofSeconds(10).toNanos();
 
+    private static final long MAX_AHEAD_MILLIS = Duration.ofMinutes(1).toMillis();
+
     /// Why an entry is not accepted.
     private record Problem(Warn.Kind kind, String text) {
 
@@ -142,7 +144,7 @@ final class EntryVerifier {
         return isSecond && !routes.trustsForwardedReceipts() ? Problem.TOO_EARLY : admit(link, member.origin(), proof);
     }
 
-    /// This node can have removed a member just before its return, and then no other member confirms the removal.
+    /// This node can have removed an absent member just before its return, so that no other member agrees.
     /// If two members had removed it, it would have a new origin by now.
     private void undoLoneRemoval(Link link, Member member) {
         Origin origin = member.origin();
@@ -150,7 +152,8 @@ final class EntryVerifier {
         boolean isBack = direct != null && direct.isTo(origin) && context.now() >= direct.connectedAt + RETURN_NANOS;
         if (isBack
                 && link != direct
-                && membership.removal(origin) != null
+                && membership.removal(origin) instanceof Removal removal
+                && removal.reason() == Removal.Reason.ABSENT
                 && membership.keyOf(origin).equals(member.proof().key())
                 && context.signatures()
                         .isSigned(
@@ -192,11 +195,25 @@ final class EntryVerifier {
             return null;
         }
         boolean isNameUsed = membership.get(origin.name()) != null || links.to(origin.name()) != null;
-        if (isNameUsed && !isByMember(link, removal) && !isByAdmin(removal) && !isByOthers(link, removal)) {
+        boolean isConfirmed = isNameUsed
+                ? isByMember(link, removal) || isByAdmin(removal) || isByOthers(link, removal)
+                : isFormerMember(link, removal);
+        if (!isConfirmed) {
             return new Problem(
                     Warn.Kind.UNCONFIRMED, "neither this member, nor an admin, nor a majority has confirmed it");
         }
         return membership.get(origin) == null ? admit(link, origin, removal.proof()) : null;
+    }
+
+    /// This node does not know the name, but the member can have joined a moment ago.
+    private boolean isFormerMember(Link link, Removal removal) {
+        String statement = removal.statement(settings.cluster());
+        return context.signatures()
+                        .isSigned(
+                                statement,
+                                removal.proof().signature(),
+                                removal.proof().key())
+                || witnesses.areTwo(link, statement);
     }
 
     private boolean isByMember(Link link, Removal removal) {
@@ -228,8 +245,8 @@ final class EntryVerifier {
         Link direct = links.to(origin.name());
         Member member = membership.get(origin);
         boolean isMajority = witnesses.areMajority(link, removal.statement(settings.cluster()), origin.name());
-        boolean isConnected = member != null && direct != null && direct.isTo(origin);
-        return !isConnected && (isMajority || member != null && presence.wouldRemoveSoon(member));
+        boolean isConnected = direct != null && direct.isTo(origin);
+        return isMajority || member != null && !isConnected && presence.wouldRemoveSoon(member);
     }
 
     /// No signature covers [Removal#storedUpTo], although it lets members trim records.
@@ -246,7 +263,9 @@ final class EntryVerifier {
         Proof proof = member == null
                 ? removal.proof()
                 : member.proof().withSignature(removal.proof().signature());
-        Removal verified = removal.withStoredUpTo(isStored ? upTo : 0).withProof(proof);
+        // A full list forgets its oldest removals, so removals from the future would displace all others.
+        long millis = Math.min(removal.removedMillis(), context.wallMillis() + MAX_AHEAD_MILLIS);
+        Removal verified = new Removal(origin, removal.reason(), millis, isStored ? upTo : 0, proof);
         return known == null && origin.name().equals(settings.name()) ? presence.sign(verified) : verified;
     }
 

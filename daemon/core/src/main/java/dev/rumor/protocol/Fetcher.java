@@ -397,7 +397,8 @@ final class Fetcher {
                 .map(each -> each.answer.next())
                 .filter(each -> each.number() >= next.number())
                 .toList();
-        return !others.isEmpty()
+        return next.number() > 0
+                && !others.isEmpty()
                 && others.stream().allMatch(each -> each.number() > next.number() || each.equals(next));
     }
 

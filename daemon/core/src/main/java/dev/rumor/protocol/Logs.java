@@ -229,6 +229,7 @@ final class Logs {
     OriginLog stored(Event.Stored event) {
         OriginLog log = find(event.origin(), event.upTo());
         if (log == null) {
+            finishWrites(event);
             return null;
         }
         log.rewritten(event.after(), event.upTo());
@@ -237,6 +238,12 @@ final class Logs {
             former.rewritten(event.after(), log.positions.begin()); // only the last runs were moved to a branch
             updateHash(former);
         }
+        finishWrites(event);
+        updateHash(log);
+        return log;
+    }
+
+    private void finishWrites(Event.Stored event) {
         Unwritten next = unwritten.peek();
         while (next != null
                 && next.origin().equals(event.origin())
@@ -247,11 +254,12 @@ final class Logs {
             // The runs after the last one can have lower numbers, if it was moved to another origin.
             boolean isLast = next.end().number() == event.upTo().number();
             Position end = isLast ? event.upTo() : next.end();
-            written(find(event.origin(), end), end, next.clock());
+            OriginLog log = find(event.origin(), end);
+            if (log != null) {
+                written(log, end, next.clock());
+            }
             next = isLast ? null : unwritten.peek();
         }
-        updateHash(log);
-        return log;
     }
 
     private void written(OriginLog log, Position end, long runClock) {
@@ -425,7 +433,8 @@ final class Logs {
     private OriginLog find(Origin origin, Position position) {
         OriginLog log = logs.get(origin);
         for (Branch branch : branches) {
-            OriginLog target = branch.origin().equals(origin) ? logs.get(branch.target()) : null;
+            // The records can have been moved more than once. All these logs have the same name.
+            OriginLog target = branch.origin().name().equals(origin.name()) ? logs.get(branch.target()) : null;
             boolean isMoved = target != null
                     && position.number() >= branch.first().number()
                     && target.positions.contains(position);

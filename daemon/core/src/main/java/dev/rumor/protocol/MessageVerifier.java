@@ -133,8 +133,9 @@ final class MessageVerifier implements Verifier {
         }
         String key = membership.keyOf(writer);
         // An origin without a key has written its records before the cluster used security.
-        boolean isAuthentic =
-                key.equals(link.key) || key.isEmpty() || context.signatures().isSigned(run.withOrigin(writer), key);
+        boolean isAuthentic = key.equals(link.key)
+                || key.isEmpty() && link.name().equals(writer.name())
+                || context.signatures().isSigned(run.withOrigin(writer), key);
         if (!isAuthentic) {
             context.refuse(Warn.Kind.FORGED, link, "the records " + run + ": their origin has not signed them");
         }

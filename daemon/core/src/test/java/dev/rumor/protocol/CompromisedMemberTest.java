@@ -258,4 +258,33 @@ class CompromisedMemberTest {
                 .asString()
                 .contains("at most 1000 origins");
     }
+
+    @Test
+    void it_cannot_remove_a_member_that_has_just_joined() {
+        Origin joined = new Origin("joined", 1);
+        assertRefused(
+                Warn.Kind.UNCONFIRMED,
+                entries(new Removal(joined, Removal.Reason.ABSENT, 1, 0, new Proof("joined", "", ""))));
+    }
+
+    @Test
+    void it_cannot_block_writes_with_branches_of_branches() {
+        Origin former = new Origin("attacker", 1);
+        Run first = TestHost.run(former, Position.START, 10, 1, 5);
+        Run second = TestHost.run(former, first.end(), 20, 1, 5);
+        Branch outer = new Branch(former, second.end());
+        Branch inner = new Branch(outer.target(), first.end());
+        send(entries(forgedRemoval(former, Removal.Reason.REPLACED)));
+        send(runs(first));
+        send(runs(second));
+        send(entries(outer));
+        victim.isDiskBlocked = true;
+        send(runs(TestHost.run(outer.target(), second.end(), 30, 1, 5)));
+        send(entries(inner, new Branch(inner.target(), first.end())));
+        assertThat(victim.effects(Effect.MoveRecords.class)).hasSize(3);
+        victim.isDiskBlocked = false;
+        Run own = broadcast(victim);
+        pass(1);
+        assertThat(attacker.runs(victim.origin())).containsExactly(own);
+    }
 }

@@ -35,6 +35,9 @@ final class PeerDecoder {
     private static final int MAX_KEY_CHARACTERS = 44;
     private static final int MAX_ADMISSION_CHARACTERS = 24_000;
     private static final int MAX_SIGNATURE_CHARACTERS = 512;
+
+    /// A stored run must fit into each frame in which this node forwards it.
+    private static final int MAX_RUN_BYTES = Framing.MAX_FRAME_BYTES - (128 << 10);
     private static final int MAX_REFUSAL_CHARACTERS = 1000;
 
     /// 253 for a host name, 1 for the colon, and 5 for the port.
@@ -183,8 +186,8 @@ final class PeerDecoder {
 
     private static String checkBase64(String name, String text, int maxCharacters) throws MalformedException {
         try {
-            Base64.getDecoder().decode(checkText(name, text, maxCharacters));
-            return text;
+            // The core compares keys as text, so each key must have only one form.
+            return Base64.getEncoder().encodeToString(Base64.getDecoder().decode(checkText(name, text, maxCharacters)));
         } catch (IllegalArgumentException invalid) {
             throw new MalformedException(name + " is not in Base64");
         }
@@ -215,6 +218,7 @@ final class PeerDecoder {
     }
 
     private Run run(dev.rumor.proto.peer.v2.Run message) throws MalformedException {
+        checkRange("the size of a run", message.getBlock().size(), 0, MAX_RUN_BYTES);
         Run run = RunCodec.decodeBlock(
                 origin(message.getOrigin()), message.getBlock().asReadOnlyByteBuffer());
         if (!RunCodec.verify(run)) {
