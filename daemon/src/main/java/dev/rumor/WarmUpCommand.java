@@ -1,6 +1,7 @@
 package dev.rumor;
 
 import ch.qos.logback.classic.Level;
+import dev.rumor.client.cli.ClientCommands;
 import dev.rumor.client.cli.Stdio;
 import dev.rumor.client.security.ClusterSecrets;
 import dev.rumor.client.security.Token;
@@ -12,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -48,8 +50,8 @@ final class WarmUpCommand implements Callable<Integer> {
 
     /// Ignores the result, because the first handshake can time out on a busy machine.
     private static void runStatus(DaemonNode node, Path token) {
-        Main.commandLine(Stdio.system(), Map.of())
-                .execute("status", "--node", node.rumor().address().toString(), "--token-file", token.toString());
+        new CommandLine(ClientCommands.of(Stdio.system()).get("status").get())
+                .execute("--node", node.rumor().address().toString(), "--token-file", token.toString());
     }
 
     private DaemonNode start(TemporaryDirectory data) throws IOException {

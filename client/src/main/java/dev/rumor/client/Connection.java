@@ -39,6 +39,10 @@ final class Connection implements AutoCloseable {
 
     private static final int BUFFER_BYTES = 64 << 10;
 
+    /// A node ends a handshake after five seconds. On a busy host, the first handshake of a process can take longer,
+    /// because it loads the classes for TLS. The client then tries once more.
+    private static final long SLOW_HANDSHAKE_NANOS = 4_000_000_000L;
+
     private final Address address;
     private final Duration timeout;
     private final Socket socket;
@@ -62,7 +66,7 @@ final class Connection implements AutoCloseable {
         IOException first = null;
         for (InetAddress each : resolve(address)) {
             try {
-                return open(address, new InetSocketAddress(each, address.port()), options);
+                return open(address, new InetSocketAddress(each, address.port()), options, true);
             } catch (IOException e) {
                 first = first == null ? e : first;
             }
@@ -82,9 +86,10 @@ final class Connection implements AutoCloseable {
         }
     }
 
-    private static Connection open(Address address, InetSocketAddress target, ConnectOptions options)
+    private static Connection open(Address address, InetSocketAddress target, ConnectOptions options, boolean mayRetry)
             throws IOException {
         int timeoutMillis = Math.toIntExact(options.timeout().toMillis());
+        long start = System.nanoTime();
         Socket socket = new Socket();
         try {
             socket.setTcpNoDelay(true);
@@ -96,14 +101,19 @@ final class Connection implements AutoCloseable {
             }
             data.getOutputStream().write(PREFACE);
             return new Connection(address, options.timeout(), socket, data);
-        } catch (TlsSocket.NotEncryptedException e) {
+        } catch (IOException e) {
             socket.close();
-            if (options.credentials().isLocal()) {
+            boolean wasSlow = socket.isConnected() && System.nanoTime() - start > SLOW_HANDSHAKE_NANOS;
+            if (mayRetry && wasSlow && !(e instanceof SocketTimeoutException)) {
+                return open(address, target, options, false);
+            }
+            if (e instanceof TlsSocket.NotEncryptedException
+                    && options.credentials().isLocal()) {
                 // The token belongs to another node, or to an earlier daemon with the same port.
-                return open(address, target, ConnectOptions.of(options.timeout()));
+                return open(address, target, ConnectOptions.of(options.timeout()), false);
             }
             throw e;
-        } catch (IOException | RumorException e) {
+        } catch (RumorException e) {
             socket.close();
             throw e;
         }

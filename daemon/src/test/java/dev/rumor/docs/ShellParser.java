@@ -50,7 +50,8 @@ public final class ShellParser {
         } else if (programs.indexOf("maelstrom") == 0) {
             programIndex = words.indexOf("--");
         } else if (words.contains("exec") || words.contains("run")) {
-            programIndex = programs.lastIndexOf("rumor");
+            // Without arguments, the image runs its default command.
+            programIndex = programs.getLast().equals("rumor") ? -1 : programs.lastIndexOf("rumor");
         }
         return programIndex < 0 ? Optional.empty() : Optional.of(words.subList(programIndex + 1, words.size()));
     }

@@ -61,7 +61,8 @@ final class CopyVerifier {
             host.copyRefused(
                     "did not copy the key '" + agreement.disputedKey() + "', because " + first.member() + " and "
                             + second.member()
-                            + " report different values; if this continues, set the key again or evict the member with the wrong value");
+                            + " report different values; if this continues, set the key again or evict"
+                            + " the member with the wrong value");
         }
         waiting = agreement.isComplete() ? agreement : null;
         deadline = host.nanos() + AWAIT_NANOS;
