@@ -47,9 +47,8 @@ final class InitCommand implements Callable<Integer> {
                 .option(
                         OptionSpec.builder("--metrics-token")
                                 .paramLabel("FILE")
-                                .description(
-                                        "Also create this file with a bearer value for Prometheus, unless it exists. The group of the"
-                                                + " file can read it."),
+                                .description("Also create this file with a bearer value for Prometheus, unless it"
+                                        + " exists. The group of the file can read it."),
                         Path::of,
                         value -> metricsToken = value)
                 .spec();
