@@ -148,18 +148,23 @@ final class EntryVerifier {
     /// If two members had removed it, it would have a new origin by now.
     private void undoLoneRemoval(Link link, Member member) {
         Origin origin = member.origin();
-        Link direct = links.to(origin.name());
-        boolean isBack = direct != null && direct.isTo(origin) && context.now() >= direct.connectedAt + RETURN_NANOS;
-        if (isBack
-                && link != direct
-                && membership.removal(origin) instanceof Removal removal
-                && removal.reason() == Removal.Reason.ABSENT
-                && membership.keyOf(origin).equals(member.proof().key())
-                && context.signatures()
+        Removal removal = membership.removal(origin);
+        if (removal == null || removal.reason() != Removal.Reason.ABSENT) {
+            return;
+        }
+        String key = removal.proof().key();
+        if (!key.equals(member.proof().key())
+                || !context.signatures()
                         .isSigned(
                                 member.statement(settings.cluster()),
                                 member.proof().signature(),
-                                member.proof().key())) {
+                                key)) {
+            return;
+        }
+        Link direct = links.to(origin.name());
+        if (direct == null) {
+            links.seek(member);
+        } else if (direct != link && direct.isTo(origin) && context.now() >= direct.connectedAt + RETURN_NANOS) {
             membership.deleteRemoval(origin);
             logs.reopen(origin);
         }

@@ -358,13 +358,14 @@ final class Fetcher {
         Position next = null;
         boolean isTrimmed = false;
         for (Refusal refusal : request.refusals.values()) {
-            if (!isConfirmed(key.origin(), refusal, request)) {
-                continue;
+            boolean isConfirmed = isConfirmed(key.origin(), refusal, request);
+            if (!isConfirmed && !key.isRepair()) {
+                continue; // an answer can only shorten a damaged range, so a repair needs no proof for it
             }
             Position other = refusal.answer.next();
             boolean isCloser = next == null || other.number() < next.number();
             next = other.number() > 0 && isCloser ? other : next;
-            isTrimmed |= refusal.answer.isTrimmed();
+            isTrimmed |= refusal.answer.isTrimmed() && isConfirmed;
         }
         if (!isTrimmed && !visitOthers(request)) {
             return;

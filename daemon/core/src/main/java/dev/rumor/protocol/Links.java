@@ -1,5 +1,6 @@
 package dev.rumor.protocol;
 
+import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.protocol.message.Message.Hello;
@@ -27,6 +28,8 @@ final class Links {
     /// If two nodes open connections to each other within this time, [#isPreferred] decides which one they keep.
     private static final long CROSSING_NANOS = Duration.ofSeconds(5).toNanos();
 
+    private static final long SEEK_NANOS = Duration.ofSeconds(5).toNanos();
+
     interface Listener {
 
         /// The peer of this link is identified.
@@ -48,6 +51,9 @@ final class Links {
 
     /// The accepted links that have a [Link#rival].
     private final Set<Link> challenged = new LinkedHashSet<>();
+
+    /// The removed members to which the host connects, and until when.
+    private final Map<String, Long> sought = new LinkedHashMap<>();
 
     private boolean wasAccepted;
 
@@ -149,6 +155,14 @@ final class Links {
             if (rival != null) {
                 accept(rival);
             }
+        }
+    }
+
+    /// Tries for some seconds to connect to a removed member, unless its name is in use again.
+    void seek(Member removed) {
+        if (membership.get(removed.name()) == null
+                && sought.putIfAbsent(removed.name(), context.now() + SEEK_NANOS) == null) {
+            context.add(new Effect.Connect(removed.name(), removed.addresses()));
         }
     }
 
@@ -410,6 +424,13 @@ final class Links {
     // --- time
 
     void expired() {
+        sought.entrySet().removeIf(each -> {
+            boolean hasEnded = context.now() >= each.getValue();
+            if (hasEnded && membership.get(each.getKey()) == null) {
+                context.add(new Effect.Disconnect(each.getKey()));
+            }
+            return hasEnded;
+        });
         for (Link link : List.copyOf(challenged)) {
             Link rival = context.now() >= link.rivalDeadline ? takeRival(link) : null;
             if (rival != null) {

@@ -195,6 +195,11 @@ public final class SimulatedReplica implements Replica.Host {
     }
 
     @Override
+    public boolean verifiesCopies() {
+        return simulation.hasSecurity();
+    }
+
+    @Override
     public void warn(String text) {
         simulation.observers().faultInjected(host + ": " + text);
     }

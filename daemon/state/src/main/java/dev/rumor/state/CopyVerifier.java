@@ -61,7 +61,8 @@ final class CopyVerifier {
             host.copyRefused(
                     "did not copy the key '" + agreement.disputedKey() + "', because " + first.member() + " and "
                             + second.member()
-                            + " report different values; if this continues, set the key again or evict the member with the wrong value");
+                            + " report different values; if this continues, set the key again or evict the"
+                            + " member with the wrong value");
         }
         waiting = agreement.isComplete() ? agreement : null;
         deadline = host.nanos() + AWAIT_NANOS;
@@ -102,10 +103,27 @@ final class CopyVerifier {
         return follower.gaps().stream().anyMatch(origin -> !sources(origin).isEmpty());
     }
 
+    /// A single member does not count if the writer itself has answered and lacks the records.
     private List<String> sources(Origin origin) {
-        return answers.keySet().stream()
+        List<String> sources = answers.keySet().stream()
                 .filter(member -> answers.get(member).of(origin).number() > map.applied(origin))
                 .toList();
+        boolean hasAnswered =
+                answers.containsKey(origin.name()) || origin.name().equals(ownName());
+        return sources.size() == 1 && hasAnswered && !sources.contains(origin.name()) ? List.of() : sources;
+    }
+
+    /// Empty while this node replaces its origin.
+    private String ownName() {
+        Origin own = host.status().origin();
+        return own == null ? "" : own.name();
+    }
+
+    /// One member alone can never report values under the name of another member.
+    private boolean speaksFor(String member, Origin origin) {
+        return member.equals(origin.name())
+                || host.status().members().stream()
+                        .noneMatch(each -> each.member().name().equals(origin.name()));
     }
 
     /// Applies the last map without confirmation.
@@ -118,7 +136,7 @@ final class CopyVerifier {
         onlySources.clear();
         for (Origin origin : follower.gaps()) {
             List<String> sources = sources(origin);
-            if (trustsOnlySources && sources.size() == 1) {
+            if (trustsOnlySources && sources.size() == 1 && speaksFor(sources.getFirst(), origin)) {
                 onlySources.put(origin, sources.getFirst());
             }
         }

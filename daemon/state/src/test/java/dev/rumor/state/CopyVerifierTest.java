@@ -198,4 +198,14 @@ class CopyVerifierTest {
         runSeconds(1);
         assertThat(victim.values()).containsExactly("key=true");
     }
+
+    @Test
+    void theOnlySourceIsNotTrustedForAnotherMember() {
+        attacker.receiveAll(writer);
+        forge(1000);
+        trim(writer);
+        connect(attacker);
+        runSeconds(100);
+        assertThat(victim.values()).isEmpty();
+    }
 }

@@ -142,11 +142,13 @@ record Scenario(
         return faults;
     }
 
-    /// Whether the members verify each other. They need a signed run as proof that a directory was copied. If all
-    /// such runs are damaged or trimmed, an operator has to help (see docs/threat-model.md).
+    /// Whether the members verify each other. They need signed runs as proof that a directory was copied, and that
+    /// a key was changed. Scenarios that can destroy these proofs run without security, because an operator would
+    /// have to help (see docs/threat-model.md).
     boolean hasSecurity() {
-        boolean canLoseProof = canCopyDisks()
-                && (faults.containsKey(Fault.CORRUPT_DISK) || !retention.equals(Settings.Retention.DEFAULT));
+        boolean canLoseRuns = faults.containsKey(Fault.CORRUPT_DISK) || !retention.equals(Settings.Retention.DEFAULT);
+        boolean canLoseProof =
+                canCopyDisks() ? canLoseRuns || usesKeys() : canLoseRuns && usesKeys() && canLoseRecords();
         return usesConnections && seed % 7 == 0 && !canLoseProof;
     }
 
