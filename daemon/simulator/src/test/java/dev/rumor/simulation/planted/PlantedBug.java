@@ -31,13 +31,13 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "log.delivered = Math.min(log.delivered, upTo.number());"),
             new PlantedBug(
                     "a removed member returns to the member list",
-                    294,
+                    483,
                     "protocol/Membership.java",
                     "if (removals.containsKey(member.origin()) || index < 0",
                     "if (index < 0"),
             new PlantedBug(
                     "receipts for a replaced directory go to the new directory of the same node",
-                    16,
+                    6,
                     "protocol/Mesh.java",
                     "return link != null && link.isTo(origin) ? link : null;",
                     "return link;"),
@@ -49,13 +49,13 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "return written;"),
             new PlantedBug(
                     "the records of the remaining continuation are never delivered after a branch was moved",
-                    1213,
+                    42,
                     "protocol/OriginLog.java",
                     "delivered = Math.min(delivered, after.number());",
                     "delivered = Math.max(delivered, after.number());"),
             new PlantedBug(
                     "an acknowledgement contains wrong record numbers if a run contains several requests",
-                    5,
+                    2,
                     "protocol/Publisher.java",
                     "next += count;",
                     "next++;"),
@@ -67,7 +67,7 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "next - count - 1, request.quorum()"),
             new PlantedBug(
                     "half of the members count as a majority",
-                    3,
+                    1,
                     "protocol/Receipts.java",
                     "int majority = stored.size() / 2 + 1;",
                     "int majority = (stored.size() + 1) / 2;"),
@@ -85,7 +85,7 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "isFull ? removableWhenFull(log) : log.majority,"),
             new PlantedBug(
                     "a node removes old records only once",
-                    103,
+                    82,
                     "protocol/Retention.java",
                     "isTrimming = false;",
                     "isTrimming = event.bytes() > 0;"),
@@ -97,14 +97,14 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "boolean isTrimmed = next.number() > 0;"),
             new PlantedBug(
                     "a node does not answer requests for records that follow the end of its log",
-                    16,
+                    6,
                     "protocol/Sender.java",
                     "missing.after().number() >= available(log).number()",
                     "missing.after().number() > available(log).number()"),
             // The author of these bugs had read the checks.
             new PlantedBug(
                     "a node does not move the records of a diverged log",
-                    1213,
+                    6,
                     "protocol/Branches.java",
                     "logs.move(branch);",
                     "logs.get(branch.target());"),
@@ -122,7 +122,7 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "known.hello.process() == hello.process()"),
             new PlantedBug(
                     "a node appends an early run that it has stored in the meantime",
-                    82,
+                    60,
                     "protocol/Logs.java",
                     "if (next.previous().equals(log.received())) {",
                     "if (next.previous().number() >= 0) {"),
@@ -146,13 +146,13 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "run.previous().number() >= gap.after().number()"),
             new PlantedBug(
                     "a removed node continues to write under its old origin",
-                    27,
+                    6,
                     "protocol/Presence.java",
                     "if (removal != null && !isLeaving) {",
                     "if (removal != null && isLeaving) {"),
             new PlantedBug(
                     "a node acknowledges new records when it has repaired old ones",
-                    176,
+                    77,
                     "protocol/Publisher.java",
                     "|| event.upTo().number() < first",
                     "|| event.upTo().number() < 0"),
@@ -190,13 +190,13 @@ record PlantedBug(String description, long seed, String file, String original, S
             // The replicated map.
             new PlantedBug(
                     "a deleted key is forgotten before all members have sent their older writes",
-                    3006,
+                    518,
                     "state/StateMap.java",
                     "complete = Math.min(complete, progressOf(each.getKey()).timestamp());",
                     "complete = Math.min(complete, Long.MAX_VALUE);"),
             new PlantedBug(
                     "the write that arrives last wins",
-                    8,
+                    184,
                     "state/StateMap.java",
                     "boolean isWinner = written.version().compareTo(known.version()) > 0;",
                     "boolean isWinner = true;"),
@@ -233,7 +233,7 @@ record PlantedBug(String description, long seed, String file, String original, S
             new PlantedBug(
                     "a write names only the write that it replaces, and a conflict is reported only if two"
                             + " writes name the same one",
-                    1,
+                    8,
                     "state/Entry.java",
                     "return !writes.covers(other.version) && !isExpired",
                     "return writes.newest().stream().skip(1).findFirst()"
