@@ -245,13 +245,21 @@ final class EntryVerifier {
     private boolean isByOthers(Link link, Removal removal) {
         Origin origin = removal.origin();
         if (origin.name().equals(settings.name())) {
-            return witnesses.areTwo(link, removal.statement(settings.cluster())); // this node only joins again
+            // This node has forgotten a former origin, or only has to join again.
+            return membership.get(origin) == null && isOwnKey(removal.proof())
+                    || witnesses.areTwo(link, removal.statement(settings.cluster()));
         }
         Link direct = links.to(origin.name());
         Member member = membership.get(origin);
         boolean isMajority = witnesses.areMajority(link, removal.statement(settings.cluster()), origin.name());
         boolean isConnected = direct != null && direct.isTo(origin);
         return isMajority || member != null && !isConnected && presence.wouldRemoveSoon(member);
+    }
+
+    private boolean isOwnKey(Proof proof) {
+        Signatures signatures = context.signatures();
+        return proof.key().equals(signatures.key())
+                || signatures.hasAuthority() && signatures.isAdmitted(settings.name(), proof);
     }
 
     /// No signature covers [Removal#storedUpTo], although it lets members trim records.
