@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NoRouteToHostException;
 import java.net.SocketAddress;
 import java.net.UnknownHostException;
 
@@ -46,6 +47,9 @@ public final class Sockets {
 
     /// The system's error text, without the name of the system call and the address that Netty adds.
     static String reason(Throwable cause) {
+        if (cause instanceof NoRouteToHostException) {
+            return "no route to host"; // Netty does not provide a message
+        }
         String message = cause.getMessage();
         return message == null
                 ? "the connection was closed"
