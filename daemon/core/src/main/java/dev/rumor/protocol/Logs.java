@@ -67,6 +67,7 @@ final class Logs {
     private final HybridClock clock = new HybridClock();
     private final Map<Origin, OriginLog> logs = new LinkedHashMap<>();
     private final Set<Branch> branches = new LinkedHashSet<>();
+    private final Map<Origin, Branch> branchesByTarget = new LinkedHashMap<>();
     private final Set<Origin> reserved = new LinkedHashSet<>();
     private final ArrayDeque<Unwritten> unwritten = new ArrayDeque<>();
     private final ArrayDeque<Recent> recent = new ArrayDeque<>();
@@ -361,6 +362,7 @@ final class Logs {
     /// not have them.
     OriginLog move(Branch branch) {
         branches.add(branch);
+        branchesByTarget.put(branch.target(), branch);
         reserved.remove(branch.target());
         OriginLog log = logs.get(branch.origin());
         earlyBytes -= log == null ? 0 : log.removeEarly(); // some of them may belong to the branch
@@ -433,8 +435,7 @@ final class Logs {
     private OriginLog find(Origin origin, Position position) {
         OriginLog log = logs.get(origin);
         for (Branch branch : branches) {
-            // The records can have been moved more than once. All these logs have the same name.
-            OriginLog target = branch.origin().name().equals(origin.name()) ? logs.get(branch.target()) : null;
+            OriginLog target = descendsFrom(branch, origin) ? logs.get(branch.target()) : null;
             boolean isMoved = target != null
                     && position.number() >= branch.first().number()
                     && target.positions.contains(position);
@@ -443,6 +444,18 @@ final class Logs {
             }
         }
         return log;
+    }
+
+    /// Whether the branch was moved from this origin, directly or through other branches.
+    private boolean descendsFrom(Branch branch, Origin origin) {
+        Branch each = branch.origin().name().equals(origin.name()) ? branch : null;
+        for (int depth = 0; each != null && depth < branches.size(); depth++) {
+            if (each.origin().equals(origin)) {
+                return true;
+            }
+            each = branchesByTarget.get(each.origin());
+        }
+        return false;
     }
 
     // --- version vector

@@ -311,7 +311,8 @@ final class OriginLog {
 
     /// Whether the store is writing runs that replace the damaged records after this position.
     boolean isRepairing(Position after) {
-        return repairs.containsKey(after);
+        return repairs.containsKey(after)
+                && damaged.stream().anyMatch(gap -> gap.after().equals(after));
     }
 
     void repairing(Run run) {
@@ -376,7 +377,9 @@ final class OriginLog {
 
     boolean hasEarly(Position after) {
         Run run = early == null ? null : early.get(after.number());
-        return run != null && run.previous().equals(after);
+        return run != null
+                && run.previous().equals(after)
+                && after.number() > received().number();
     }
 
     /// Removes all early runs, and returns their size.

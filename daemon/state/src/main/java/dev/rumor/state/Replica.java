@@ -81,6 +81,7 @@ public final class Replica {
 
     private final Host host;
     private final StateMap map;
+    private final Limits limits;
     private final LocalWrites writes;
     private final LogFollower follower;
     private final Copier copier;
@@ -129,6 +130,7 @@ public final class Replica {
     public Replica(Host host, StateMap map, Limits limits, Duration hideAfter) {
         this.host = host;
         this.map = map;
+        this.limits = limits;
         this.writes = new LocalWrites(map, limits);
         this.follower = new LogFollower(host, map);
         this.verifier = new CopyVerifier(host, map, follower);
@@ -368,13 +370,20 @@ public final class Replica {
     private void update() {
         nextUpdate = host.nanos() + UPDATE_NANOS - Math.floorMod(host.nanos(), UPDATE_NANOS);
         if (own != null) {
-            publish(members.update(host.status()));
+            Status status = host.status();
+            publish(members.update(status));
             follower.readNext();
-            if (isReady()) {
+            if (isReady() && !keepsTombstones(status)) {
                 announce();
                 map.removeTombstones();
             }
         }
+    }
+
+    /// A node that is alone may not have reached its cluster yet. It needs its tombstones to detect conflicts
+    /// with the writes of that cluster, so it keeps them while they need little room.
+    private boolean keepsTombstones(Status status) {
+        return status.members().size() < 2 && map.size() < limits.maxKeys() / 10 && map.cost() < limits.maxBytes() / 10;
     }
 
     /// Does nothing while a record with a later timestamp is on its way. If the oldest one has not arrived since the
