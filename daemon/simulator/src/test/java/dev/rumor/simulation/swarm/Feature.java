@@ -30,6 +30,10 @@ enum Feature {
     RETENTION,
     /// Nodes join a cluster, which is empty at first.
     JOINING,
+    /// The members verify each other.
+    SECURITY,
+    /// Clients only broadcast records. Without this feature, all clusters with connections have keys.
+    KEYLESS,
     /// All faults of hosts, disks and connections. Delays and lost messages remain.
     FAULTS(Fault.values());
 

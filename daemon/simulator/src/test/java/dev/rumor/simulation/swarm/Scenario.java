@@ -38,7 +38,8 @@ record Scenario(
         int steps,
         int maxStepMillis,
         int broadcastsOfThree,
-        int maxPayload) {
+        int maxPayload,
+        Set<Feature> without) {
 
     private static final Duration LONG_FORGET_AFTER = Duration.ofHours(72);
 
@@ -71,7 +72,8 @@ record Scenario(
                 40 + random.nextInt(160),
                 1 + random.nextInt(random.nextInt(4) == 0 ? 2_000 : 150),
                 1 + random.nextInt(2),
-                random.nextInt(3) == 0 ? 200_000 : 2_000);
+                random.nextInt(3) == 0 ? 200_000 : 2_000,
+                without);
     }
 
     // Each of these methods uses the same random numbers whether or not the feature is allowed.
@@ -149,12 +151,12 @@ record Scenario(
         boolean canLoseRuns = faults.containsKey(Fault.CORRUPT_DISK) || !retention.equals(Settings.Retention.DEFAULT);
         boolean canLoseProof =
                 canCopyDisks() ? canLoseRuns || usesKeys() : canLoseRuns && usesKeys() && canLoseRecords();
-        return usesConnections && seed % 7 == 0 && !canLoseProof;
+        return usesConnections && seed % 7 == 0 && !canLoseProof && !without.contains(Feature.SECURITY);
     }
 
     /// Whether clients write keys.
     boolean usesKeys() {
-        return usesConnections && seed % 2 == 0;
+        return usesConnections && (seed % 2 == 0 || without.contains(Feature.KEYLESS));
     }
 
     /// Whether acknowledged records can be lost with their disk, or while only removed members have them.
