@@ -26,6 +26,10 @@ final class CopyVerifier {
     private final TreeMap<Origin, String> onlySources = new TreeMap<>();
 
     private ReportedMap previous;
+
+    /// A gap for which the last round has found two sources, or null. Their maps must be compared with each other.
+    private Origin wanted;
+
     private boolean needsAnotherMap;
 
     /// The agreement that waits for records, or null.
@@ -51,7 +55,9 @@ final class CopyVerifier {
         } else if (previous != null && !previous.member().equals(reported.member())) {
             events.addAll(apply(reported, previous, trusted));
         }
-        previous = reported;
+        if (wanted == null || previous == null || reported.progress().of(wanted).number() > map.applied(wanted)) {
+            previous = reported;
+        }
     }
 
     private List<StateEvent> apply(ReportedMap first, ReportedMap second, Set<Origin> trusted) {
@@ -133,9 +139,11 @@ final class CopyVerifier {
 
     /// @param trustsOnlySources whether the next round accepts missing records that only one member has
     void endRound(boolean trustsOnlySources) {
+        wanted = null;
         onlySources.clear();
         for (Origin origin : follower.gaps()) {
             List<String> sources = sources(origin);
+            wanted = sources.size() > 1 ? origin : wanted;
             if (trustsOnlySources && sources.size() == 1 && speaksFor(sources.getFirst(), origin)) {
                 onlySources.put(origin, sources.getFirst());
             }
@@ -147,6 +155,7 @@ final class CopyVerifier {
     void reset() {
         answers.clear();
         onlySources.clear();
+        wanted = null;
         previous = null;
         waiting = null;
         needsAnotherMap = false;

@@ -314,8 +314,10 @@ public final class Replica {
         try {
             switch (SyncMessage.decode(message)) {
                 case SyncMessage.Request request -> {
+                    // Two members that have restarted can each need the confirmation of the other one for a gap.
+                    boolean canAnswer = isReady() || host.verifiesCopies() && own != null && !isIncomplete;
                     SyncMessage answer =
-                            isReady() ? MapSync.answer(request, map) : new SyncMessage.NotReady(request.number());
+                            canAnswer ? MapSync.answer(request, map) : new SyncMessage.NotReady(request.number());
                     host.send(link, answer.encode());
                 }
                 case SyncMessage.Answer answer -> {
