@@ -150,6 +150,13 @@ final class DiskLog {
             freed += run.cost();
         }
         inside.clear();
+        // A gap ends inside a run only if the run was damaged before. A backup with the gap has this damage too.
+        int next = firstEndingAfter(gap.upTo().number());
+        if (next < runs.size()
+                && runs.get(next).previous().number() < gap.upTo().number()) {
+            corrupt(runs.get(next));
+            detectDamage(runs.get(next));
+        }
         if (skipped == null) {
             skipped = new ArrayList<>(1);
         }
