@@ -127,8 +127,7 @@ final class EntryVerifier {
         }
         Proof proof = member.proof();
         String key = known == null ? "" : known.proof().key();
-        if (!context.signatures().isSigned(member.statement(settings.cluster()), proof.signature(), proof.key())
-                || !key.isEmpty() && !key.equals(proof.key())) {
+        if (!isSigned(member, key.isEmpty() ? proof.key() : key)) {
             return new Problem(Warn.Kind.FORGED, "this member has not signed it");
         }
         if (!key.isEmpty()) {
@@ -144,21 +143,20 @@ final class EntryVerifier {
         return isSecond && !routes.trustsForwardedReceipts() ? Problem.TOO_EARLY : admit(link, member.origin(), proof);
     }
 
+    private boolean isSigned(Member member, String key) {
+        Proof proof = member.proof();
+        return key.equals(proof.key())
+                && context.signatures().isSigned(member.statement(settings.cluster()), proof.signature(), key);
+    }
+
     /// This node can have removed an absent member just before its return, so that no other member agrees.
     /// If two members had removed it, it would have a new origin by now.
     private void undoLoneRemoval(Link link, Member member) {
         Origin origin = member.origin();
         Removal removal = membership.removal(origin);
-        if (removal == null || removal.reason() != Removal.Reason.ABSENT) {
-            return;
-        }
-        String key = removal.proof().key();
-        if (!key.equals(member.proof().key())
-                || !context.signatures()
-                        .isSigned(
-                                member.statement(settings.cluster()),
-                                member.proof().signature(),
-                                key)) {
+        if (removal == null
+                || removal.reason() != Removal.Reason.ABSENT
+                || !isSigned(member, removal.proof().key())) {
             return;
         }
         Link direct = links.to(origin.name());
@@ -212,25 +210,20 @@ final class EntryVerifier {
 
     /// This node does not know the name, but the member can have joined a moment ago.
     private boolean isFormerMember(Link link, Removal removal) {
-        String statement = removal.statement(settings.cluster());
-        return context.signatures()
-                        .isSigned(
-                                statement,
-                                removal.proof().signature(),
-                                removal.proof().key())
-                || witnesses.areTwo(link, statement);
+        return isSigned(removal, removal.proof().key())
+                || witnesses.areTwo(link, removal.statement(settings.cluster()));
+    }
+
+    private boolean isSigned(Removal removal, String key) {
+        String signature = removal.proof().signature();
+        return context.signatures().isSigned(removal.statement(settings.cluster()), signature, key);
     }
 
     private boolean isByMember(Link link, Removal removal) {
         String name = removal.origin().name();
-        String statement = removal.statement(settings.cluster());
         return link.name().equals(name)
                 || membership.named(name).stream()
-                        .anyMatch(each -> context.signatures()
-                                .isSigned(
-                                        statement,
-                                        removal.proof().signature(),
-                                        each.proof().key()));
+                        .anyMatch(each -> isSigned(removal, each.proof().key()));
     }
 
     /// The signature of an admin does not cover the key, so this node must know the key itself.

@@ -1,6 +1,6 @@
 package dev.rumor.protocol.cluster;
 
-/// Shows who has created an entry of the member list. All values are in Base64, and empty without security.
+/// Authenticates an entry of the member list. All values are in Base64, and empty without security.
 ///
 /// @param key the public key of the origin, which verifies its entries and its runs
 /// @param admission shows that the certificate authority has given the name of the origin to the owner of the key
