@@ -97,8 +97,12 @@ final class AntiEntropy {
 
     // --- version vectors
 
-    /// Sends the member list to a new peer, unless only recent changes differ.
+    /// Sends the member list to a new peer, unless only recent changes differ. The peer always gets the branches: if
+    /// it fetched the records of a branch first, it could not move its own copy of them any more.
     void linked(Link link) {
+        if (!membership.branches().isEmpty()) {
+            context.send(link, new Message.Entries(List.copyOf(membership.branches()), false));
+        }
         boolean isEqual = link.hello.entries() == membership.hashAt(context.wallMillis() - Membership.DELIVERY_MILLIS);
         if (settings.hasConnections() && !isEqual && !link.isDialler) {
             sendEntries(link); // the peer answers with those that this node lacks

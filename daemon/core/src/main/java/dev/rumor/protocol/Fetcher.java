@@ -67,6 +67,9 @@ final class Fetcher {
         /// since.
         private boolean wasRefused;
 
+        /// The number of branches that this node knew at that time.
+        private int knownBranches;
+
         /// Forgets the refusals if other records are missing now.
         private void moveTo(Position position) {
             if (!position.equals(after)) {
@@ -253,10 +256,23 @@ final class Fetcher {
     /// Whether the peer had records of a branch that it did not know yet. If it has trimmed the begin of the branch,
     /// it cannot divide its log any more, and all members have to skip to the same position.
     private boolean isMoved(Message.Unavailable answer) {
+        Request request = requests.get(new Key(answer.origin(), false));
+        if (request != null && request.wasRefused && request.knownBranches == membership.branches().size()
+                && !logs.isFirstOfBranch(answer.origin(), answer.next())) {
+            return false; // the peer has received all branches before the second request
+        }
         return answer.next().number() > 0
                 && (answer.isTrimmed()
                         ? logs.isFirstOfBranch(answer.origin(), answer.next())
                         : logs.isMoved(answer.origin(), answer.next()));
+    }
+
+    /// The peer has another continuation of this log, so it cannot repair the damaged records of this one.
+    void diverged(Link link, Origin origin) {
+        Key key = new Key(origin, true);
+        if (hasRequested(link, key)) {
+            refused(link, new Message.Unavailable(origin, requests.get(key).after, Position.START, false));
+        }
     }
 
     void unlinked(Link link) {
@@ -372,6 +388,7 @@ final class Fetcher {
         }
         if (!isTrimmed && !request.wasRefused) {
             request.wasRefused = true;
+request.knownBranches = membership.branches().size();
             request.refusals.clear();
             return;
         }

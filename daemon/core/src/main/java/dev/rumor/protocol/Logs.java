@@ -100,7 +100,7 @@ final class Logs {
 
     /// Returns null if there are too many logs, or if the origin is [reserved][#reserve].
     OriginLog getOrCreate(Origin origin) {
-        return logs.size() < MAX_ORIGINS && !reserved.contains(origin)
+        return logs.size() < MAX_ORIGINS && !isReserved(origin)
                 ? logs.computeIfAbsent(origin, Logs::emptyLog)
                 : logs.get(origin);
     }
@@ -356,6 +356,11 @@ final class Logs {
     /// This node will move records to this origin, so it stores no others there.
     void reserve(Origin target) {
         reserved.add(target);
+    }
+
+    /// The records can move on to the branches of the target, which have the same name.
+    private boolean isReserved(Origin origin) {
+        return !reserved.isEmpty() && reserved.stream().anyMatch(each -> each.name().equals(origin.name()));
     }
 
     /// Moves the records of one continuation to another origin. Returns their new log, or null if this node does

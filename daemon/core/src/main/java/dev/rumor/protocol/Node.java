@@ -205,7 +205,10 @@ public final class Node implements Links.Listener, Routes.Listener {
                 }
             }
             case Message.Vector vector -> received(link, vector);
-            case Message.History history -> branches.received(history);
+            case Message.History history -> {
+ branches.received(history);
+ fetcher.diverged(link, history.origin());
+ }
             case Message.Receipts message -> receipts.received(link, message.receipts());
             case Message.Commits commits -> receipts.receivedCommits(commits.commits());
             case Message.StatusQuery query ->
