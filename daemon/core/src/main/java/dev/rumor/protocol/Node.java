@@ -206,9 +206,9 @@ public final class Node implements Links.Listener, Routes.Listener {
             }
             case Message.Vector vector -> received(link, vector);
             case Message.History history -> {
- branches.received(history);
- fetcher.diverged(link, history.origin());
- }
+                branches.received(history);
+                fetcher.diverged(link, history.origin());
+            }
             case Message.Receipts message -> receipts.received(link, message.receipts());
             case Message.Commits commits -> receipts.receivedCommits(commits.commits());
             case Message.StatusQuery query ->
@@ -375,6 +375,7 @@ public final class Node implements Links.Listener, Routes.Listener {
         Set<Link> receivers = sender.send();
         if (!receivers.isEmpty()) {
             antiEntropy.recordsSent(receivers);
+            receipts.recordsSent();
         }
         retention.check();
     }

@@ -39,6 +39,9 @@ final class Receipts {
     /// The documentation promises that members report their records within one second.
     private static final long MAX_PAUSE_NANOS = Duration.ofMillis(900).toNanos();
 
+    /// Receipts can be sent this much earlier, together with records.
+    private static final long EARLY_NANOS = Duration.ofMillis(300).toNanos();
+
     private static final long COMMIT_NANOS = Duration.ofSeconds(5).toNanos();
 
     /// If a record is not committed after this time, the collector asks the members. Their receipts can be lost.
@@ -175,6 +178,13 @@ final class Receipts {
                 ? Math.max(context.now(), sentAt + URGENT_NANOS)
                 : Math.max(context.now() + RECEIPT_NANOS, pausedUntil);
         sendAt = Math.min(sendAt, time);
+    }
+
+    /// This node sends records. Receipts that are due soon follow them now, and need no packets of their own.
+    void recordsSent() {
+        if (!routes.isForwarding() && sendAt <= context.now() + EARLY_NANOS) {
+            send();
+        }
     }
 
     /// Receipts take another way now. Those for records that are not committed are sent again.
@@ -330,12 +340,13 @@ final class Receipts {
             OriginLog log = logs.get(each.origin());
             if (known != null
                     && log != null
-                    && !routes.trustsForwardedReceipts()
+                    && (!routes.trustsForwardedReceipts() || logs.isMoved(log.origin, known.upTo()))
                     && !log.positions.contains(known.upTo())) {
                 receipts.get(each.origin()).removeIf(known::equals);
                 known = null;
             }
             if (routes.collects(each.origin())
+                    && !logs.isMoved(each.origin(), each.upTo())
                     && (known == null || known.upTo().number() < each.upTo().number())) {
                 long version = known == null ? 0 : known.version();
                 long number = known == null ? 0 : known.number();
