@@ -6,8 +6,6 @@ import dev.rumor.bench.LoadType;
 import dev.rumor.client.Address;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
-import dev.rumor.client.ReadEvent;
-import dev.rumor.client.ReadOptions;
 import dev.rumor.client.security.ClusterSecrets;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.node.Config;
@@ -111,16 +109,9 @@ final class RumorCluster implements BenchCluster {
     }
 
     private void subscribe(int member) {
-        Rumor node = nodes.get(member).rumor();
-        node.subscribe(ReadOptions.now(), event -> {
-            switch (event) {
-                case ReadEvent.Received received -> {
-                    ByteBuffer record = ByteBuffer.wrap(received.record().payload());
-                    receiver.received(member, record.getLong(), record.getLong());
-                }
-                case ReadEvent.Gap gap ->
-                    fail(node.name() + " lost records " + gap.records() + " before its subscriber read them");
-            }
+        nodes.get(member).rumor().subscribe(received -> {
+            ByteBuffer record = ByteBuffer.wrap(received.payload());
+            receiver.received(member, record.getLong(), record.getLong());
         });
     }
 

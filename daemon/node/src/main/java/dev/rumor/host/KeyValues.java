@@ -158,12 +158,28 @@ public final class KeyValues {
     }
 
     public void effectPerformed(Effect effect) {
+        if (effect instanceof Effect.Deliver deliver && skip(deliver)) {
+            return;
+        }
         isPerforming = true; // the store can answer a read immediately
         boolean isForReplica = replica.effectPerformed(effect);
         isPerforming = false;
         if (isForReplica) {
             update();
         }
+    }
+
+    /// Skips a new run that contains only broadcasts, and returns whether it did.
+    private boolean skip(Effect.Deliver deliver) {
+        Run run = logs.appended(deliver.origin(), deliver.after(), deliver.upTo());
+        boolean isSkipped = run != null
+                && waiting.isEmpty()
+                && RecordCodec.stateRecords(run).isEmpty()
+                && replica.skip(deliver);
+        if (isSkipped) {
+            saver.applied(run, List.of());
+        }
+        return isSkipped;
     }
 
     /// Lets the store remove old records, but not those whose changes would be lost at a restart.

@@ -31,9 +31,13 @@ public final class LogReader implements AutoCloseable {
     private static final long REPAIR_TIMEOUT_NANOS = Duration.ofSeconds(5).toNanos();
     private static final long REPAIR_RETRY_MILLIS = 50;
 
+    /// Without pauses, a filter that rejects most records would block the event loop.
+    private static final long MAX_BYTES_WITHOUT_PAUSE = 1 << 20;
+
     private final Subscriptions subscriptions;
     private final ReaderPosition position;
     private final RecordMerger merger;
+    private final Predicate<String> topics;
     private final boolean follows;
     private long remaining;
     private BatchBuilder batch;
@@ -43,7 +47,12 @@ public final class LogReader implements AutoCloseable {
 
     private long waitingSince;
     private long missingSince;
+
+    /// The size of the runs that were read since the last batch or pause.
+    private long readBytes;
+
     private boolean sendsHeartbeats = true;
+    private boolean sendsCursors = true;
     private boolean positionSent;
     private boolean continuing;
     private boolean reading;
@@ -58,10 +67,11 @@ public final class LogReader implements AutoCloseable {
             boolean follows) {
         this.subscriptions = subscriptions;
         this.position = position;
-        this.merger = new RecordMerger(position, record -> topics.test(record.topic()));
+        this.merger = new RecordMerger(position);
+        this.topics = topics;
         this.follows = follows;
         this.remaining = limit;
-        this.batch = new BatchBuilder(this::cursor, limit);
+        this.batch = new BatchBuilder(this::cursor, topics, limit);
     }
 
     boolean follows() {
@@ -75,6 +85,24 @@ public final class LogReader implements AutoCloseable {
     /// For a caller in the process of the node, which has no connection to check. May be called on any thread.
     public void disableHeartbeats() {
         subscriptions.runOnLoop(() -> sendsHeartbeats = false);
+    }
+
+    /// For a caller that ignores [RecordBatch#startCursor]. May be called on any thread.
+    public void disableCursors() {
+        subscriptions.runOnLoop(() -> sendsCursors = false);
+    }
+
+    /// If the reader waits for this run, adds the run to the next batch without reading it from the log.
+    ///
+    /// @return whether the whole run was added
+    boolean offer(Run run) {
+        long after = run.previous().number();
+        if (callback == null || batch.isFull() || !position.isDone() || position.number(run.origin()) != after) {
+            return false;
+        }
+        long passed = batch.add(run, after);
+        position.advance(run.origin(), passed);
+        return passed == run.end().number();
     }
 
     /// See [ReaderPosition#extend(Origin, long, long)].
@@ -148,6 +176,8 @@ public final class LogReader implements AutoCloseable {
         }
         if (unread.isEmpty() || isHeartbeatDue()) {
             sendBatch();
+        } else if (readBytes > MAX_BYTES_WITHOUT_PAUSE) {
+            pause(0);
         } else {
             read(unread.get());
         }
@@ -189,10 +219,8 @@ public final class LogReader implements AutoCloseable {
             return;
         }
         missingSince = 0;
-        if (!merger.add(unread, runs, maxBytes)) {
-            // Without this pause, a filter that rejects most records would block the event loop.
-            pause(0);
-        }
+        merger.add(unread, runs, maxBytes);
+        runs.forEach(run -> readBytes += run.cost());
     }
 
     private void handleMissing(Unread unread) {
@@ -222,6 +250,7 @@ public final class LogReader implements AutoCloseable {
 
     private void pause(long millis) {
         paused = true;
+        readBytes = 0;
         subscriptions
                 .loop()
                 .schedule(
@@ -234,13 +263,14 @@ public final class LogReader implements AutoCloseable {
     }
 
     private String cursor() {
-        return position.encode(subscriptions.cursorCodec());
+        return sendsCursors ? position.encode(subscriptions.cursorCodec()) : "";
     }
 
     private void sendBatch() {
         remaining -= batch.size();
+        readBytes = 0;
         RecordBatch next = batch.build(remaining == 0 || position.isDone() && !follows);
-        batch = new BatchBuilder(this::cursor, remaining);
+        batch = new BatchBuilder(this::cursor, topics, remaining);
         reduceMemory();
         if (next.isLast()) {
             subscriptions.remove(this);

@@ -4,7 +4,9 @@ import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.log.Gap;
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.log.Run;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -33,7 +35,19 @@ final class ReadableLogs {
         }
     }
 
-    private final Map<Origin, ReadableLog> logs = new TreeMap<>();
+    private final Map<Origin, ReadableLog> logs = new HashMap<>();
+
+    /// The last run that the store has got, or null. Most reads need only this run.
+    private Run appended;
+
+    /// Returns the last run that the store has got if it consists of these records, and null otherwise.
+    Run appended(Origin origin, long after, long upTo) {
+        boolean isSame = appended != null
+                && appended.end().number() == upTo
+                && appended.previous().number() == after
+                && appended.origin().equals(origin);
+        return isSame ? appended : null;
+    }
 
     /// Returns the number of the last record that readers can see, or 0 if they can see none.
     long last(Origin origin) {
@@ -80,6 +94,10 @@ final class ReadableLogs {
         return logs.computeIfAbsent(origin, any -> new ReadableLog());
     }
 
+    void setAppended(Run run) {
+        appended = run;
+    }
+
     void delivered(Effect.Deliver effect) {
         ReadableLog log = log(effect.origin());
         log.last = Math.max(log.last, effect.upTo());
@@ -105,6 +123,7 @@ final class ReadableLogs {
     }
 
     void moved(Effect.MoveRecords effect) {
+        appended = null;
         ReadableLog from = log(effect.from());
         ReadableLog to = log(effect.to());
         long after = effect.after().number();

@@ -55,6 +55,14 @@ final class ReaderPosition {
         return List.copyOf(unread.values());
     }
 
+    int unreadLogs() {
+        return unread.size();
+    }
+
+    boolean hasUnread(Origin origin) {
+        return unread.containsKey(origin);
+    }
+
     boolean isDone() {
         return unread.isEmpty();
     }

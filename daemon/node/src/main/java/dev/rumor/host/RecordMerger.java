@@ -3,8 +3,6 @@ package dev.rumor.host;
 import dev.rumor.host.ReaderPosition.Unread;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
-import dev.rumor.wire.RecordCodec;
-import dev.rumor.wire.StoredRecord;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Comparator;
@@ -14,9 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
-import java.util.function.Predicate;
 
-/// Merges the records of all origins, sorted by their hybrid logical clock, and by origin if two clocks are
+/// Merges the runs of all origins, sorted by their hybrid logical clock, and by origin if two clocks are
 /// equal. The records of one origin always keep their order, even if its clock went back.
 ///
 /// The next record depends only on the reader's position. Therefore the order is the same on every node, and a
@@ -35,9 +32,9 @@ final class RecordMerger {
         };
 
         private final Origin origin;
-        private final Deque<StoredRecord> records;
+        private final Deque<Run> runs;
 
-        /// Number of the last record that was read from the log, including those that the filter rejected.
+        /// Number of the last record that was read from the log.
         private final long last;
 
         /// Number of the last record that was passed to the reader, or skipped.
@@ -46,40 +43,35 @@ final class RecordMerger {
         private long clock;
         private long bytes;
 
-        /// @param records at least one
-        Head(Origin origin, long passed, long last, List<StoredRecord> records, long bytes) {
+        /// @param runs at least one
+        Head(Origin origin, long passed, List<Run> runs) {
             this.origin = origin;
-            this.records = new ArrayDeque<>(records);
-            this.last = last;
+            this.runs = new ArrayDeque<>(runs);
+            this.last = runs.getLast().end().number();
             this.passed = passed;
-            this.clock = records.getFirst().clock();
-            this.bytes = bytes;
+            this.clock = runs.getFirst().clock();
+            runs.forEach(run -> bytes += run.cost());
         }
 
         boolean isInMemory() {
-            return !records.isEmpty();
+            return !runs.isEmpty();
         }
 
-        void removeFirst() {
-            long removed = records.remove().number();
-            if (isInMemory()) {
-                passed = removed;
-                clock = records.peek().clock();
-            } else {
-                passed = last;
+        void addFirstRunTo(BatchBuilder batch) {
+            passed = batch.add(runs.peek(), passed);
+            if (passed == runs.peek().end().number()) {
+                runs.remove();
+                clock = isInMemory() ? runs.peek().clock() : clock;
             }
         }
     }
 
     private final ReaderPosition position;
-    private final Predicate<StoredRecord> filter;
     private final Map<Origin, Head> heads = new HashMap<>();
     private long bytes;
 
-    /// @param filter accepts the records that the reader receives
-    RecordMerger(ReaderPosition position, Predicate<StoredRecord> filter) {
+    RecordMerger(ReaderPosition position) {
         this.position = position;
-        this.filter = filter;
     }
 
     /// Moves records to the batch until the batch is full or there are no more records.
@@ -103,27 +95,24 @@ final class RecordMerger {
                 return Optional.of(new Unread(first.origin, first.passed, first.last));
             }
             merge(order, batch);
-            unread.forEach(this::advance);
         }
         return Optional.empty();
     }
 
     /// Stops when the next record of an origin is not in memory.
-    private static void merge(PriorityQueue<Head> order, BatchBuilder batch) {
-        while (order.peek().isInMemory() && batch.add(order.peek().records.peek())) {
+    private void merge(PriorityQueue<Head> order, BatchBuilder batch) {
+        while (!order.isEmpty() && order.peek().isInMemory() && !batch.isFull()) {
             Head head = order.remove();
-            head.removeFirst();
-            order.add(head);
-        }
-    }
-
-    private void advance(Unread unread) {
-        Head head = heads.get(unread.origin());
-        if (head.passed > unread.after()) {
-            position.advance(unread.origin(), head.passed);
-        }
-        if (head.passed == head.last) {
-            remove(unread.origin());
+            head.addFirstRunTo(batch);
+            position.advance(head.origin, head.passed);
+            if (head.passed < head.last) {
+                order.add(head);
+            } else {
+                remove(head.origin);
+                if (position.hasUnread(head.origin)) {
+                    return;
+                }
+            }
         }
     }
 
@@ -131,37 +120,21 @@ final class RecordMerger {
     ///
     /// @param maxBytes the memory limit for all origins
     int readSize(long maxBytes) {
-        return (int)
-                Math.min(BatchBuilder.MAX_BYTES, maxBytes / position.unread().size());
+        return (int) Math.min(BatchBuilder.MAX_BYTES, maxBytes / position.unreadLogs());
     }
 
     /// Adds the records that were read for the result of [#fill].
     ///
     /// @param runs at least one; the first one can contain records that the reader has received already
     /// @param maxBytes the memory limit for all origins; a single larger run is allowed
-    /// @return whether the filter accepted any of the records
-    boolean add(Unread unread, List<Run> runs, long maxBytes) {
-        Origin origin = unread.origin();
-        long last = runs.getLast().end().number();
-        List<StoredRecord> records = runs.stream()
-                .flatMap(run -> RecordCodec.readableRecords(run).stream())
-                .filter(record -> record.number() > unread.after())
-                .filter(filter)
-                .toList();
-        remove(origin);
-        if (records.isEmpty()) {
-            position.advance(origin, last);
-            return false;
+    void add(Unread unread, List<Run> runs, long maxBytes) {
+        Head head = new Head(unread.origin(), unread.after(), runs);
+        remove(head.origin);
+        heads.put(head.origin, head);
+        bytes += head.bytes;
+        while (bytes > maxBytes && latest().bytes < bytes) {
+            unload(latest());
         }
-        long cost = runs.stream().mapToLong(Run::cost).sum();
-        heads.put(origin, new Head(origin, unread.after(), last, records, cost));
-        bytes += cost;
-        Head latest = latest();
-        while (bytes > maxBytes && latest.bytes < bytes) {
-            unload(latest);
-            latest = latest();
-        }
-        return true;
     }
 
     /// Removes records from memory until the limit is met, even if none remain. Called before the reader
@@ -179,7 +152,7 @@ final class RecordMerger {
     private void unload(Head head) {
         bytes -= head.bytes;
         head.bytes = 0;
-        head.records.clear();
+        head.runs.clear();
     }
 
     /// Discards the records of this origin that are in memory. They are read again when they are needed.

@@ -3,16 +3,16 @@ package dev.rumor.host;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.log.Run;
 import dev.rumor.storage.Store;
 import dev.rumor.wire.CursorCodec;
 import dev.rumor.wire.MalformedException;
 import dev.rumor.wire.RecordCodec;
 import dev.rumor.wire.StoredRecord;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -39,7 +39,7 @@ public final class Subscriptions {
     private final ScheduledExecutorService loop;
     private final Executor runOnLoop;
     private final ReadableLogs logs = new ReadableLogs();
-    private final Set<LogReader> readers = new LinkedHashSet<>();
+    private final List<LogReader> readers = new CopyOnWriteArrayList<>();
     private boolean notificationScheduled;
     private boolean heartbeatScheduled;
     private boolean closed;
@@ -113,17 +113,25 @@ public final class Subscriptions {
         }
     }
 
+    public void runAppended(Run run) {
+        logs.setAppended(run);
+    }
+
     /// Notifies readers that these records are available, or that they are lost.
     public void recordsDelivered(Effect.Deliver effect) {
         Origin origin = effect.origin();
         logs.delivered(effect);
-        long begin = logs.availableAfter(origin, 0);
-        readers.stream().filter(LogReader::follows).forEach(each -> each.extend(origin, begin, effect.upTo()));
+        Run run = logs.appended(origin, effect.after(), effect.upTo());
+        for (LogReader reader : readers) {
+            if (reader.follows() && (run == null || !reader.offer(run))) {
+                reader.extend(origin, logs.availableAfter(origin, 0), effect.upTo());
+            }
+        }
         if (!notificationScheduled && !readers.isEmpty()) {
             notificationScheduled = true;
             loop.execute(() -> {
                 notificationScheduled = false;
-                List.copyOf(readers).forEach(LogReader::continueReading);
+                readers.forEach(LogReader::continueReading);
             });
         }
     }
@@ -148,7 +156,7 @@ public final class Subscriptions {
             loop.schedule(
                     () -> {
                         heartbeatScheduled = false;
-                        List.copyOf(readers).forEach(LogReader::sendHeartbeatIfDue);
+                        readers.forEach(LogReader::sendHeartbeatIfDue);
                         scheduleHeartbeat();
                     },
                     LogReader.HEARTBEAT_INTERVAL.toMillis() / 2,
@@ -158,7 +166,7 @@ public final class Subscriptions {
 
     public void close() {
         closed = true;
-        List.copyOf(readers).forEach(LogReader::close);
+        readers.forEach(LogReader::close);
     }
 
     // --- for the readers

@@ -2,9 +2,11 @@ package dev.rumor.node;
 
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.ReadEvent;
+import dev.rumor.client.ReceivedRecord;
+import dev.rumor.client.RecordRange;
+import dev.rumor.client.protocol.RecordBatch;
 import dev.rumor.host.KeyWatcher;
 import dev.rumor.host.LogReader;
-import java.util.Iterator;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -21,9 +23,9 @@ import java.util.function.Consumer;
 /// handler.
 public final class ListenerSubscription implements AutoCloseable {
 
-    /// Requests the next batch: some events, and whether they are the last ones.
-    private interface Source<E> {
-        void next(BiConsumer<Iterator<E>, Boolean> callback);
+    /// Requests the next batch: a task that passes it to the listener, and whether it is the last one.
+    private interface Source {
+        void next(BiConsumer<Runnable, Boolean> callback);
     }
 
     private record Batch(Runnable deliver, Runnable requestNext) {}
@@ -42,25 +44,46 @@ public final class ListenerSubscription implements AutoCloseable {
 
     static ListenerSubscription start(LogReader reader, Consumer<ReadEvent> listener) {
         ListenerSubscription subscription = new ListenerSubscription(reader);
-        reader.disableHeartbeats();
-        subscription.requestBatch(
-                callback -> reader.next(batch -> callback.accept(batch.events().iterator(), batch.isLast())), listener);
+        subscription.follow(reader, batch -> batch.events().forEach(subscription.untilClosed(listener)));
+        return subscription;
+    }
+
+    /// Computes no cursors, which cost more than the records.
+    static ListenerSubscription start(LogReader reader, Consumer<ReceivedRecord> listener, Consumer<RecordRange> gaps) {
+        ListenerSubscription subscription = new ListenerSubscription(reader);
+        reader.disableCursors();
+        subscription.follow(reader, batch -> {
+            batch.records().forEach(subscription.untilClosed(listener));
+            batch.gap().ifPresent(gaps);
+        });
         return subscription;
     }
 
     static ListenerSubscription start(KeyWatcher watcher, Consumer<KeyEvent> listener) {
         ListenerSubscription subscription = new ListenerSubscription(watcher);
         watcher.disableHeartbeats();
-        subscription.requestBatch(
-                callback -> watcher.next(batch -> callback.accept(batch.events().iterator(), batch.isLast())),
-                listener);
+        subscription.requestBatch(callback -> watcher.next(batch ->
+                callback.accept(() -> batch.events().forEach(subscription.untilClosed(listener)), batch.isLast())));
         return subscription;
     }
 
-    private <E> void requestBatch(Source<E> source, Consumer<E> listener) {
-        source.next((events, isLast) -> received(new Batch(() -> deliver(events, listener), () -> {
+    private void follow(LogReader log, Consumer<RecordBatch> listener) {
+        log.disableHeartbeats();
+        requestBatch(callback -> log.next(batch -> callback.accept(() -> listener.accept(batch), batch.isLast())));
+    }
+
+    private <E> Consumer<E> untilClosed(Consumer<E> listener) {
+        return event -> {
+            if (!closed) {
+                listener.accept(event);
+            }
+        };
+    }
+
+    private void requestBatch(Source source) {
+        source.next((deliver, isLast) -> received(new Batch(deliver, () -> {
             if (!closed && !isLast) {
-                requestBatch(source, listener);
+                requestBatch(source);
             }
         })));
     }
@@ -76,19 +99,17 @@ public final class ListenerSubscription implements AutoCloseable {
     }
 
     private void deliverBatches() {
-        batches.remove().deliver.run();
+        deliver(batches.remove());
         while (unfinished.decrementAndGet() > 0) {
             Batch next = batches.remove();
             next.requestNext.run();
-            next.deliver.run();
+            deliver(next);
         }
     }
 
-    private <E> void deliver(Iterator<E> events, Consumer<E> listener) {
+    private void deliver(Batch batch) {
         try {
-            while (!closed && events.hasNext()) {
-                listener.accept(events.next());
-            }
+            batch.deliver.run();
         } catch (RuntimeException | Error thrown) {
             close();
             throw thrown;

@@ -11,6 +11,7 @@ import dev.rumor.client.ReadOptions;
 import dev.rumor.client.Receipts;
 import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
+import dev.rumor.client.RecordRange;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.Status;
 import dev.rumor.client.Wait;
@@ -22,6 +23,7 @@ import dev.rumor.host.KeyValues;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.host.ProtocolNode;
 import dev.rumor.host.RunningNode;
+import dev.rumor.host.Subscriptions;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.log.Run;
@@ -291,14 +293,10 @@ public final class Rumor implements AutoCloseable {
     /// If the consumer throws an exception, the subscription ends, and the exception goes to the uncaught
     /// exception handler.
     public ListenerSubscription subscribe(Consumer<ReceivedRecord> consumer) {
-        return subscribe(ReadOptions.now(), event -> {
-            switch (event) {
-                case ReadEvent.Received(ReceivedRecord record, String cursor) -> consumer.accept(record);
-                case ReadEvent.Gap gap ->
-                    log.warn(
-                            "a subscriber missed records that were deleted before it received them: {}", gap.records());
-            }
-        });
+        Consumer<RecordRange> gaps =
+                gap -> log.warn("a subscriber missed records that were deleted before it received them: {}", gap);
+        return await(host.openReader(Subscriptions.FROM_NOW, Optional.empty(), Long.MAX_VALUE, true)
+                .thenApply(reader -> ListenerSubscription.start(reader, consumer, gaps)));
     }
 
     /// Calls the listener for each record and gap. The options can contain a cursor from any node of the

@@ -6,6 +6,7 @@ import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +15,7 @@ import java.util.TreeMap;
 /// Finds the runs of all origins. Some runs are also in memory.
 final class LogIndex {
 
-    private final TreeMap<Origin, OriginIndex> logs = new TreeMap<>();
+    private final Map<Origin, OriginIndex> logs = new HashMap<>();
 
     /// The runs in memory, by their end. Two nodes that write the same content in the same millisecond have runs
     /// with the same end.
@@ -29,8 +30,9 @@ final class LogIndex {
         return logs.computeIfAbsent(origin, any -> new OriginIndex(Position.START));
     }
 
+    /// Ordered by origin.
     Map<Origin, OriginIndex> logs() {
-        return logs;
+        return Collections.unmodifiableMap(new TreeMap<>(logs));
     }
 
     // --- changes
@@ -102,7 +104,7 @@ final class LogIndex {
 
     List<Store.LogRange> ranges() {
         List<Store.LogRange> ranges = new ArrayList<>(logs.size());
-        logs.forEach((origin, log) -> ranges.add(
+        logs().forEach((origin, log) -> ranges.add(
                 new Store.LogRange(origin, log.begin().number(), log.end().number())));
         return ranges;
     }

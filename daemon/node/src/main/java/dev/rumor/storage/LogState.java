@@ -156,7 +156,9 @@ final class LogState {
     /// Removes trimmed records from the index, and adds gaps for missing ones. The index can contain more
     /// records than the state if the disk could not read them at the last start.
     void correct(LogIndex index) {
-        index.logs().keySet().retainAll(logs.keySet());
+        index.logs().keySet().stream()
+                .filter(origin -> !logs.containsKey(origin))
+                .forEach(index::forget);
         logs.forEach((of, log) -> {
             OriginIndex found = index.getOrCreate(of);
             found.setRange(log.begin, log.end);

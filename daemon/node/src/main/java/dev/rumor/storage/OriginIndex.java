@@ -48,7 +48,7 @@ final class OriginIndex {
 
     /// Adds a run to the end, or replaces records that are damaged. Runs that were trimmed are ignored.
     void add(Run run, long location) {
-        if (isContradictedBy(run)) {
+        if (!run.previous().equals(end) && isContradictedBy(run)) {
             splitOff(run.previous());
         }
         replace(run.previous(), run.end(), location, run.count());
@@ -103,9 +103,12 @@ final class OriginIndex {
     /// Adds a run or gap after the extent that ends at `after`, or at the begin of the log.
     private void addRow(Position after, Position upTo, long location, int records) {
         Map.Entry<Long, Extent> before = extents.lowerEntry(after.number());
-        Extent extent = before == null || before.getValue().isFull() ? new Extent(after) : before.getValue();
+        boolean isNew = before == null || before.getValue().isFull();
+        Extent extent = isNew ? new Extent(after) : before.getValue();
         extent.add(upTo, location, records);
-        extents.putIfAbsent(extent.start(0).number(), extent);
+        if (isNew) {
+            extents.putIfAbsent(after.number(), extent);
+        }
         end = upTo.number() > end.number() ? upTo : end;
     }
 

@@ -197,7 +197,8 @@ final class ConnectionLimits {
         }
 
         private void updateMemory(long newReceiveBufferBytes, long newUnsentBytes) {
-            if (!connections.contains(this)) {
+            if (newReceiveBufferBytes == receiveBufferBytes && newUnsentBytes == unsentBytes
+                    || !connections.contains(this)) {
                 return;
             }
             bufferedBytes += newReceiveBufferBytes + newUnsentBytes - receiveBufferBytes - unsentBytes;

@@ -464,8 +464,8 @@ public final class TcpHost {
             case Effect.Close close -> peers.close(close);
             case Effect.Connect connect -> peers.connect(connect);
             case Effect.Disconnect disconnect -> peers.disconnect(disconnect);
-            case Effect.Append append -> store.append(append.run());
-            case Effect.AppendOwn own -> store.append(signer.apply(RunCodec.encode(own)));
+            case Effect.Append append -> append(append.run());
+            case Effect.AppendOwn own -> append(signer.apply(RunCodec.encode(own)));
             case Effect.Skip skip -> {
                 store.skip(skip.origin(), skip.gap());
                 subscriptions.recordsSkipped(skip);
@@ -489,6 +489,11 @@ public final class TcpHost {
             case Effect.Complete complete -> requests.complete(complete);
             case Effect.ReceiveState _ -> {}
         }
+    }
+
+    private void append(Run run) {
+        store.append(run);
+        subscriptions.runAppended(run);
     }
 
     /// Reports the runs as sent as soon as they are in the send buffers. If a buffer is full, the node gets

@@ -86,6 +86,11 @@ public final class PeerCodec {
     /// @throws MalformedException if the frame violates `peer.proto`, or if a run has a wrong hash; no input
     ///     causes any other exception
     public static Message decode(ByteBuffer frame) throws MalformedException {
+        Message runs = RunsDecoder.decode(frame);
+        return runs != null ? runs : decodeProtobuf(frame);
+    }
+
+    static Message decodeProtobuf(ByteBuffer frame) throws MalformedException {
         return PeerDecoder.decode(ProtobufCodec.parse(frame, PeerFrame.parser(), LIMITS, PeerFrame.getDescriptor()));
     }
 }

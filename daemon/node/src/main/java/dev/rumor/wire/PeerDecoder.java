@@ -24,6 +24,7 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -46,6 +47,10 @@ final class PeerDecoder {
     /// This time is in the year 37648.
     private static final long MAX_MILLIS = 1L << 50;
 
+    /// Stored runs share these objects, and maps find them without comparing names. Origins are immutable, so all
+    /// threads use the array without a lock.
+    private static final Origin[] RECENT_ORIGINS = new Origin[4_096];
+
     private final List<Origin> origins;
 
     /// Null before the first receipt of the message.
@@ -60,8 +65,18 @@ final class PeerDecoder {
     }
 
     private static Origin origin(dev.rumor.proto.peer.v2.Origin message) throws MalformedException {
-        MalformedException.check(message.getTag() >= 0, "a tag must be below 2^31", message.getTag());
-        return new Origin(checkName("a name", message.getName()), message.getTag());
+        return origin(message.getName(), message.getTag());
+    }
+
+    static Origin origin(String name, int tag) throws MalformedException {
+        int slot = Math.floorMod(tag, RECENT_ORIGINS.length);
+        Origin origin = RECENT_ORIGINS[slot];
+        if (origin == null || origin.tag() != tag || !origin.name().equals(name)) {
+            MalformedException.check(tag >= 0, "a tag must be below 2^31", tag);
+            origin = new Origin(checkName("a name", name), tag);
+            RECENT_ORIGINS[slot] = origin;
+        }
+        return origin;
     }
 
     private Message message(PeerFrame frame) throws MalformedException {
@@ -218,9 +233,12 @@ final class PeerDecoder {
     }
 
     private Run run(dev.rumor.proto.peer.v2.Run message) throws MalformedException {
-        checkRange("the size of a run", message.getBlock().size(), 0, MAX_RUN_BYTES);
-        Run run = RunCodec.decodeBlock(
-                origin(message.getOrigin()), message.getBlock().asReadOnlyByteBuffer());
+        return run(origin(message.getOrigin()), message.getBlock().asReadOnlyByteBuffer());
+    }
+
+    static Run run(Origin origin, ByteBuffer block) throws MalformedException {
+        checkRange("the size of a run", block.remaining(), 0, MAX_RUN_BYTES);
+        Run run = RunCodec.decodeBlock(origin, block);
         if (!RunCodec.verify(run)) {
             throw new MalformedException("the run " + run + " has a wrong hash");
         }

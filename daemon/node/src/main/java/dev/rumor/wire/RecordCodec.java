@@ -83,17 +83,10 @@ public final class RecordCodec {
     /// [StoredRecord#DATA].
     public static List<StoredRecord> readableRecords(Run run) {
         List<StoredRecord> records = new ArrayList<>(run.count());
-        int offset = 0;
-        for (int k = 0; k < run.count(); k++) {
-            try {
-                StoredRecord record = decode(run, k, offset);
-                if (record.kind() == StoredRecord.DATA) {
-                    records.add(record);
-                }
-            } catch (MalformedException invalid) {
-                // An error of one origin must not end the subscriptions of its readers.
-            }
-            offset += run.length(k);
+        RecordScanner each = new RecordScanner(run);
+        while (each.moveAfter(0)) {
+            records.add(new StoredRecord(
+                    run.origin(), each.number(), each.clock(), StoredRecord.DATA, each.topic(), each.copyPayload()));
         }
         return records;
     }
@@ -124,7 +117,7 @@ public final class RecordCodec {
     }
 
     /// @param offset the start of the record in the bytes of the run
-    private static StoredRecord decode(Run run, int k, int offset) throws MalformedException {
+    static StoredRecord decode(Run run, int k, int offset) throws MalformedException {
         long number = run.first() + k;
         try {
             Record record = ProtobufCodec.parse(

@@ -169,7 +169,7 @@ public final class RunCodec {
         target.put((byte) rest);
     }
 
-    private static long getVarint(ByteBuffer source) throws MalformedException {
+    static long getVarint(ByteBuffer source) throws MalformedException {
         long value = 0;
         for (int shift = 0; shift < Long.SIZE; shift += 7) {
             byte next = source.get();

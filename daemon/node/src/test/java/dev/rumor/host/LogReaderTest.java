@@ -108,9 +108,9 @@ class LogReaderTest {
     @Test
     void aReaderCanContinueInTheMiddleOfARun() throws MalformedException {
         appendRun(origin("n1"), 1, 12, Collections.nCopies(3, RecordCodec.encode("", new byte[1])));
-        append("n2", 11);
+        append("n2", 13);
         String cursor = readAll("start", Optional.empty(), 1).getLast().cursor();
-        assertThat(readIds(cursor)).containsExactly("n1/2", "n2/1", "n1/3");
+        assertThat(readIds(cursor)).containsExactly("n1/2", "n1/3", "n2/1");
     }
 
     // --- gaps
@@ -167,7 +167,7 @@ class LogReaderTest {
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
     void aReaderThatStopsAnywhereContinuesInTheSameOrder(long seed) throws MalformedException {
         SplittableRandom random = new SplittableRandom(seed);
-        List<StoredRecord> all = appendRandomRuns(random);
+        List<Run> all = appendRandomRuns(random);
         for (Optional<String> topic : List.of(Optional.<String>empty(), Optional.of("odd"))) {
             List<String> expected = merged(all, topic);
             List<String> read = new ArrayList<>();
@@ -183,9 +183,17 @@ class LogReaderTest {
         }
     }
 
+    @Test
+    void aFollowingReaderGetsAllRecordsOfItsTopicEvenIfARunExceedsABatch() throws MalformedException {
+        List<Read> read = new ArrayList<>();
+        collect(subscriptions.open("now", Optional.of("odd"), ALL, true), read, new AtomicBoolean());
+        List<Run> all = appendRandomRuns(new SplittableRandom(1));
+        assertThat(read).extracting(Read::id).containsExactlyInAnyOrderElementsOf(merged(all, Optional.of("odd")));
+    }
+
     /// Appends runs of many origins. Some of them exceed the memory limit of a reader.
-    private List<StoredRecord> appendRandomRuns(SplittableRandom random) {
-        List<StoredRecord> all = new ArrayList<>();
+    private List<Run> appendRandomRuns(SplittableRandom random) {
+        List<Run> all = new ArrayList<>();
         long clock = 1;
         for (int k = 0; k < 150; k++) {
             Origin origin = origin("n" + random.nextInt(12));
@@ -197,25 +205,24 @@ class LogReaderTest {
             clock += random.nextInt(4);
             // Numbers between two runs can be unused.
             long first = end(origin).number() + 1 + random.nextInt(3);
-            all.addAll(appendRun(origin, first, clock + records.size(), records));
+            all.add(appendRun(origin, first, clock + records.size(), records));
         }
         return all;
     }
 
-    /// Computes the expected order: the lowest clock among the next records of all origins.
-    private static List<String> merged(List<StoredRecord> records, Optional<String> topic) {
-        TreeMap<Origin, List<StoredRecord>> origins = new TreeMap<>();
-        records.stream()
-                .filter(each -> topic.map(each.topic()::equals).orElse(true))
-                .sorted(Comparator.comparing(StoredRecord::number))
-                .forEach(each -> origins.computeIfAbsent(each.origin(), any -> new ArrayList<>())
-                        .add(each));
+    /// Computes the expected order: the lowest clock among the next runs of all origins.
+    private static List<String> merged(List<Run> runs, Optional<String> topic) {
+        TreeMap<Origin, List<Run>> origins = new TreeMap<>();
+        runs.forEach(each ->
+                origins.computeIfAbsent(each.origin(), any -> new ArrayList<>()).add(each));
         List<String> merged = new ArrayList<>();
         while (!origins.isEmpty()) {
-            List<StoredRecord> first = origins.values().stream()
+            List<Run> first = origins.values().stream()
                     .min(Comparator.comparing(each -> each.getFirst().clock()))
                     .orElseThrow();
-            merged.add(id(first.removeFirst()));
+            RecordCodec.readableRecords(first.removeFirst()).stream()
+                    .filter(each -> topic.map(each.topic()::equals).orElse(true))
+                    .forEach(each -> merged.add(id(each)));
             origins.values().removeIf(List::isEmpty);
         }
         return merged;
@@ -240,12 +247,13 @@ class LogReaderTest {
     }
 
     /// @param clock the clock of the last record
-    private List<StoredRecord> appendRun(Origin origin, long first, long clock, List<byte[]> records) {
+    private Run appendRun(Origin origin, long first, long clock, List<byte[]> records) {
         Run run = RunCodec.encode(
                 new Effect.AppendOwn(origin, end(origin), first, clock, List.of(new Run.Draft(records))));
         store.append(run);
+        subscriptions.runAppended(run);
         deliver(origin, run.end());
-        return RecordCodec.readableRecords(run);
+        return run;
     }
 
     private void deliver(Origin origin, Position end) {

@@ -1,6 +1,7 @@
 package dev.rumor.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -20,8 +21,10 @@ import dev.rumor.proto.peer.v2.Record;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.List;
 
 /// Decodes bytes, encodes the result, and decodes it again. Both results must be equal. For invalid bytes, the
 /// decoder must report an error.
@@ -31,6 +34,10 @@ public final class RoundTrip {
 
     public static Message checkPeerFrame(ByteBuffer frame) throws MalformedException {
         Message message = PeerCodec.decode(frame);
+        if (message instanceof Message.Runs) {
+            assertThatCode(() -> assertThat(PeerCodec.decodeProtobuf(frame)).isEqualTo(message))
+                    .doesNotThrowAnyException();
+        }
         byte[] encoded = PeerCodec.encode(message);
         Message decodedAgain = PeerCodec.decode(content(encoded));
         if (!decodedAgain.equals(message) || !Arrays.equals(PeerCodec.encode(decodedAgain), encoded)) {
@@ -56,16 +63,21 @@ public final class RoundTrip {
     /// Checks that [RecordCodec#readableRecords] returns the same records as decoding them one by one.
     public static void checkRun(Run run) {
         assertThat(RunCodec.verify(run)).isTrue();
-        int readable = 0;
+        List<StoredRecord> readable = new ArrayList<>();
         for (int k = 0; k < run.count(); k++) {
             try {
                 StoredRecord record = RecordCodec.decode(run, k);
-                readable += record.kind() == StoredRecord.DATA ? 1 : 0;
+                if (record.kind() == StoredRecord.DATA) {
+                    readable.add(record);
+                }
             } catch (MalformedException invalid) {
                 assertThat(invalid.getMessage()).isNotBlank();
             }
         }
-        assertThat(RecordCodec.readableRecords(run)).hasSize(readable);
+        assertThat(RecordCodec.readableRecords(run)).zipSatisfy(readable, (scanned, decoded) -> {
+            assertThat(scanned).hasToString(decoded.toString());
+            assertThat(scanned.payload()).isEqualTo(decoded.payload());
+        });
     }
 
     static ByteBuffer content(byte[] frame) {

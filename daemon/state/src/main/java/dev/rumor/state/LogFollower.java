@@ -47,6 +47,17 @@ final class LogFollower {
         readNext(origin, log);
     }
 
+    /// Skips records without changes if the map has applied all records before them, and returns whether it did.
+    boolean skip(Origin origin, long after, long upTo) {
+        Log log = logs.get(origin);
+        if (log == null || log.available != after || map.applied(origin) != after) {
+            return false;
+        }
+        log.available = upTo;
+        map.skip(origin, upTo);
+        return true;
+    }
+
     /// Continues to read all logs, and tries again to read damaged records.
     void readNext() {
         new TreeMap<>(logs).forEach(this::readNext);

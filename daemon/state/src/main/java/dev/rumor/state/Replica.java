@@ -183,6 +183,13 @@ public final class Replica {
         return true;
     }
 
+    /// Replaces [#effectPerformed] if the host knows that these records do not change the map.
+    ///
+    /// @return false if the replica waits for other records, so that the host has to call [#effectPerformed]
+    public boolean skip(Effect.Deliver deliver) {
+        return isReady() && !verifier.isWaiting() && follower.skip(deliver.origin(), deliver.after(), deliver.upTo());
+    }
+
     private void start(Event.Started started) {
         previous = started.origin().orElse(null);
         started.entries().forEach(this::changeMembers);
