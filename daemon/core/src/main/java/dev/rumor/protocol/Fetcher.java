@@ -257,7 +257,9 @@ final class Fetcher {
     /// it cannot divide its log any more, and all members have to skip to the same position.
     private boolean isMoved(Message.Unavailable answer) {
         Request request = requests.get(new Key(answer.origin(), false));
-        if (request != null && request.wasRefused && request.knownBranches == membership.branches().size()
+        if (request != null
+                && request.wasRefused
+                && request.knownBranches == membership.branches().size()
                 && !logs.isFirstOfBranch(answer.origin(), answer.next())) {
             return false; // the peer has received all branches before the second request
         }
@@ -388,7 +390,7 @@ final class Fetcher {
         }
         if (!isTrimmed && !request.wasRefused) {
             request.wasRefused = true;
-request.knownBranches = membership.branches().size();
+            request.knownBranches = membership.branches().size();
             request.refusals.clear();
             return;
         }

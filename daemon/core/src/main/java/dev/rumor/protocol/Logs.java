@@ -202,6 +202,11 @@ final class Logs {
         return bytes < (isCommitted ? 3 : 2) * settings.retention().maxBytes();
     }
 
+    /// Whether the logs use more than half of the space between the two limits.
+    boolean isAlmostFull() {
+        return bytes > settings.retention().bytes() / 2 + settings.retention().maxBytes() / 2;
+    }
+
     /// The size of all runs that the store has written since the start, including trimmed ones.
     long writtenBytes() {
         return writtenBytes;
@@ -360,7 +365,8 @@ final class Logs {
 
     /// The records can move on to the branches of the target, which have the same name.
     private boolean isReserved(Origin origin) {
-        return !reserved.isEmpty() && reserved.stream().anyMatch(each -> each.name().equals(origin.name()));
+        return !reserved.isEmpty()
+                && reserved.stream().anyMatch(each -> each.name().equals(origin.name()));
     }
 
     /// Moves the records of one continuation to another origin. Returns their new log, or null if this node does

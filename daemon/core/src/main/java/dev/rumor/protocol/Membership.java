@@ -95,6 +95,11 @@ final class Membership {
     void load(List<Entry> entries) {
         members.ensureCapacity(entries.size());
         entries.forEach(this::put);
+        if (hasRemovals()) {
+            entries.stream()
+                    .filter(entry -> entry instanceof Member && removals.containsKey(entry.origin()))
+                    .forEach(entry -> context.add(new Effect.DeleteEntry(entry)));
+        }
         activeSince.clear();
     }
 
@@ -110,6 +115,15 @@ final class Membership {
     ///
     /// @param isForwarded whether to send it to all peers if it contains something new
     void merge(Entry entry, boolean isForwarded) {
+        Member removed = entry instanceof Removal ? get(entry.origin()) : null;
+        mergeAndSave(entry, isForwarded);
+        if (removed != null) {
+            // In the opposite order, a crash could leave a log whose origin has no entry at all.
+            context.add(new Effect.DeleteEntry(removed));
+        }
+    }
+
+    private void mergeAndSave(Entry entry, boolean isForwarded) {
         long before = hash;
         Entry merged = put(entry);
         if (merged == null) {
@@ -246,7 +260,6 @@ final class Membership {
             listVersion++;
             hash -= member.contentHash();
             countActive(member, null);
-            context.add(new Effect.DeleteEntry(member));
         }
         Absence absence = absences.get(removal.origin());
         if (absence != null) {

@@ -17,6 +17,9 @@ final class MessageVerifier implements Verifier {
     /// See [#canCount].
     private static final int MAX_EARLY_LOGS = 1_000;
 
+    /// Limits the time for the signatures of one invalid message.
+    private static final int MAX_INVALID_RUNS = 100;
+
     private final Context context;
     private final Directory directory;
     private final Membership membership;
@@ -114,15 +117,24 @@ final class MessageVerifier implements Verifier {
         return isFormer;
     }
 
-    /// Stops at the first invalid run, so that a message costs at most one failed verification.
+    /// If the first runs are invalid, the peer cannot provide these records. Their origin may have sent them to
+    /// all members with a wrong signature. This node then reports a gap, and does not wait for them forever.
     private Message verify(Link link, Message.Runs message) {
         List<Run> runs = message.runs();
-        for (int k = 0; k < runs.size(); k++) {
-            if (!isAuthentic(link, runs.get(k))) {
-                return new Message.Runs(message.delivery(), runs.subList(0, k));
-            }
+        List<Run> valid = runs.stream().takeWhile(run -> isAuthentic(link, run)).toList();
+        if (!valid.isEmpty() || runs.isEmpty()) {
+            return new Message.Runs(message.delivery(), valid);
         }
-        return message;
+        Run first = runs.getFirst();
+        if (directory.isOwn(first.origin()) || membership.writerOf(first.origin()) == null) {
+            return null;
+        }
+        Run last = runs.stream()
+                .skip(1)
+                .limit(MAX_INVALID_RUNS)
+                .takeWhile(run -> run.origin().equals(first.origin()) && !isAuthentic(link, run))
+                .reduce(first, (earlier, later) -> later);
+        return new Message.Unavailable(first.origin(), first.previous(), last.end(), false);
     }
 
     private boolean isAuthentic(Link link, Run run) {

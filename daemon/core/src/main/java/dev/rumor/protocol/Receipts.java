@@ -131,8 +131,9 @@ final class Receipts {
     private long bytesAtSend;
     private long bytesAtAnnouncement;
 
-    /// Whether the next announcement contains records that all members have stored. A majority is not announced
-    /// early: members with full logs would trim the records while a slower member still fetches them.
+    /// Whether the next announcement contains records that all members have stored. A majority is announced early
+    /// only if the log is almost full, because members trim such records while a slower member still fetches
+    /// them.
     private boolean hasCompleteCommit;
 
     /// The logs whose commits the origin has to know immediately, because its clients wait for them.
@@ -396,7 +397,9 @@ final class Receipts {
         if (!unsent.isEmpty() && logs.hasGrownSince(bytesAtSend)) {
             schedule(true);
         }
-        if (hasCompleteCommit && logs.hasGrownSince(bytesAtAnnouncement)) {
+        if (!unannounced.isEmpty()
+                && (hasCompleteCommit || logs.isAlmostFull())
+                && logs.hasGrownSince(bytesAtAnnouncement)) {
             announceAt = Math.min(announceAt, context.now() + URGENT_NANOS);
         }
     }

@@ -9,6 +9,7 @@ import dev.rumor.protocol.cluster.Entry;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.cluster.Proof;
 import dev.rumor.protocol.cluster.Removal;
+import dev.rumor.protocol.log.Gap;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
@@ -34,12 +35,12 @@ class CompromisedMemberTest {
 
     @BeforeEach
     void startWithSecret() {
-        start(false);
+        start(false, TRIM_AT_ONCE);
     }
 
-    private void start(boolean hasAuthority) {
+    private void start(boolean hasAuthority, Settings.Retention retention) {
         victim = TestHost.secured(
-                TestHost.settings("victim").withRetention(TRIM_AT_ONCE), new TestSignatures("victim", hasAuthority));
+                TestHost.settings("victim").withRetention(retention), new TestSignatures("victim", hasAuthority));
         attacker = TestHost.secured(TestHost.settings("attacker"), new TestSignatures("attacker", hasAuthority));
         stopped = TestHost.secured(TestHost.settings("stopped"), new TestSignatures("stopped", hasAuthority));
         TestHost.connect(LINK, attacker, victim);
@@ -185,6 +186,26 @@ class CompromisedMemberTest {
         assertThat(broadcast(victim).clock() >>> Run.CLOCK_COUNTER_BITS).isEqualTo(TestHost.WALL_MILLIS);
     }
 
+    @Test
+    void its_invalid_signatures_do_not_block_a_new_member_after_its_removal() {
+        start(false, Settings.Retention.DEFAULT);
+        Run unsigned = TestHost.run(attacker.origin(), Position.START, 10, 1, 5);
+        send(runs(unsigned));
+        attacker.disconnect(LINK);
+        for (TestHost each : List.of(attacker, stopped)) {
+            victim.handle(new Event.EvictRequested(
+                    1, each.origin().name(), true, TestSignatures.ADMIN + "evict test " + each.origin()));
+        }
+        TestHost joining = TestHost.secured(TestHost.settings("joining"), new TestSignatures("joining", false));
+        TestHost.connect(4, joining, victim);
+        TestHost.pass(Duration.ofSeconds(30), victim, joining);
+
+        assertThat(joining.effects(Effect.Append.class)).isEmpty();
+        assertThat(joining.effects(Effect.Skip.class))
+                .containsExactly(new Effect.Skip(unsigned.origin(), new Gap(Position.START, unsigned.end())));
+        assertThat(joining.node.status().isCaughtUp()).isTrue();
+    }
+
     // --- members
 
     @Test
@@ -240,7 +261,7 @@ class CompromisedMemberTest {
 
     @Test
     void it_cannot_add_members_without_a_certificate() {
-        start(true);
+        start(true, TRIM_AT_ONCE);
         assertRefused(Warn.Kind.UNCONFIRMED, entries(forgedMember(new Origin("invented", 1))));
         send(entries(forgedMember(new Origin("attacker", 1))));
         assertMembersAreUnchanged();

@@ -4,6 +4,8 @@ import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Node;
 import dev.rumor.protocol.Settings;
+import dev.rumor.protocol.Signatures;
+import dev.rumor.protocol.cluster.Proof;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
 import java.time.Duration;
@@ -36,8 +38,54 @@ public final class FuzzedNode {
     private long admissions;
     private long received;
 
+    /// Every second node uses security.
+    private boolean hasSecurity;
+
     public FuzzedNode() {
         restart();
+    }
+
+    /// Accepts most signatures, so that generated messages reach the checks that follow them.
+    private static final class LenientSignatures implements Signatures {
+        @Override
+        public String key() {
+            return "own";
+        }
+
+        @Override
+        public String admission() {
+            return "";
+        }
+
+        @Override
+        public Proof sign(String statement) {
+            return new Proof(key(), "", "");
+        }
+
+        @Override
+        public boolean isSigned(String statement, String signature, String key) {
+            return statement.hashCode() % 4 != 0;
+        }
+
+        @Override
+        public boolean isSigned(Run run, String key) {
+            return run.end().hash() % 4 != 0;
+        }
+
+        @Override
+        public boolean isSignedByAdmin(String statement, String signature) {
+            return isSigned(statement, signature, "");
+        }
+
+        @Override
+        public boolean hasAuthority() {
+            return false;
+        }
+
+        @Override
+        public boolean isAdmitted(String name, Proof proof) {
+            return true;
+        }
     }
 
     /// How often the node has accepted the peer. This happens repeatedly, because the node disconnects it after
@@ -68,7 +116,8 @@ public final class FuzzedNode {
         Settings.Retention retention = new Settings.Retention(4_000, 16_000, Duration.ZERO, Settings.WhenFull.MAJORITY);
         Settings settings =
                 Settings.of("n1", "rumor", List.of("n1:7400"), false, "0.1.0").withRetention(retention);
-        node = new Node(settings, new SplittableRandom(1));
+        hasSecurity = received / MAX_MESSAGES % 2 == 1;
+        node = new Node(settings, new SplittableRandom(1), hasSecurity ? new LenientSignatures() : null);
         alarm = Long.MAX_VALUE;
         events.clear();
         unknownLink = NONE;
@@ -90,6 +139,9 @@ public final class FuzzedNode {
 
     private long connect() {
         handle(new Event.Connected(++lastLink, false));
+        if (hasSecurity) {
+            handle(new Event.Authenticated(lastLink, "peer"));
+        }
         return lastLink;
     }
 

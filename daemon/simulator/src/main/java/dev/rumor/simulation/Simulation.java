@@ -239,7 +239,7 @@ public final class Simulation {
         hasSecurity = true;
     }
 
-    boolean hasSecurity() {
+    public boolean hasSecurity() {
         return hasSecurity;
     }
 }

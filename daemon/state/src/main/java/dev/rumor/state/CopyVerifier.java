@@ -1,6 +1,7 @@
 package dev.rumor.state;
 
 import dev.rumor.protocol.log.Origin;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
@@ -24,6 +25,8 @@ final class CopyVerifier {
 
     /// The only member that has the missing records of an origin.
     private final TreeMap<Origin, String> onlySources = new TreeMap<>();
+
+    private final List<Entry> lost = new ArrayList<>();
 
     private ReportedMap previous;
 
@@ -72,7 +75,44 @@ final class CopyVerifier {
         }
         waiting = agreement.isComplete() ? agreement : null;
         deadline = host.nanos() + AWAIT_NANOS;
-        return map.write(agreement.accepted());
+        List<StateEvent> events = map.write(agreement.accepted());
+        agreement.unshared().stream()
+                .filter(entry -> isLost(entry.version().id(), first, second))
+                .forEach(lost::add);
+        return events;
+    }
+
+    /// Whether the other members cannot get this record from a log any more. If its origin does not exist any
+    /// more, one of them can still be waiting for a confirmation of the record.
+    private boolean isLost(RecordId id, ReportedMap first, ReportedMap second) {
+        boolean isPassedByFirst = first.progress().includes(id);
+        boolean isPassedBySecond = second.progress().includes(id);
+        if (isPassedByFirst && isPassedBySecond) {
+            return true;
+        }
+        return (isPassedByFirst || isPassedBySecond || id.number() > follower.available(id.origin()))
+                && host.status().members().stream()
+                        .noneMatch(each -> each.member().origin().equals(id.origin()));
+    }
+
+    /// The writes that only this map contains, because their records are lost on all disks. The other members do
+    /// not believe a single map, so this node has to repeat the writes under its own name.
+    List<Draft> takeLostWrites() {
+        List<Draft> drafts = lost.stream()
+                .filter(entry -> isCurrent(entry) && !entry.lifetime().isWhileUp())
+                .map(entry -> entry.isTombstone()
+                        ? Draft.delete(entry.key())
+                        : Draft.put(entry.key(), entry.value()).with(entry.lifetime()))
+                .toList();
+        lost.clear();
+        return drafts;
+    }
+
+    private boolean isCurrent(Entry entry) {
+        Entry current = map.find(entry.key());
+        return current != null
+                && current.version().equals(entry.version())
+                && current.isTombstone() == entry.isTombstone();
     }
 
     /// Advances the map if the awaited records have arrived, and returns whether it did.

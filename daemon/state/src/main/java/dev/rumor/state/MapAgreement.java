@@ -21,6 +21,7 @@ final class MapAgreement {
     private final MapProgress ownProgress;
     private final MapProgress progress;
     private final List<Entry> accepted = new ArrayList<>();
+    private final List<Entry> unshared = new ArrayList<>();
 
     /// The last record of each origin that only one member has reported.
     private final TreeMap<Origin, Long> awaited = new TreeMap<>();
@@ -67,6 +68,10 @@ final class MapAgreement {
 
     /// Each entry is null if its map lacks the key.
     private void compare(Entry own, Entry ofFirst, Entry ofSecond) {
+        boolean isKnown = ofFirst != null || ofSecond != null;
+        if (isNewer(own, ofFirst) && isNewer(own, ofSecond) && (isKnown || !own.isTombstone())) {
+            unshared.add(own);
+        }
         if (ofFirst == null && (ofSecond == null || hasTrustedDeletions)) {
             if (own != null && progress.includes(own.version().id())) {
                 accepted.add(own.toTombstone());
@@ -133,6 +138,11 @@ final class MapAgreement {
 
     List<Entry> accepted() {
         return accepted;
+    }
+
+    /// The entries of this node that are newer than those of both members.
+    List<Entry> unshared() {
+        return unshared;
     }
 
     MapProgress progress() {

@@ -338,6 +338,12 @@ public final class Replica {
             host.warn("ignored an invalid message about the keys: " + e.getMessage());
         }
         publish(events);
+        List<Draft> lost = verifier.takeLostWrites();
+        if (isReady() && !lost.isEmpty()) {
+            host.warn("repeating " + lost.size()
+                    + " changes of keys, because their records are lost and other members lack them");
+            repeat(lost);
+        }
         proceed();
     }
 
@@ -485,13 +491,17 @@ public final class Replica {
         if (returned.isComplete()) {
             List<Draft> drafts = writes.repeat(returned.records());
             returned = null;
-            for (Draft draft : drafts) {
-                if (prepare(List.of(draft)) instanceof Preparation.Ready(StateRecord record)) {
-                    host.append(record);
-                }
-            }
+            repeat(drafts);
         } else {
             returned.readNext();
+        }
+    }
+
+    private void repeat(List<Draft> drafts) {
+        for (Draft draft : drafts) {
+            if (prepare(List.of(draft)) instanceof Preparation.Ready(StateRecord record)) {
+                host.append(record);
+            }
         }
     }
 }

@@ -27,6 +27,7 @@ class CopyVerifierTest {
     private final Replica replica = new Replica(new Host(), victim.map, TestNode.LIMITS, Duration.ofSeconds(30));
     private final ArrayDeque<Effect> answers = new ArrayDeque<>();
     private final List<String> refusals = new ArrayList<>();
+    private final List<String> repeated = new ArrayList<>();
     private boolean isNew;
     private long nanos;
 
@@ -75,7 +76,9 @@ class CopyVerifierTest {
         }
 
         @Override
-        public void append(StateRecord record) {}
+        public void append(StateRecord record) {
+            record.changes().forEach(change -> repeated.add(change.key()));
+        }
 
         @Override
         public void post(Event event) {}
@@ -165,6 +168,7 @@ class CopyVerifierTest {
         victim.receive(writer.put("later", "true"));
         assertThat(victim.values()).containsExactly("key=true", "later=true");
         assertThat(refusals).isNotEmpty();
+        assertThat(repeated).isEmpty();
     }
 
     @Test
@@ -207,5 +211,16 @@ class CopyVerifierTest {
         connect(attacker);
         runSeconds(100);
         assertThat(victim.values()).isEmpty();
+    }
+
+    @Test
+    void theOnlyMemberThatHasAWriteRepeatsIt() {
+        attacker.receiveAll(writer);
+        writer.put("key", "newer");
+        victim.receiveAll(writer);
+        Stream.of(honest, attacker).forEach(each -> each.map.skip(writer.origin, writer.map.applied(writer.origin)));
+        connect(honest, attacker);
+        runSeconds(1);
+        assertThat(repeated).containsExactly("key");
     }
 }

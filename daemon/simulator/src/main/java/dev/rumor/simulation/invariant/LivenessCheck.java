@@ -30,6 +30,9 @@ public final class LivenessCheck {
     /// dials every 2 s. The collector of the receipts queries members after 10 s.
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
+    /// With security, a full log cannot be trimmed while the map waits for a second copy of missing keys.
+    private static final Duration CONFIRMATION_TIME = Duration.ofSeconds(45);
+
     /// Before a node skips damaged records, it asks all members twice within this time.
     private static final Duration SKIP_TIME = Duration.ofSeconds(3);
 
@@ -72,7 +75,8 @@ public final class LivenessCheck {
         Settings.Retention retention = simulation.host(0).settings().retention();
         isBlockedByFullLogs =
                 retention.whenFull() != Settings.WhenFull.TRIM && uncommittedBytes() > retention.maxBytes();
-        limit = LIMIT.plus(SKIP_TIME.multipliedBy(countLostRuns()));
+        limit = LIMIT.plus(SKIP_TIME.multipliedBy(countLostRuns()))
+                .plus(simulation.hasSecurity() ? CONFIRMATION_TIME : Duration.ZERO);
     }
 
     /// The number of damaged runs of which no host has an intact copy.

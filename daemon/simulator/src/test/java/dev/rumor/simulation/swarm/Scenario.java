@@ -144,13 +144,12 @@ record Scenario(
         return faults;
     }
 
-    /// Whether the members verify each other. They need signed runs as proof that a directory was copied, and that
-    /// a key was changed. Scenarios that can destroy these proofs run without security, because an operator would
-    /// have to help (see docs/threat-model.md).
+    /// Whether the members verify each other. They need signed runs as proof that a directory was copied.
+    /// Scenarios that can destroy this proof run without security, because an operator would have to evict the
+    /// member (see docs/threat-model.md).
     boolean hasSecurity() {
         boolean canLoseRuns = faults.containsKey(Fault.CORRUPT_DISK) || !retention.equals(Settings.Retention.DEFAULT);
-        boolean canLoseProof =
-                canCopyDisks() ? canLoseRuns || usesKeys() : canLoseRuns && usesKeys() && canLoseRecords();
+        boolean canLoseProof = canCopyDisks() && canLoseRuns;
         return usesConnections && seed % 7 == 0 && !canLoseProof && !without.contains(Feature.SECURITY);
     }
 
