@@ -327,14 +327,19 @@ public final class Node implements Links.Listener, Routes.Listener {
     /// Passes on what the components have changed during this event.
     private void finish() {
         finishMembers();
-        finishRecords();
-        setAlarm();
+        if (!context.isStopped()) {
+            finishRecords();
+            setAlarm();
+        }
     }
 
     private void finishMembers() {
         if (membersVersion != membership.version()) {
             membersVersion = membership.version();
             presence.membersChanged();
+            if (context.isStopped()) {
+                return;
+            }
             long version = membership.versionOf(directory.origin());
             if (publishedVersion != version) {
                 publishedVersion = version;

@@ -30,6 +30,9 @@ final class Presence {
     /// its newest entry, and must not use the same version for another one.
     private static final int MAX_VERSION_STEP = 10_000;
 
+    /// The first replacements can be late messages of processes that have ended.
+    private static final int MAX_REPLACEMENTS = 3;
+
     private final Context context;
     private final Settings settings;
     private final RandomGenerator random;
@@ -44,6 +47,9 @@ final class Presence {
     private long nextCheck = Context.NEVER;
     private long joinedMillis;
     private boolean isLeaving;
+
+    /// How often another process with the key of this node has replaced its origin.
+    private int replacements;
 
     /// The newest entry that this node has published. Other members can have a newer one, if this node has lost
     /// it in a crash.
@@ -120,7 +126,7 @@ final class Presence {
         }
         Removal removal = membership.removal(directory.origin());
         if (removal != null && !isLeaving) {
-            directory.renew("was removed from the cluster");
+            removed(removal);
             return;
         }
         Member own = membership.get(directory.origin());
@@ -129,6 +135,18 @@ final class Presence {
             publish(own.isActive());
         }
         removeReplaced();
+    }
+
+    /// With security, no other member can stop this node if a copy of its directory runs too. Both processes
+    /// would replace each other forever, so the one that notices this first stops.
+    private void removed(Removal removal) {
+        boolean isReplaced = removal.reason() == Removal.Reason.REPLACED && membership.get(settings.name()) != null;
+        if (context.hasSecurity() && isReplaced && ++replacements >= MAX_REPLACEMENTS) {
+            context.stop(
+                    "another node has the name '" + settings.name() + "' and runs with a copy of this data directory");
+        } else {
+            directory.renew("was removed from the cluster");
+        }
     }
 
     /// Removes former directories of this node.

@@ -16,6 +16,11 @@ final class CopyVerifier {
     /// How long to wait for records that only one of two members has reported.
     private static final long AWAIT_NANOS = 3_000_000_000L;
 
+    private static final long LOST_NANOS = 20_000_000_000L;
+
+    /// A write that other members have lacked since this time.
+    private record Suspected(Entry entry, long since) {}
+
     private final Replica.Host host;
     private final StateMap map;
     private final LogFollower follower;
@@ -26,6 +31,7 @@ final class CopyVerifier {
     /// The only member that has the missing records of an origin.
     private final TreeMap<Origin, String> onlySources = new TreeMap<>();
 
+    private final TreeMap<String, Suspected> suspected = new TreeMap<>();
     private final List<Entry> lost = new ArrayList<>();
 
     private ReportedMap previous;
@@ -48,6 +54,8 @@ final class CopyVerifier {
 
     void received(ReportedMap reported, List<StateEvent> events) {
         answers.put(reported.member(), reported.progress());
+        suspected.values().removeIf(each -> !isCurrent(each.entry));
+        findWritesWithoutRecord(reported);
         needsAnotherMap = !reported.differingKeys().isEmpty();
         TreeSet<Origin> trusted = new TreeSet<>(onlySources.keySet());
         trusted.removeIf(origin -> !onlySources.remove(origin, reported.member()));
@@ -64,7 +72,7 @@ final class CopyVerifier {
     }
 
     private List<StateEvent> apply(ReportedMap first, ReportedMap second, Set<Origin> trusted) {
-        MapAgreement agreement = new MapAgreement(map, first, second, trusted);
+        MapAgreement agreement = new MapAgreement(map, first, second, trusted, follower::available);
         needsAnotherMap = agreement.disputedKey() != null;
         if (needsAnotherMap) {
             host.copyRefused(
@@ -76,29 +84,50 @@ final class CopyVerifier {
         waiting = agreement.isComplete() ? agreement : null;
         deadline = host.nanos() + AWAIT_NANOS;
         List<StateEvent> events = map.write(agreement.accepted());
-        agreement.unshared().stream()
-                .filter(entry -> isLost(entry.version().id(), first, second))
-                .forEach(lost::add);
+        findLostWrites(agreement.unshared(), first.progress(), second.progress());
         return events;
     }
 
-    /// Whether the other members cannot get this record from a log any more. If its origin does not exist any
-    /// more, one of them can still be waiting for a confirmation of the record.
-    private boolean isLost(RecordId id, ReportedMap first, ReportedMap second) {
-        boolean isPassedByFirst = first.progress().includes(id);
-        boolean isPassedBySecond = second.progress().includes(id);
-        if (isPassedByFirst && isPassedBySecond) {
-            return true;
+    /// If only one of the two members has skipped a write, that member may lie, and the other one may be slow.
+    /// The write then counts as lost only if they still lack it in a later comparison.
+    private void findLostWrites(List<Entry> unshared, MapProgress first, MapProgress second) {
+
+        for (Entry entry : unshared) {
+            RecordId id = entry.version().id();
+            if (first.includes(id) && second.includes(id)) {
+                lost.add(entry);
+            } else if (first.includes(id) || second.includes(id) || id.number() > follower.available(id.origin())) {
+                suspect(entry);
+            }
         }
-        return (isPassedByFirst || isPassedBySecond || id.number() > follower.available(id.origin()))
-                && host.status().members().stream()
-                        .noneMatch(each -> each.member().origin().equals(id.origin()));
+    }
+
+    /// A copied entry keeps its id when the record moves to a branch. Other members then wait for a record that
+    /// does not exist, and may not be able to answer.
+    private void findWritesWithoutRecord(ReportedMap reported) {
+        for (String key : reported.differingKeys()) {
+            Entry own = map.find(key);
+            if (MapAgreement.isNewer(own, reported.entries().get(key))) {
+                long last = follower.available(own.version().id().origin());
+                if (last > 0 && last < own.version().id().number()) {
+                    suspect(own);
+                }
+            }
+        }
+    }
+
+    private void suspect(Entry entry) {
+        long since = suspected.computeIfAbsent(entry.key(), any -> new Suspected(entry, host.nanos())).since;
+        if (host.nanos() - since >= LOST_NANOS) {
+            lost.add(entry);
+        }
     }
 
     /// The writes that only this map contains, because their records are lost on all disks. The other members do
     /// not believe a single map, so this node has to repeat the writes under its own name.
     List<Draft> takeLostWrites() {
         List<Draft> drafts = lost.stream()
+                .distinct()
                 .filter(entry -> isCurrent(entry) && !entry.lifetime().isWhileUp())
                 .map(entry -> entry.isTombstone()
                         ? Draft.delete(entry.key())
@@ -117,7 +146,7 @@ final class CopyVerifier {
 
     /// Advances the map if the awaited records have arrived, and returns whether it did.
     boolean tryAdvance() {
-        if (waiting != null && waiting.hasAwaitedRecords(follower::available)) {
+        if (waiting != null && waiting.hasAwaitedRecords()) {
             map.advance(waiting.progress());
             waiting = null;
             return true;

@@ -18,6 +18,7 @@ final class MapAgreement {
     private final ReportedMap first;
     private final ReportedMap second;
     private final Set<Origin> trusted;
+    private final ToLongFunction<Origin> lastRecord;
     private final MapProgress ownProgress;
     private final MapProgress progress;
     private final List<Entry> accepted = new ArrayList<>();
@@ -33,10 +34,17 @@ final class MapAgreement {
     private String disputedKey;
 
     /// @param trusted the origins whose new records need only the report of the first member
-    MapAgreement(StateMap own, ReportedMap first, ReportedMap second, Set<Origin> trusted) {
+    /// @param lastRecord returns the end of a log of this node
+    MapAgreement(
+            StateMap own,
+            ReportedMap first,
+            ReportedMap second,
+            Set<Origin> trusted,
+            ToLongFunction<Origin> lastRecord) {
         this.first = first;
         this.second = second;
         this.trusted = trusted;
+        this.lastRecord = lastRecord;
         ownProgress = own.progress();
         progress = commonProgress();
         bothKnowOwnDeletions = first.progress().includesDeletionsOf(ownProgress)
@@ -45,7 +53,7 @@ final class MapAgreement {
                 && second.progress().includesDeletionsOf(first.progress());
         hasTrustedDeletions =
                 trusted.stream().anyMatch(origin -> progress.of(origin).removed() > own.applied(origin));
-        trusted.forEach(origin -> awaited.put(origin, progress.of(origin).number()));
+
         TreeSet<String> keys = new TreeSet<>(first.differingKeys());
         keys.addAll(second.differingKeys());
         keys.forEach(key -> compare(
@@ -56,7 +64,9 @@ final class MapAgreement {
         TreeMap<Origin, Progress> common = new TreeMap<>();
         first.progress().origins().forEach((origin, each) -> {
             if (trusted.contains(origin)) {
-                common.put(origin, each);
+                // A single member must not make this node ignore records that have not arrived yet.
+                long last = lastRecord.applyAsLong(origin);
+                common.put(origin, each.number() <= last ? each : each.min(new Progress(last, 0, last)));
             } else if (second.progress().origins().containsKey(origin)) {
                 common.put(origin, each.min(second.progress().of(origin)));
             }
@@ -91,7 +101,7 @@ final class MapAgreement {
         return trusted.contains(id.origin()) && progress.includes(id) && !ownProgress.includes(id);
     }
 
-    private static boolean isNewer(Entry entry, Entry other) {
+    static boolean isNewer(Entry entry, Entry other) {
         return entry != null && (other == null || entry.version().compareTo(other.version()) > 0);
     }
 
@@ -154,8 +164,7 @@ final class MapAgreement {
         return isComplete;
     }
 
-    /// @param lastRecord returns the end of a log of this node
-    boolean hasAwaitedRecords(ToLongFunction<Origin> lastRecord) {
+    boolean hasAwaitedRecords() {
         return awaited.entrySet().stream().allMatch(each -> lastRecord.applyAsLong(each.getKey()) >= each.getValue());
     }
 
