@@ -16,9 +16,9 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 
@@ -120,14 +120,20 @@ final class Connection implements AutoCloseable {
     }
 
     /// Blocks if the daemon has stopped reading.
-    void send(ClientRequest request) throws IOException {
-        int size = request.getSerializedSize();
-        byte[] frame = new byte[Integer.BYTES + size];
-        ByteBuffer.wrap(frame).putInt(size);
-        request.writeTo(CodedOutputStream.newInstance(frame, Integer.BYTES, size));
+    void send(List<ClientRequest> requests) throws IOException {
+        int size = 0;
+        for (ClientRequest request : requests) {
+            size += Integer.BYTES + request.getSerializedSize();
+        }
+        byte[] frames = new byte[size];
+        CodedOutputStream encoder = CodedOutputStream.newInstance(frames);
+        for (ClientRequest request : requests) {
+            encoder.writeFixed32NoTag(Integer.reverseBytes(request.getSerializedSize())); // big endian
+            request.writeTo(encoder);
+        }
         sendLock.lock();
         try {
-            out.write(frame);
+            out.write(frames);
         } finally {
             sendLock.unlock();
         }
@@ -136,7 +142,7 @@ final class Connection implements AutoCloseable {
     /// Starts a read, whose replies [#next] returns. The connection is used for nothing else.
     void start(ClientRequest.Builder read) {
         try {
-            send(read.setId(1).build());
+            send(List.of(read.setId(1).build()));
         } catch (IOException e) {
             close();
             throw connectionLost(e);

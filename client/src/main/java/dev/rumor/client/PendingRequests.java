@@ -4,6 +4,7 @@ import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +15,10 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /// The requests of one connection that the daemon has not answered yet. Their number and size are limited.
 ///
-/// The calling threads send the requests, and one thread receives the replies. This thread never waits for a
+/// The calling thread sends a request if no other one is pending. Otherwise, a second thread sends it, together with
+/// all others that were added during its last write.
+///
+/// A third thread receives the replies. This thread never waits for a
 /// thread that sends, so the client receives replies even while the daemon does not read. The thread reads only
 /// while a request is pending. Therefore a read that times out always means that the daemon is late.
 final class PendingRequests implements AutoCloseable {
@@ -34,8 +38,11 @@ final class PendingRequests implements AutoCloseable {
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition requestAdded = lock.newCondition();
+    private final Condition requestQueued = lock.newCondition();
     private final Condition requestRemoved = lock.newCondition();
     private final Map<Long, PendingRequest> requests = new LinkedHashMap<>();
+    private final List<ClientRequest> unsent = new ArrayList<>();
+    private boolean hasSender;
     private long bytes;
 
     /// The reason why the connection has ended; null while the connection is open.
@@ -46,10 +53,14 @@ final class PendingRequests implements AutoCloseable {
     }
 
     PendingRequests start() {
-        Thread thread = new Thread(this::receiveReplies, "rumor-client");
+        startThread(this::receiveReplies, "rumor-client");
+        return this;
+    }
+
+    private static void startThread(Runnable task, String name) {
+        Thread thread = new Thread(task, name);
         thread.setDaemon(true);
         thread.start();
-        return this;
     }
 
     /// Waits until the limits permit another request, and sends it.
@@ -60,16 +71,21 @@ final class PendingRequests implements AutoCloseable {
         ClientRequest numbered = request.setId(lastId.incrementAndGet()).build();
         CompletableFuture<ClientReply> reply = new CompletableFuture<>();
         if (add(numbered, new PendingRequest(reply, numbered.getSerializedSize(), extraTime))) {
-            try {
-                connection.send(numbered);
-            } catch (IOException ignored) {
-                // The receiving thread first reads the replies that have already arrived. Then it gets the same
-                // error and fails all pending requests.
-            }
+            write(List.of(numbered));
         }
         return reply;
     }
 
+    private void write(List<ClientRequest> batch) {
+        try {
+            connection.send(batch);
+        } catch (IOException ignored) {
+            // The receiving thread first reads the replies that have already arrived. Then it gets the same error and
+            // fails all pending requests.
+        }
+    }
+
+    /// @return whether the caller has to send the request
     private boolean add(ClientRequest request, PendingRequest pending) {
         lock.lock();
         try {
@@ -82,12 +98,46 @@ final class PendingRequests implements AutoCloseable {
             }
             requests.put(request.getId(), pending);
             bytes += pending.bytes;
+            if (requests.size() > 1) {
+                enqueue(request);
+                return false;
+            }
             requestAdded.signal();
             return true;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             pending.reply.completeExceptionally(RumorException.failed("interrupted before the request was sent"));
             return false;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void enqueue(ClientRequest request) {
+        unsent.add(request);
+        requestQueued.signal();
+        if (!hasSender) {
+            hasSender = true;
+            startThread(this::sendRequests, "rumor-client-sender");
+        }
+    }
+
+    private void sendRequests() {
+        for (List<ClientRequest> batch = awaitUnsent(); !batch.isEmpty(); batch = awaitUnsent()) {
+            write(batch);
+        }
+    }
+
+    /// @return an empty list if the connection has ended
+    private List<ClientRequest> awaitUnsent() {
+        lock.lock();
+        try {
+            while (failure == null && unsent.isEmpty()) {
+                requestQueued.awaitUninterruptibly();
+            }
+            List<ClientRequest> batch = failure == null ? List.copyOf(unsent) : List.of();
+            unsent.clear();
+            return batch;
         } finally {
             lock.unlock();
         }
@@ -162,6 +212,7 @@ final class PendingRequests implements AutoCloseable {
             List<PendingRequest> all = List.copyOf(requests.values());
             requests.clear();
             requestAdded.signalAll();
+            requestQueued.signalAll();
             requestRemoved.signalAll();
             return all;
         } finally {
