@@ -202,9 +202,8 @@ final class Logs {
         return bytes < (isCommitted ? 3 : 2) * settings.retention().maxBytes();
     }
 
-    /// Whether the logs use more than half of the space between the two limits.
     boolean isAlmostFull() {
-        return bytes > settings.retention().bytes() / 2 + settings.retention().maxBytes() / 2;
+        return bytes > settings.retention().almostFullBytes();
     }
 
     /// The size of all runs that the store has written since the start, including trimmed ones.

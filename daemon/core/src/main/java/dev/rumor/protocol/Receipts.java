@@ -131,9 +131,12 @@ final class Receipts {
     private long bytesAtSend;
     private long bytesAtAnnouncement;
 
+    /// The value of [Logs#writtenBytes] at the oldest commit that was not announced yet.
+    private long bytesAtCommit;
+
     /// Whether the next announcement contains records that all members have stored. A majority is announced early
-    /// only if the log is almost full, because members trim such records while a slower member still fetches
-    /// them.
+    /// only if an almost full log keeps growing, because members trim such records while a slower member still
+    /// fetches them.
     private boolean hasCompleteCommit;
 
     /// The logs whose commits the origin has to know immediately, because its clients wait for them.
@@ -397,9 +400,8 @@ final class Receipts {
         if (!unsent.isEmpty() && logs.hasGrownSince(bytesAtSend)) {
             schedule(true);
         }
-        if (!unannounced.isEmpty()
-                && (hasCompleteCommit || logs.isAlmostFull())
-                && logs.hasGrownSince(bytesAtAnnouncement)) {
+        boolean isFilling = !unannounced.isEmpty() && logs.isAlmostFull() && logs.hasGrownSince(bytesAtCommit);
+        if (isFilling || hasCompleteCommit && logs.hasGrownSince(bytesAtAnnouncement)) {
             announceAt = Math.min(announceAt, context.now() + URGENT_NANOS);
         }
     }
@@ -534,6 +536,7 @@ final class Receipts {
         if (isForwarding && receivers.isEmpty()) {
             return; // if this member of a tree gets a child, it sends the commits with its version vector
         }
+        bytesAtCommit = unannounced.isEmpty() ? logs.writtenBytes() : bytesAtCommit;
         unannounced.add(log);
         announceAt = Math.min(announceAt, context.now() + COMMIT_NANOS);
         if (log.isReceiptUrgent() && log.linkToOrigin != null && receivers.contains(log.linkToOrigin)) {

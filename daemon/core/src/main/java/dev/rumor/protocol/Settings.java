@@ -78,6 +78,11 @@ public record Settings(
 
         public static final Retention DEFAULT = new Retention(256L << 20, 512L << 20, Duration.ZERO, WhenFull.MAJORITY);
 
+        /// The middle between the two limits. The rest of the space is for records that arrive during a trim.
+        public long almostFullBytes() {
+            return bytes / 2 + maxBytes / 2;
+        }
+
         public Retention {
             require(bytes >= 0 && maxBytes >= bytes, "retention size", bytes + " to " + maxBytes);
             require(age.isZero() || isBetween(age, Duration.ofSeconds(1), Duration.ofDays(3650)), "retention age", age);

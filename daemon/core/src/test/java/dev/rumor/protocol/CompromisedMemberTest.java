@@ -308,4 +308,33 @@ class CompromisedMemberTest {
         pass(1);
         assertThat(attacker.runs(victim.origin())).containsExactly(own);
     }
+
+    @Test
+    void a_removal_is_saved_before_the_entry_of_the_member_is_deleted() {
+        List<Effect> effects = send(entries(forgedRemoval(attacker.origin(), Removal.Reason.LEFT)));
+        assertThat(effects)
+                .<Class<?>>extracting(Effect::getClass)
+                .containsSubsequence(Effect.SaveEntry.class, Effect.DeleteEntry.class);
+    }
+
+    @Test
+    void a_member_stops_if_a_copy_with_its_key_keeps_replacing_it() {
+        for (int tag = 1; tag <= 3; tag++) {
+            assertThat(victim.effects(Effect.Stop.class)).isEmpty();
+            Member copy = new Member(new Origin("victim", tag), 1, true, 1, false, List.of("copy:1"), "");
+            Removal removal = new Removal(victim.origin(), Removal.Reason.REPLACED, 1, 0, victim.signatures.sign(""));
+            pass(10);
+            TestHost.connect(10 + tag, attacker, victim);
+            victim.handle(new Event.Received(
+                    10 + tag,
+                    entries(
+                            copy.withProof(victim.signatures.sign(copy.statement("test"))),
+                            removal.withProof(victim.signatures.sign(removal.statement("test"))))));
+            TestHost.settle(victim);
+        }
+        assertThat(victim.effects(Effect.Stop.class))
+                .singleElement()
+                .asString()
+                .contains("copy of this data directory");
+    }
 }

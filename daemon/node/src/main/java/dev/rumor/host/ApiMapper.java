@@ -18,7 +18,6 @@ import dev.rumor.wire.MalformedException;
 import dev.rumor.wire.OriginCodec;
 import dev.rumor.wire.RecordCodec;
 import dev.rumor.wire.StoredRecord;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -33,16 +32,16 @@ public final class ApiMapper {
     ///
     /// @throws IllegalArgumentException if the topic or the payload is too large; the message is for users
     public static Run.Draft draft(String topic, byte[] payload, int maxPayload) {
-        int topicBytes = topic.getBytes(StandardCharsets.UTF_8).length;
-        if (topicBytes > RecordCodec.MAX_TOPIC_BYTES) {
-            throw new IllegalArgumentException(
-                    "the topic has " + topicBytes + " bytes, and the limit is " + RecordCodec.MAX_TOPIC_BYTES);
-        }
+        return new Run.Draft(List.of(encode(topic, payload, maxPayload)));
+    }
+
+    /// Like [#draft], for a draft with several records.
+    public static byte[] encode(String topic, byte[] payload, int maxPayload) {
         if (payload.length > maxPayload) {
             throw new IllegalArgumentException("the payload has " + payload.length + " bytes, and the limit is "
                     + maxPayload + " (--max-payload)");
         }
-        return new Run.Draft(List.of(RecordCodec.encode(topic, payload)));
+        return RecordCodec.encode(topic, payload);
     }
 
     public static RecordId id(Origin origin, long number) {

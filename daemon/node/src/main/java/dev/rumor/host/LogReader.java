@@ -51,7 +51,7 @@ public final class LogReader implements AutoCloseable {
     /// The size of the runs that were read since the last batch or pause.
     private long readBytes;
 
-    private boolean sendsHeartbeats = true;
+    private boolean isInProcess;
     private boolean sendsCursors = true;
     private boolean positionSent;
     private boolean continuing;
@@ -78,13 +78,19 @@ public final class LogReader implements AutoCloseable {
         return follows;
     }
 
-    boolean sendsHeartbeats() {
-        return sendsHeartbeats;
+    boolean isInProcess() {
+        return isInProcess;
     }
 
-    /// For a caller in the process of the node, which has no connection to check. May be called on any thread.
-    public void disableHeartbeats() {
-        subscriptions.runOnLoop(() -> sendsHeartbeats = false);
+    /// The last record of this origin that the reader has received or skipped.
+    long number(Origin origin) {
+        return position.number(origin);
+    }
+
+    /// For a caller in the process of the node: it needs no heartbeats, and the node keeps its unread records.
+    /// May be called on any thread.
+    public void setInProcess() {
+        subscriptions.runOnLoop(() -> isInProcess = true);
     }
 
     /// For a caller that ignores [RecordBatch#startCursor]. May be called on any thread.
@@ -192,8 +198,7 @@ public final class LogReader implements AutoCloseable {
 
     /// Even without heartbeats, the records of an incomplete batch do not wait longer than the interval.
     private boolean isHeartbeatDue() {
-        return (sendsHeartbeats || !batch.isEmpty())
-                && System.nanoTime() - waitingSince >= HEARTBEAT_INTERVAL.toNanos();
+        return (!isInProcess || !batch.isEmpty()) && System.nanoTime() - waitingSince >= HEARTBEAT_INTERVAL.toNanos();
     }
 
     private void read(Unread unread) {

@@ -2,6 +2,7 @@ package dev.rumor.host;
 
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
+import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.storage.Store;
@@ -136,6 +137,26 @@ public final class Subscriptions {
         }
     }
 
+    /// Keeps the records that subscribers in this process have not read yet, until the log is almost full.
+    public Effect.Trim limit(Effect.Trim trim, ProtocolNode node) {
+        List<Effect.Removable> read = trim.removable().stream().map(this::limit).toList();
+        if (read.equals(trim.removable())) {
+            return trim;
+        }
+        Settings.Retention limits = node.settings().retention();
+        return node.status().bytes() <= limits.almostFullBytes()
+                ? new Effect.Trim(read, trim.maxBytes(), trim.maxAgeMillis())
+                : new Effect.Trim(trim.removable(), limits.almostFullBytes(), 0);
+    }
+
+    private Effect.Removable limit(Effect.Removable removable) {
+        long upTo = readers.stream()
+                .filter(LogReader::isInProcess)
+                .mapToLong(reader -> reader.number(removable.origin()))
+                .reduce(removable.upTo(), Math::min);
+        return new Effect.Removable(removable.origin(), upTo);
+    }
+
     public void recordsSkipped(Effect.Skip effect) {
         logs.skipped(effect);
     }
@@ -151,7 +172,7 @@ public final class Subscriptions {
     }
 
     private void scheduleHeartbeat() {
-        if (!heartbeatScheduled && readers.stream().anyMatch(LogReader::sendsHeartbeats)) {
+        if (!heartbeatScheduled && readers.stream().anyMatch(reader -> !reader.isInProcess())) {
             heartbeatScheduled = true;
             loop.schedule(
                     () -> {

@@ -16,8 +16,9 @@ import java.util.function.Consumer;
 /// Calls a listener for each event: each record that the node receives, or each change of a key. There is one call
 /// at a time, on a virtual thread, so the listener may block.
 ///
-/// Records that the listener has not received yet remain in the log of the node. If the node deletes them, the
-/// listener receives a gap. Of the changes of a key, a slow listener receives only the newest one.
+/// Records that the listener has not received yet remain in the log of the node. If the log is almost full, the
+/// node deletes them, and the listener receives a gap. Of the changes of a key, a slow listener receives only the
+/// newest one.
 ///
 /// If the listener throws an exception, the subscription ends, and the exception goes to the uncaught exception
 /// handler.
@@ -68,7 +69,7 @@ public final class ListenerSubscription implements AutoCloseable {
     }
 
     private void follow(LogReader log, Consumer<RecordBatch> listener) {
-        log.disableHeartbeats();
+        log.setInProcess();
         requestBatch(callback -> log.next(batch -> callback.accept(() -> listener.accept(batch), batch.isLast())));
     }
 

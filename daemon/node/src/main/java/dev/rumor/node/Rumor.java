@@ -89,12 +89,14 @@ public final class Rumor implements AutoCloseable {
 
     private final Config config;
     private final TcpHost host;
+    private final BroadcastQueue broadcasts;
     private final CompletableFuture<Void> ended;
     private final Logger log;
 
     private Rumor(Config config, TcpHost host, NodeObserver observer) {
         this.config = config;
         this.host = host;
+        this.broadcasts = new BroadcastQueue(host, CALLBACKS);
         this.log = LoggerFactory.getLogger("rumor." + config.name());
         HealthLog health = new HealthLog(log, InstantSource.system());
         health.start(host.loop(), host::state);
@@ -254,7 +256,7 @@ public final class Rumor implements AutoCloseable {
     /// @param payload at most the setting `max-payload`, may be empty
     /// @throws IllegalArgumentException if the topic or the payload is too large; the message is for users
     public CompletableFuture<RecordId> broadcast(String topic, byte[] payload) {
-        return broadcast(topic, payload, id -> {});
+        return broadcasts.add(ApiMapper.encode(topic, payload, config.maxPayload()));
     }
 
     /// Broadcasts one record, and passes its id to a callback before any other node can receive the record.
@@ -267,6 +269,7 @@ public final class Rumor implements AutoCloseable {
             return acknowledgement.first();
         }));
         Run.Draft draft = ApiMapper.draft(topic, payload, config.maxPayload());
+        broadcasts.endBatch();
         host.broadcast(draft, Wait.local(), Callback.completing(result));
         return id;
     }
@@ -283,6 +286,7 @@ public final class Rumor implements AutoCloseable {
     public CompletableFuture<Acknowledgement> broadcast(String topic, byte[] payload, Wait wait) {
         CompletableFuture<Acknowledgement> result = new CompletableFuture<>();
         Run.Draft draft = ApiMapper.draft(topic, payload, config.maxPayload());
+        broadcasts.endBatch();
         host.broadcast(draft, wait, Callback.completing(result));
         return completeOnVirtualThread(result);
     }
@@ -343,6 +347,7 @@ public final class Rumor implements AutoCloseable {
     /// [RumorException.Kind#CONDITION_FAILED] if a key does not have the expected value.
     public CompletableFuture<Acknowledgement> write(List<KeyChange> changes, Wait wait) {
         CompletableFuture<Acknowledgement> result = new CompletableFuture<>();
+        broadcasts.endBatch();
         host.write(changes, wait, new KeyValues.WriteCallback() {
             @Override
             public void succeeded(Acknowledgement acknowledgement) {
@@ -425,6 +430,7 @@ public final class Rumor implements AutoCloseable {
     }
 
     CompletableFuture<Void> stop() {
+        broadcasts.endBatch();
         CompletableFuture<Void> left = config.dataDir().isEmpty() ? leave() : CompletableFuture.completedFuture(null);
         return left.handle((done, failure) -> host.close())
                 .thenCompose(stopped -> ended)

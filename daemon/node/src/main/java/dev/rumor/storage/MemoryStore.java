@@ -77,8 +77,8 @@ public final class MemoryStore implements Store {
     public void trim(List<Effect.Removable> removable, long maxBytes, long maxAgeMillis) {
         long minClock = maxAgeMillis == 0 ? 0 : wallMillis.getAsLong() - maxAgeMillis << Run.CLOCK_COUNTER_BITS;
         PriorityQueue<Candidate> candidates = new PriorityQueue<>();
-        removable.forEach(each -> addCandidate(each, candidates));
-        Map<Origin, Position> begins = new TreeMap<>();
+        removable.forEach(each -> addCandidate(each, 0, candidates));
+        Map<Origin, Candidate> lastRemoved = new TreeMap<>();
         long bytesBefore = bytes;
         while (!candidates.isEmpty()) {
             Candidate oldest = candidates.poll();
@@ -86,21 +86,23 @@ public final class MemoryStore implements Store {
             if (bytes > maxBytes || run.clock() < minClock) {
                 bytes -= run.cost();
                 index.removeFromMemory(run);
-                oldest.log.removeUpTo(run.end());
-                oldest.log.removeFirstGaps(oldest.removable.upTo());
-                begins.put(oldest.removable.origin(), oldest.log.begin());
-                addCandidate(oldest.removable, candidates);
+                lastRemoved.put(oldest.removable.origin(), oldest);
+                addCandidate(oldest.removable, run.end().number(), candidates);
             }
         }
         List<Event.LogBegin> logs = new ArrayList<>();
-        begins.forEach((origin, begin) -> logs.add(new Event.LogBegin(origin, begin)));
+        lastRemoved.forEach((origin, last) -> {
+            last.log.removeUpTo(last.first.end());
+            last.log.removeFirstGaps(last.removable.upTo());
+            logs.add(new Event.LogBegin(origin, last.log.begin()));
+        });
         post.accept(new Event.Trimmed(logs, bytesBefore - bytes));
     }
 
-    private void addCandidate(Effect.Removable removable, PriorityQueue<Candidate> candidates) {
+    private void addCandidate(Effect.Removable removable, long after, PriorityQueue<Candidate> candidates) {
         OriginIndex log = index.get(removable.origin());
         if (log != null) {
-            long next = log.nextReadable(log.begin().number(), removable.upTo());
+            long next = log.nextReadable(Math.max(after, log.begin().number()), removable.upTo());
             log.find(next - 1, removable.upTo(), 1)
                     .forEach(first -> candidates.add(new Candidate(log, removable, first)));
         }

@@ -8,6 +8,7 @@ import dev.rumor.wire.Framing;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelConfig;
 import io.netty.channel.ChannelFuture;
@@ -33,6 +34,9 @@ final class Channels {
     /// If a channel has more unsent data than the upper limit, it is not writable until it has less than the
     /// lower limit.
     static final WriteBufferWaterMark WRITE_BUFFER_LIMITS = new WriteBufferWaterMark(128 << 10, 256 << 10);
+
+    /// Read buffers grow up to this size while a connection is busy. A frame that needs several reads is copied.
+    private static final int MAX_READ_BYTES = 512 << 10;
 
     private static final int CONNECT_TIMEOUT_MILLIS = 3_000;
     private static final int UNACKNOWLEDGED_TIMEOUT_MILLIS = 15_000;
@@ -122,6 +126,8 @@ final class Channels {
         ChannelConfig config = channel.config();
         config.setOption(ChannelOption.TCP_NODELAY, true);
         config.setOption(ChannelOption.SO_KEEPALIVE, true);
+        config.setRecvByteBufAllocator(
+                new AdaptiveRecvByteBufAllocator(64, 2_048, MAX_READ_BYTES).maxMessagesPerRead(4));
         config.setOption(ChannelOption.WRITE_BUFFER_WATER_MARK, WRITE_BUFFER_LIMITS);
     }
 

@@ -2,6 +2,7 @@ package dev.rumor.tcp;
 
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.Receipts;
+import dev.rumor.client.protocol.RecordBatch;
 import dev.rumor.client.security.Approval;
 import dev.rumor.client.security.Rights;
 import dev.rumor.host.ApiMapper;
@@ -32,6 +33,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import org.slf4j.Logger;
@@ -45,6 +47,9 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> {
 
     /// Memory that an unanswered record uses in addition to its bytes.
     private static final int RECORD_OVERHEAD_BYTES = 64;
+
+    /// Larger batches are encoded on another thread. For smaller ones, the change of threads would take longer.
+    private static final int MAX_RECORDS_ON_LOOP = 32;
 
     private static final String REMOTE_CHANGE =
             "this node does not use encryption, so only programs on its host can remove"
@@ -379,9 +384,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> {
         Request.Read read = (Request.Read) request;
         LogReader reader = host.subscriptions()
                 .open(read.from(), read.topic(), read.limit(), read.follows(), topic -> rights.mayRead(topic));
-        return stream(
-                () -> reader.next(batch -> sendBatch(new Reply.Records(read.id(), batch), batch.isLast())),
-                reader::close);
+        return stream(() -> reader.next(batch -> sendRecords(read.id(), batch)), reader::close);
     }
 
     private static Stream stream(Runnable next, Runnable close) {
@@ -398,13 +401,31 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> {
         };
     }
 
+    private void sendRecords(long id, RecordBatch batch) {
+        Reply reply = new Reply.Records(id, batch);
+        if (batch.records().size() <= MAX_RECORDS_ON_LOOP) {
+            sendBatch(reply, batch.isLast());
+            return;
+        }
+        CompletableFuture.supplyAsync(() -> ClientCodec.encode(reply), Thread::startVirtualThread)
+                .thenAcceptAsync(frame -> sendBatch(reply, frame, batch.isLast()), host::post)
+                .exceptionally(bug -> {
+                    channel.pipeline().fireExceptionCaught(bug);
+                    return null;
+                });
+    }
+
     private void sendBatch(Reply batch, boolean isLast) {
+        sendBatch(batch, ClientCodec.encode(batch), isLast);
+    }
+
+    private void sendBatch(Reply batch, byte[] frame, boolean isLast) {
         waitsForBatch = false;
         if (isLast) {
             endRead();
         }
         connection.markActive();
-        reply(batch);
+        reply(batch, frame);
         readQueue.add(this::continueRead);
     }
 
@@ -422,8 +443,12 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> {
     }
 
     private void reply(Reply reply) {
+        reply(reply, ClientCodec.encode(reply));
+    }
+
+    private void reply(Reply reply, byte[] frame) {
         if (channel.isActive() && !closing) {
-            byte[] frame = ClientCodec.encode(reply);
+
             options.observer().replySent(reply, frame.length);
             channel.write(Unpooled.wrappedBuffer(frame), channel.voidPromise());
             channels.flushQueue().add(channel);

@@ -12,21 +12,30 @@ final class FlushQueue {
     private final EventLoop loop;
     private final Set<Channel> channels = new LinkedHashSet<>();
 
+    private boolean isScheduled;
+
     FlushQueue(EventLoop loop) {
         this.loop = loop;
     }
 
     /// The event loop first reads from all channels that have data, and then runs its tasks.
     void add(Channel channel) {
-        if (channels.isEmpty()) {
+        schedule();
+        channels.add(channel);
+    }
+
+    /// The next flush precedes all tasks that are added after this call.
+    void schedule() {
+        if (!isScheduled) {
+            isScheduled = true;
             loop.execute(this::flush);
         }
-        channels.add(channel);
     }
 
     private void flush() {
         Channel[] written = channels.toArray(Channel[]::new);
         channels.clear();
+        isScheduled = false;
         for (Channel each : written) {
             each.flush();
         }

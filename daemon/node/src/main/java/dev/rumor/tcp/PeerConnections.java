@@ -4,7 +4,9 @@ import dev.rumor.host.NodeObserver;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.wire.Backpressure;
 import dev.rumor.wire.PeerCodec;
+import dev.rumor.wire.RunsFrame;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -74,17 +76,27 @@ final class PeerConnections {
         if (receivers.isEmpty()) {
             return;
         }
-        byte[] bytes = PeerCodec.encode(message);
-        observer.messageSent(message, bytes.length, receivers.size());
-        // Netty would copy a heap buffer into a direct buffer once per connection.
-        ByteBuf frame =
-                receivers.getFirst().channel.alloc().directBuffer(bytes.length).writeBytes(bytes);
+        ByteBuf frame = encode(message, receivers.getFirst().channel.alloc());
+        int bytes = frame.readableBytes();
+        observer.messageSent(message, bytes, receivers.size());
         for (PeerConnection connection : receivers) {
             connection.channel.write(frame.retainedDuplicate(), connection.channel.voidPromise());
             channels.flushQueue().add(connection.channel);
-            connection.limits().bytesWritten(bytes.length / receivers.size());
+            connection.limits().bytesWritten(bytes / receivers.size());
         }
         frame.release();
+    }
+
+    /// Netty would copy a heap buffer into a direct buffer once per connection.
+    private static ByteBuf encode(Message message, ByteBufAllocator buffers) {
+        if (message instanceof Message.Runs runs) {
+            int size = RunsFrame.size(runs);
+            ByteBuf target = buffers.directBuffer(size);
+            RunsFrame.encode(runs, target.nioBuffer(0, size));
+            return target.writerIndex(size);
+        }
+        byte[] bytes = PeerCodec.encode(message);
+        return buffers.directBuffer(bytes.length).writeBytes(bytes);
     }
 
     private List<PeerConnection> openConnections(List<Long> numbers) {

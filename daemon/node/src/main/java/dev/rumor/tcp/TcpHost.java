@@ -299,6 +299,15 @@ public final class TcpHost {
         return () -> pending.thenAccept(each -> post(each::cancel));
     }
 
+    /// Broadcasts records without waiting for other members.
+    ///
+    /// @param draft called on the event loop, so that the caller can add records until then
+    public void broadcast(Supplier<Run.Draft> draft, Callback<Acknowledgement> callback) {
+        if (!tryPost(() -> requests.broadcast(draft.get(), Wait.local(), callback))) {
+            callback.failed(STOPPED);
+        }
+    }
+
     /// Returns which members have stored a record. The result is empty if the node does not know this.
     public CompletableFuture<Optional<Receipts>> receipts(RecordId id) {
         return request(result -> requests.requestReceipts(ApiMapper.origin(id), id.number(), result));
@@ -426,6 +435,7 @@ public final class TcpHost {
                     ? List.of(new Effect.Reject(request.request(), diskFullReason))
                     : node.handle(event, now);
             options.observer().observe(event, effects);
+            scheduleFlush(effects);
             for (Effect effect : effects) {
                 perform(effect);
                 keys.effectPerformed(effect);
@@ -442,6 +452,15 @@ public final class TcpHost {
         }
         if (stopping) {
             post(this::closeConnectionsIfIdle);
+        }
+    }
+
+    /// New records go to the peers before the tasks that pass them to local subscribers.
+    private void scheduleFlush(List<Effect> effects) {
+        for (Effect effect : effects) {
+            if (effect instanceof Effect.SendRuns) {
+                channels.flushQueue().schedule();
+            }
         }
     }
 
@@ -470,7 +489,7 @@ public final class TcpHost {
                 store.skip(skip.origin(), skip.gap());
                 subscriptions.recordsSkipped(skip);
             }
-            case Effect.Trim trim -> keys.trim(trim);
+            case Effect.Trim trim -> keys.trim(subscriptions.limit(trim, node));
             case Effect.MoveRecords move -> {
                 store.moveRecords(move.from(), move.after(), move.to());
                 subscriptions.recordsMoved(move);

@@ -86,7 +86,7 @@ public final class PeerCodec {
     /// @throws MalformedException if the frame violates `peer.proto`, or if a run has a wrong hash; no input
     ///     causes any other exception
     public static Message decode(ByteBuffer frame) throws MalformedException {
-        Message runs = RunsDecoder.decode(frame);
+        Message runs = RunsFrame.decode(frame);
         return runs != null ? runs : decodeProtobuf(frame);
     }
 

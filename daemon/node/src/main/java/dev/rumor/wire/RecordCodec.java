@@ -1,6 +1,7 @@
 package dev.rumor.wire;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.rumor.proto.peer.v2.Record;
@@ -8,7 +9,7 @@ import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.state.LoggedRecord;
 import dev.rumor.state.StateRecord;
-import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -25,28 +26,44 @@ public final class RecordCodec {
     /// fields in the order of their numbers.
     private static final byte KIND_TAG = Record.KIND_FIELD_NUMBER << 3;
 
+    private static final byte[] NO_TOPIC = {};
+
     private RecordCodec() {}
 
     /// Encodes a record for a [Run.Draft].
     ///
     /// @throws IllegalArgumentException if the topic is larger than [#MAX_TOPIC_BYTES], or the payload larger
     ///     than [Settings#MAX_PAYLOAD]
-    public static byte[] encode(String topic, ByteBuffer payload) {
-        ByteString topicBytes = ByteString.copyFromUtf8(topic);
-        if (topicBytes.size() > MAX_TOPIC_BYTES) {
+    public static byte[] encode(String topic, byte[] payload) {
+        byte[] topicBytes = topic.isEmpty() ? NO_TOPIC : topic.getBytes(StandardCharsets.UTF_8);
+        if (topicBytes.length > MAX_TOPIC_BYTES) {
             throw new IllegalArgumentException(
-                    "the topic has " + topicBytes.size() + " bytes, and the limit is " + MAX_TOPIC_BYTES);
+                    "the topic has " + topicBytes.length + " bytes, and the limit is " + MAX_TOPIC_BYTES);
         }
-        if (payload.remaining() > Settings.MAX_PAYLOAD) {
+        if (payload.length > Settings.MAX_PAYLOAD) {
             throw new IllegalArgumentException(
-                    "the payload has " + payload.remaining() + " bytes, and the limit is " + Settings.MAX_PAYLOAD);
+                    "the payload has " + payload.length + " bytes, and the limit is " + Settings.MAX_PAYLOAD);
         }
-        return encode(topicBytes, UnsafeByteOperations.unsafeWrap(payload));
+        byte[] record = new byte[fieldSize(topicBytes) + fieldSize(payload)];
+        putField(record, 0, RecordScanner.TOPIC_TAG, topicBytes);
+        putField(record, fieldSize(topicBytes), RecordScanner.PAYLOAD_TAG, payload);
+        return record;
     }
 
-    /// See [#encode(String, ByteBuffer)].
-    public static byte[] encode(String topic, byte[] payload) {
-        return encode(topic, ByteBuffer.wrap(payload));
+    /// Protobuf omits empty fields.
+    private static int fieldSize(byte[] value) {
+        return value.length == 0 ? 0 : 1 + CodedOutputStream.computeByteArraySizeNoTag(value);
+    }
+
+    private static void putField(byte[] record, int offset, byte tag, byte[] value) {
+        if (value.length > 0) {
+            int next = offset;
+            record[next++] = tag;
+            for (int rest = value.length; rest != 0; rest >>>= 7) {
+                record[next++] = (byte) (rest > 0x7F ? rest | 0x80 : rest);
+            }
+            System.arraycopy(value, 0, record, next, value.length);
+        }
     }
 
     static byte[] encode(ByteString topic, ByteString payload) {

@@ -12,8 +12,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Decodes the most frequent frame without protobuf objects: runs of one origin, in the form that [PeerEncoder] writes.
-final class RunsDecoder {
+/// Encodes and decodes the most frequent frame without protobuf objects: runs of one origin. The bytes are the same as
+/// those of [PeerEncoder].
+public final class RunsFrame {
     private static final int ORIGIN = tag(PeerFrame.ORIGINS_FIELD_NUMBER);
     private static final int NAME = tag(dev.rumor.proto.peer.v2.Origin.NAME_FIELD_NUMBER);
     private static final int TAG = dev.rumor.proto.peer.v2.Origin.TAG_FIELD_NUMBER << 3 | WireFormat.WIRETYPE_FIXED32;
@@ -21,11 +22,77 @@ final class RunsDecoder {
     private static final int RUN = tag(Runs.RUNS_FIELD_NUMBER);
     private static final int BLOCK = tag(dev.rumor.proto.peer.v2.Run.BLOCK_FIELD_NUMBER);
 
-    private RunsDecoder() {}
+    private RunsFrame() {}
 
     private static int tag(int field) {
         return field << 3 | WireFormat.WIRETYPE_LENGTH_DELIMITED;
     }
+
+    // --- encoding
+
+    /// The size of the frame with its length prefix.
+    ///
+    /// @param message one or more runs of the same origin
+    public static int size(Message.Runs message) {
+        return Framing.LENGTH_BYTES
+                + fieldSize(originSize(message.runs().getFirst().origin()))
+                + fieldSize(runsSize(message));
+    }
+
+    private static int originSize(Origin origin) {
+        return fieldSize(origin.name().length()) + (origin.tag() == 0 ? 0 : 1 + Integer.BYTES);
+    }
+
+    private static int runsSize(Message.Runs message) {
+        int size =
+                (message.delivery().isForwarded() ? 2 : 0) + (message.delivery().isReceiptUrgent() ? 2 : 0);
+        for (Run run : message.runs()) {
+            size += fieldSize(fieldSize(blockSize(run)));
+        }
+        return size;
+    }
+
+    private static int blockSize(Run run) {
+        return RunCodec.headerSize(run) + run.bytes().length;
+    }
+
+    private static int fieldSize(int content) {
+        return 1 + RunCodec.varintSize(content) + content;
+    }
+
+    /// @param target has exactly [#size] bytes of space
+    public static void encode(Message.Runs message, ByteBuffer target) {
+        Origin origin = message.runs().getFirst().origin();
+        target.putInt(target.remaining() - Framing.LENGTH_BYTES);
+        startField(target, ORIGIN, originSize(origin));
+        startField(target, NAME, origin.name().length());
+        target.put(origin.name().getBytes(StandardCharsets.ISO_8859_1));
+        if (origin.tag() != 0) {
+            target.put((byte) TAG).putInt(Integer.reverseBytes(origin.tag()));
+        }
+        startField(target, RUNS, runsSize(message));
+        for (Run run : message.runs()) {
+            int block = blockSize(run);
+            startField(target, RUN, fieldSize(block));
+            startField(target, BLOCK, block);
+            RunCodec.encodeHeader(run, target);
+            target.put(run.bytes());
+        }
+        putFlag(target, Runs.FORWARDED_FIELD_NUMBER, message.delivery().isForwarded());
+        putFlag(target, Runs.URGENT_FIELD_NUMBER, message.delivery().isReceiptUrgent());
+    }
+
+    private static void startField(ByteBuffer target, int tag, int length) {
+        RunCodec.putVarint(target.put((byte) tag), length);
+    }
+
+    private static void putFlag(ByteBuffer target, int field, boolean isSet) {
+        if (isSet) {
+            target.put((byte) (field << 3)).put((byte) 1);
+        }
+    }
+
+    // --- decoding
 
     /// Returns null for all other frames, including invalid ones.
     static Message.Runs decode(ByteBuffer frame) {

@@ -86,7 +86,7 @@ class LogReaderTest {
         loop.freezeTime();
         LogReader reader = subscriptions.open("now", Optional.empty(), ALL, true);
         if (!sendsHeartbeats) {
-            reader.disableHeartbeats();
+            reader.setInProcess();
         }
         loop.advanceTimeBy(1, TimeUnit.MINUTES);
         assertThat(loop.runScheduledPendingTasks() >= 0).isEqualTo(sendsHeartbeats);

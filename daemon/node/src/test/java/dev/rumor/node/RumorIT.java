@@ -11,6 +11,7 @@ import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.Status;
+import dev.rumor.client.Wait;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Settings.Gossip;
@@ -177,7 +178,7 @@ class RumorIT {
 
     @Test
     void aSubscriberThatIsTooSlowReceivesAGap() throws Exception {
-        Rumor node = start("n1", Map.of("retain-bytes", "64KiB", "retain-hard", "16MiB"));
+        Rumor node = start("n1", Map.of("retain-bytes", "64KiB", "retain-hard", "2MiB"));
         CountDownLatch released = new CountDownLatch(1);
         List<Long> received = new CopyOnWriteArrayList<>();
         List<Long> sent = new CopyOnWriteArrayList<>();
@@ -198,11 +199,36 @@ class RumorIT {
         for (int k = 0; k < 400; k++) {
             sent.add(node.broadcast("", new byte[4 << 10]).join().number());
         }
-        await().until(() -> node.status().bytes() <= 64 << 10);
+        await().until(() -> node.status().bytes() <= (1024 + 32) << 10);
         released.countDown();
         await().until(() -> received.size() + missed.get() == 400);
         assertThat(missed.get()).isPositive();
+        assertThat(received)
+                .as("the log keeps unread records beyond --retain-bytes")
+                .hasSizeGreaterThan(200);
         assertThat(received).isSorted().endsWith(sent.getLast());
+        await().until(() -> node.status().bytes() <= 64 << 10);
+    }
+
+    @Test
+    void combinedBroadcastsKeepTheirOrderAndCompleteIndependently() throws IOException {
+        Rumor node = start("n1").ready().join();
+        List<String> received = collectRecords(node);
+        CountDownLatch added = new CountDownLatch(1);
+        node.host().loop().execute(() -> awaitUninterruptibly(added));
+        CompletableFuture<RecordId> first = node.broadcast("", bytes("1"));
+        CompletableFuture<RecordId> second = node.broadcast("", bytes("2"));
+        CompletableFuture<Long> distance = first.thenApply(id -> second.join().number() - id.number());
+        node.broadcast("", bytes("3"), Wait.local());
+        node.broadcast("", bytes("4"));
+        added.countDown();
+
+        assertThat(distance.join()).isEqualTo(1);
+        await().untilAsserted(() -> assertThat(received).containsExactly("1", "2", "3", "4"));
+        node.close();
+        for (int k = 0; k < 2; k++) {
+            assertThatThrownBy(() -> node.broadcast("", bytes("late")).join()).hasMessageContaining("stopped");
+        }
     }
 
     @Test

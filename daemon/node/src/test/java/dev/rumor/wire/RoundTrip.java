@@ -39,6 +39,12 @@ public final class RoundTrip {
                     .doesNotThrowAnyException();
         }
         byte[] encoded = PeerCodec.encode(message);
+        if (message instanceof Message.Runs runs
+                && runs.runs().stream().map(Run::origin).distinct().count() == 1) {
+            ByteBuffer direct = ByteBuffer.allocate(RunsFrame.size(runs));
+            RunsFrame.encode(runs, direct);
+            assertThat(direct.array()).isEqualTo(encoded);
+        }
         Message decodedAgain = PeerCodec.decode(content(encoded));
         if (!decodedAgain.equals(message) || !Arrays.equals(PeerCodec.encode(decodedAgain), encoded)) {
             throw new AssertionError(message + " was decoded as " + decodedAgain);

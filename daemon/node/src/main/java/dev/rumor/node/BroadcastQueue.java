@@ -1,0 +1,129 @@
+package dev.rumor.node;
+
+import dev.rumor.client.Acknowledgement;
+import dev.rumor.client.RecordId;
+import dev.rumor.client.RumorException;
+import dev.rumor.host.Callback;
+import dev.rumor.protocol.log.Run;
+import dev.rumor.tcp.TcpHost;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntConsumer;
+/// Combines the records that the application broadcasts during one iteration of the event loop, so that they share a
+/// request, a run and a packet. The first record does not wait. All methods can be called on any thread.
+
+final class BroadcastQueue {
+    private static final int MAX_BATCH_BYTES = 64 << 10;
+
+    private final TcpHost host;
+    private final Executor callbacks;
+
+    /// The batch that accepts more records, or null.
+    private Batch open;
+
+    /// Whether the node has got a batch in this iteration of the event loop.
+    private boolean isBusy;
+
+    /// @param callbacks runs each task on a new thread
+    BroadcastQueue(TcpHost host, Executor callbacks) {
+        this.host = host;
+        this.callbacks = callbacks;
+    }
+
+    /// @param record an encoded record
+    synchronized CompletableFuture<RecordId> add(byte[] record) {
+        if (open != null && open.bytes + record.length <= MAX_BATCH_BYTES) {
+            return open.add(record);
+        }
+        endBatch();
+        open = new Batch();
+        CompletableFuture<RecordId> id = open.add(record);
+        if (!isBusy) {
+            submit();
+        }
+        return id;
+    }
+
+    /// Call this before each other request, so that it keeps its place between earlier and later records.
+    synchronized void endBatch() {
+        submit();
+        open = null;
+    }
+
+    private void submit() {
+        Batch batch = open;
+        if (batch != null && !batch.isSubmitted) {
+            batch.isSubmitted = true;
+            host.broadcast(() -> take(batch), batch);
+        }
+    }
+
+    private synchronized Run.Draft take(Batch batch) {
+        open = open == batch ? null : open;
+        if (!isBusy && !host.loop().isShutdown()) {
+            isBusy = true;
+            // The event loop reads from its sockets before it runs a scheduled task.
+            host.loop().schedule(this::resume, 0, TimeUnit.NANOSECONDS);
+        }
+        return new Run.Draft(batch.records);
+    }
+
+    private synchronized void resume() {
+        isBusy = false;
+        submit();
+    }
+
+    /// The node may have stopped, so that its event loop runs no more tasks.
+    private synchronized void discard(Batch batch) {
+        open = open == batch ? null : open;
+        resume();
+    }
+
+    private final class Batch implements Callback<Acknowledgement> {
+        private final List<byte[]> records = new ArrayList<>();
+        private final List<CompletableFuture<RecordId>> futures = new ArrayList<>();
+        private final AtomicInteger nextFuture = new AtomicInteger();
+        private int bytes;
+        private boolean isSubmitted;
+
+        private CompletableFuture<RecordId> add(byte[] record) {
+            CompletableFuture<RecordId> id = new CompletableFuture<>();
+            records.add(record);
+            futures.add(id);
+            bytes += Run.RECORD_OVERHEAD_BYTES + record.length;
+            return id;
+        }
+
+        /// The event loop first sends the records, because waking another thread takes time.
+        @Override
+        public void succeeded(Acknowledgement result) {
+            host.loop().execute(() -> completeFutures(k -> futures.get(k).complete(result.id(k))));
+        }
+
+        @Override
+        public void failed(String reason) {
+            discard(this);
+            Throwable failure = new CompletionException(RumorException.failed(reason));
+            completeFutures(k -> futures.get(k).completeExceptionally(failure));
+        }
+
+        /// A function that the application has added to a future can block. Each thread therefore starts another
+        /// one, which continues with the remaining futures as soon as a core is free.
+        private void completeFutures(IntConsumer complete) {
+            callbacks.execute(() -> {
+                int next = nextFuture.getAndIncrement();
+                if (next + 1 < futures.size()) {
+                    completeFutures(complete);
+                }
+                for (; next < futures.size(); next = nextFuture.getAndIncrement()) {
+                    complete.accept(next);
+                }
+            });
+        }
+    }
+}
