@@ -7,6 +7,7 @@
     </encoder>
   </appender>
   <logger name="rumor" level="OFF"/>
+  <logger name="org.jgroups" level="OFF"/>
   <root level="ERROR">
     <appender-ref ref="console"/>
   </root>

@@ -10,8 +10,10 @@ import dev.rumor.bench.DeliveryException;
 import dev.rumor.bench.IdleDaemon;
 import dev.rumor.bench.LoadType;
 import dev.rumor.bench.NettyCluster;
+import dev.rumor.bench.Processes;
 import dev.rumor.client.cli.ExitCode;
 import dev.rumor.client.cli.Stdio;
+import dev.rumor.client.text.Quantity;
 import dev.rumor.node.Version;
 import dev.rumor.settings.ConfigSources;
 import dev.rumor.settings.Setting;
@@ -42,13 +44,16 @@ import picocli.CommandLine.Spec;
                     + "delivery. The same load on bare Netty, without a protocol and without storage, shows the limit "
                     + "for programs in Java that use TCP.",
             "",
+            "'catch-up' adds a member to a cluster with many records. It reports the time until this member has"
+                    + " all " + "records, and how much it delays new records between the others.",
+            "",
             "'keys' sets keys at the rate of 'paced', and reports the time until the other nodes have the new values. "
                     + "Broadcasts in the same cluster show the share of the replicated map.",
             "",
             "'idle' starts a daemon with the default settings. It reports the memory of the daemon, and the response "
                     + "time of commands. An empty Java program shows the share of the JVM.",
             "",
-            "'security' runs 'paced' and 'flood' on nodes with a secret and on nodes without security. It is not "
+            "'security' runs 'paced', 'flood' and 'catch-up' on nodes with and without a secret. It is not "
                     + "part of 'all'.",
             "",
             "Rumor and the program that it is compared with run in turn. Run nothing else at the same time.",
@@ -58,7 +63,7 @@ final class BenchCommand implements Callable<Integer> {
 
     private static final String ALL = "all";
     private static final String SECURITY = "security";
-    private static final Set<LoadType> SECURITY_LOADS = Set.of(LoadType.PACED, LoadType.FLOOD);
+    private static final Set<LoadType> SECURITY_LOADS = Set.of(LoadType.PACED, LoadType.FLOOD, LoadType.CATCH_UP);
 
     /// The script `rumor` sets this property to its own path.
     private static final String LAUNCHER = "rumor.launcher";
@@ -75,7 +80,7 @@ final class BenchCommand implements Callable<Integer> {
     private static final Setting<String> LOAD = OPTIONS.add(Setting.choice(
             "load",
             "LOAD",
-            List.of("paced", "quiet", "flood", "keys", "idle", SECURITY, ALL),
+            List.of("paced", "quiet", "flood", "catch-up", "keys", "idle", SECURITY, ALL),
             ALL,
             "Loads to measure."));
 
@@ -85,6 +90,10 @@ final class BenchCommand implements Callable<Integer> {
     private static final Setting<Boolean> DISK = OPTIONS.add(
             Setting.flag("disk", "Store the records on disk, in a temporary directory, and not in memory."));
 
+    private static final Setting<Boolean> PROCESSES =
+            OPTIONS.add(Setting.flag("processes", "Run each node as a daemon, and use it through the Java client."));
+    private static final Setting<Long> BACKLOG =
+            OPTIONS.add(Setting.size("backlog", "1KiB", "1GiB", "96MiB", "Total size of the records for 'catch-up'."));
     private static final Setting<Duration> DURATION =
             OPTIONS.add(Setting.duration("duration", "100ms", "1m", "4s", "Length of each measurement."));
 
@@ -152,25 +161,32 @@ final class BenchCommand implements Callable<Integer> {
 
     private List<Round> measure(BenchPlan plan) throws IOException, InterruptedException {
         TemporaryDirectory directory = new TemporaryDirectory();
-        IdleDaemon idle = new IdleDaemon(rumor, directory.path());
-        Thread shutdownHook = new Thread(() -> stop(idle, directory), "rumor-bench-stop-processes");
+        Processes processes = new Processes(rumor, directory.path());
+        Thread shutdownHook = new Thread(() -> stop(processes, directory), "rumor-bench-stop-processes");
         Runtime.getRuntime().addShutdownHook(shutdownHook);
         boolean showsProgress = stdio.showsProgress(false);
         try {
             Consumer<String> progress = showsProgress ? step -> stdio.writeError(ERASE_LINE + step) : step -> {};
-            BenchCluster.Starter measured = plan.security() ? RumorCluster::startSecured : RumorCluster::start;
-            BenchCluster.Starter reference = plan.security() ? RumorCluster::start : netty;
-            return new Benchmark(plan, measured, reference, idle, progress).run();
+            BenchCluster.Starter measured = starter(plan, processes, plan.security());
+            BenchCluster.Starter reference = plan.security() ? starter(plan, processes, false) : netty;
+            return new Benchmark(plan, measured, reference, new IdleDaemon(processes), progress).run();
         } finally {
             if (showsProgress) {
                 stdio.writeError(ERASE_LINE);
             }
-            stop(idle, directory);
+            stop(processes, directory);
         }
     }
 
-    private static void stop(IdleDaemon idle, TemporaryDirectory directory) {
-        idle.close();
+    private static BenchCluster.Starter starter(BenchPlan plan, Processes processes, boolean isSecured) {
+        if (plan.processes()) {
+            return DaemonCluster.starter(processes, isSecured);
+        }
+        return isSecured ? RumorCluster::startSecured : RumorCluster::start;
+    }
+
+    private static void stop(Processes processes, TemporaryDirectory directory) {
+        processes.close();
         directory.close();
     }
 
@@ -179,8 +195,15 @@ final class BenchCommand implements Callable<Integer> {
         boolean security = load.equals(SECURITY);
         List<LoadType> loads = Stream.of(LoadType.values())
                 .filter(each ->
-                        load.equals(ALL) || load.equals(each.key()) || security && SECURITY_LOADS.contains(each))
+                        load.equals(ALL) || load.equals(each.option()) || security && SECURITY_LOADS.contains(each))
+                .filter(each -> each != LoadType.KEYS || !options.get(PROCESSES))
                 .toList();
+        if (loads.isEmpty()) {
+            throw new IllegalArgumentException("--load keys cannot be combined with --processes");
+        }
+        if (loads.contains(LoadType.CATCH_UP) && !options.get(DISK) && !options.get(PROCESSES)) {
+            checkHeap(options);
+        }
         return new BenchPlan(
                 options.get(NODES),
                 Math.toIntExact(options.get(PAYLOAD)),
@@ -190,6 +213,17 @@ final class BenchCommand implements Callable<Integer> {
                 options.get(ROUNDS),
                 loads,
                 options.get(DISK),
-                security);
+                security,
+                options.get(PROCESSES),
+                (int) Math.ceilDiv(options.get(BACKLOG), options.get(PAYLOAD)));
+    }
+
+    private static void checkHeap(ConfigSources options) {
+        long needed = (options.get(NODES) + 1) * options.get(BACKLOG) * 3 / 2;
+        long heap = Runtime.getRuntime().maxMemory();
+        if (needed > heap) {
+            throw new IllegalArgumentException("the load 'catch-up' needs a heap of " + Quantity.bytes(needed)
+                    + ", and the limit is " + Quantity.bytes(heap) + "; reduce --backlog, or use --disk");
+        }
     }
 }

@@ -6,6 +6,7 @@ import dev.rumor.bench.LoadType;
 import dev.rumor.client.Address;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
+import dev.rumor.client.RecordId;
 import dev.rumor.client.security.ClusterSecrets;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.node.Config;
@@ -16,35 +17,41 @@ import dev.rumor.protocol.Event;
 import dev.rumor.protocol.message.Message;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
 
 /// The nodes that `rumor bench` measures. Their settings are the defaults, except for the size of the log.
-final class RumorCluster implements BenchCluster {
+public final class RumorCluster implements BenchCluster {
 
     /// A key is written again so much later that all watchers have received the previous value.
     private static final int KEYS_PER_MEMBER = 10_000;
 
+    private final BenchPlan plan;
     private final Receiver receiver;
+    private Path secret;
     private long keyNumber;
     private final TemporaryDirectory directory = new TemporaryDirectory();
-    private final List<DaemonNode> nodes = new ArrayList<>();
+    private final List<DaemonNode> nodes = new CopyOnWriteArrayList<>();
     private final LongAdder sentBytes = new LongAdder();
     private final Thread shutdownHook = new Thread(this::stop, "rumor-bench-stop");
+    private final Function<Throwable, RecordId> onRefusal = refused -> {
+        fail("a node refused a record: " + refused.getCause().getMessage());
+        return null;
+    };
     private volatile boolean stopping;
 
-    private RumorCluster(Receiver receiver) {
+    private RumorCluster(BenchPlan plan, Receiver receiver) {
+        this.plan = plan;
         this.receiver = receiver;
     }
 
     /// Nodes on disk use a temporary directory, which [#close] removes.
-    static RumorCluster start(BenchPlan plan, Receiver receiver) throws IOException, InterruptedException {
+    public static RumorCluster start(BenchPlan plan, Receiver receiver) throws IOException, InterruptedException {
         return start(plan, receiver, false);
     }
 
@@ -55,10 +62,10 @@ final class RumorCluster implements BenchCluster {
 
     private static RumorCluster start(BenchPlan plan, Receiver receiver, boolean isSecured)
             throws IOException, InterruptedException {
-        RumorCluster started = new RumorCluster(receiver);
+        RumorCluster started = new RumorCluster(plan, receiver);
         Runtime.getRuntime().addShutdownHook(started.shutdownHook);
         try {
-            started.start(plan, isSecured);
+            started.start(isSecured);
             started.subscribeWhenConnected(plan.loads().contains(LoadType.KEYS));
             return started;
         } catch (IllegalStateException | UncheckedIOException failed) {
@@ -71,23 +78,31 @@ final class RumorCluster implements BenchCluster {
     }
 
     /// Synchronized with [#stop], so that a signal during the start stops all nodes.
-    private synchronized void start(BenchPlan plan, boolean isSecured) throws IOException {
-        Path secret =
-                isSecured ? Files.writeString(directory.path().resolve("secret"), ClusterSecrets.generate()) : null;
-        for (int k = 1; k <= plan.nodes(); k++) {
-            String name = "n" + k;
-            Map<String, String> settings = new HashMap<>(
-                    Map.of("name", name, "listen", "127.0.0.1:0", "retain-bytes", plan.retainBytes() + "B"));
-            if (isSecured) {
-                settings.put("secret-file", secret.toString());
-            }
-            if (plan.disk()) {
-                settings.put("data-dir", directory.path().resolve(name).toString());
-            } else {
-                settings.put("ephemeral", "true");
-            }
-            List<Address> seeds = rumors().stream().map(Rumor::address).toList();
-            nodes.add(DaemonNode.start(Config.of(settings).with(NodeSettings.SEEDS, seeds), new TrafficCounter()));
+    private synchronized void start(boolean isSecured) throws IOException {
+        secret = isSecured ? Files.writeString(directory.path().resolve("secret"), ClusterSecrets.generate()) : null;
+        while (nodes.size() < plan.nodes()) {
+            startNode();
+        }
+    }
+
+    private synchronized Rumor startNode() throws IOException {
+        Map<String, String> settings = plan.nodeSettings("n" + (nodes.size() + 1), directory::path);
+        if (secret != null) {
+            settings.put("secret-file", secret.toString());
+        }
+        nodes.add(DaemonNode.start(Config.of(settings).with(NodeSettings.SEEDS, addresses()), new TrafficCounter()));
+        return nodes.getLast().rumor();
+    }
+
+    public List<Address> addresses() {
+        return rumors().stream().map(Rumor::address).toList();
+    }
+
+    @Override
+    public void addMember(long records) throws IOException, InterruptedException {
+        Rumor joining = startNode();
+        while (joining.status().records() < records) {
+            Thread.sleep(POLL_INTERVAL);
         }
     }
 
@@ -109,28 +124,20 @@ final class RumorCluster implements BenchCluster {
     }
 
     private void subscribe(int member) {
-        nodes.get(member).rumor().subscribe(received -> {
-            ByteBuffer record = ByteBuffer.wrap(received.payload());
-            receiver.received(member, record.getLong(), record.getLong());
-        });
+        nodes.get(member).rumor().subscribe(record -> receiver.received(member, record.payload(), 0));
     }
 
     private void watch(int member) {
         nodes.get(member).rumor().watch("", "", event -> {
             if (event instanceof KeyEvent.Changed(KeyValue change)) {
-                ByteBuffer record = ByteBuffer.wrap(change.value());
-                receiver.received(member, record.getLong(), record.getLong());
+                receiver.received(member, change.value(), 0);
             }
         });
     }
 
     @Override
     public void broadcast(int member, byte[] record) {
-        Rumor node = nodes.get(member).rumor();
-        node.broadcast("", record).exceptionally(refused -> {
-            fail(node.name() + " refused a record: " + refused.getCause().getMessage());
-            return null;
-        });
+        nodes.get(member).rumor().broadcast("", record).exceptionally(onRefusal);
     }
 
     @Override
@@ -151,7 +158,7 @@ final class RumorCluster implements BenchCluster {
     }
 
     @Override
-    public long sentBytes() {
+    public double sentBytes() {
         return sentBytes.sum();
     }
 

@@ -11,16 +11,24 @@ import java.nio.file.attribute.BasicFileAttributes;
 /// A temporary directory that is created when it is first used.
 final class TemporaryDirectory implements AutoCloseable {
 
+    private final Path parent;
     private Path path;
+
+    TemporaryDirectory() {
+        this(Path.of(System.getProperty("java.io.tmpdir")));
+    }
+
+    TemporaryDirectory(Path parent) {
+        this.parent = parent;
+    }
 
     /// @throws UncheckedIOException with a sentence for the user if the directory cannot be created
     synchronized Path path() {
         if (path == null) {
             try {
-                path = Files.createTempDirectory("rumor-");
+                path = Files.createTempDirectory(parent, "rumor-");
             } catch (IOException failed) {
-                throw new UncheckedIOException(
-                        "cannot create a data directory in " + System.getProperty("java.io.tmpdir"), failed);
+                throw new UncheckedIOException("cannot create a data directory in " + parent, failed);
             }
         }
         return path;

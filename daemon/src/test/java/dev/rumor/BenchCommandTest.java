@@ -32,6 +32,8 @@ class BenchCommandTest {
             "/paced/delivery_max_ms",
             "/paced/cpu_percent_of_core",
             "/quiet/cpu_percent_of_core",
+            "/catch_up/seconds",
+            "/catch_up/p99_during_ms",
             "/flood/deliveries_per_second",
             "/flood/cpu_us_per_delivery",
             "/flood/allocated_bytes_per_delivery",
@@ -47,7 +49,7 @@ class BenchCommandTest {
             System.getProperty("java.class.path"),
             Main.class.getName());
 
-    private static final String SMALL = "--nodes 2 --warm-up 100ms --duration 100ms --rounds 1";
+    private static final String SMALL = "--nodes 2 --warm-up 100ms --duration 100ms --rounds 1 --backlog 99KiB";
 
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
@@ -76,7 +78,7 @@ class BenchCommandTest {
         --nodes 1     | --nodes: must be 2 to 64, not '1'
         --payload 15  | --payload: must be 16B to 1MiB, in B, KiB, MiB, GiB or TiB, not '15'
         --rate 0      | --rate: must be 1 to 100000, not '0'
-        --load heavy  | --load: must be paced, quiet, flood, keys, idle, security or all, not 'heavy'
+        --load heavy  | --load: must be paced, quiet, flood, catch-up, keys, idle, security or all, not 'heavy'
         --duration 2m | --duration: must be 100ms to 1m, in ms, s, m, h or d, not '2m'
         --rounds 0    | --rounds: must be 1 to 100, not '0'
         """)
@@ -149,6 +151,20 @@ class BenchCommandTest {
         assertThat(run((plan, receiver) -> NettyCluster.start(plan, fault(receiver, 2)), SMALL))
                 .isEqualTo(1);
         assertThat(err()).matches("rumor: n[12] received record [0-9]+ of n[12] twice\n");
+    }
+
+    @Test
+    void keysNeedNodesInThisProcess() {
+        assertThat(run(NettyCluster::start, "--load keys --processes")).isEqualTo(2);
+        assertThat(err()).startsWith("rumor: --load keys cannot be combined with --processes");
+    }
+
+    @Test
+    void daemonsInSeparateProcessesDeliverAllRecords() {
+        assertThat(run(NettyCluster::start, SMALL + " --load flood --processes"))
+                .as(err())
+                .isZero();
+        assertThat(out.toString(StandardCharsets.UTF_8)).containsSubsequence("2 daemons", "FLOOD", "exactly once");
     }
 
     /// Delivers the tenth record `times` times, and all others once.

@@ -1,9 +1,15 @@
 package dev.rumor.bench;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
 
-/// Members in this process that broadcast records to each other over TCP.
+/// Members that broadcast records to each other over TCP.
 public interface BenchCluster extends AutoCloseable {
+
+    /// How often a cluster asks a node for its progress.
+    Duration POLL_INTERVAL = Duration.ofMillis(20);
 
     /// Starts a cluster with the planned number of members and returns when all are connected to each other.
     @FunctionalInterface
@@ -23,6 +29,12 @@ public interface BenchCluster extends AutoCloseable {
         /// @param sentNanos the next 8 bytes
         void received(int member, long id, long sentNanos);
 
+        /// @param offset where the record begins
+        default void received(int member, byte[] bytes, int offset) {
+            ByteBuffer record = ByteBuffer.wrap(bytes);
+            received(member, record.getLong(offset), record.getLong(offset + Long.BYTES));
+        }
+
         /// The cluster refused or lost a record.
         ///
         /// @param problem a sentence for the user
@@ -37,8 +49,20 @@ public interface BenchCluster extends AutoCloseable {
         throw new UnsupportedOperationException("this cluster has no keys");
     }
 
-    /// The number of bytes that the members have sent to each other, without the headers of TCP.
-    long sentBytes();
+    /// Starts another member, and returns when it has received this number of earlier records.
+    default void addMember(long records) throws IOException, InterruptedException {
+        throw new UnsupportedOperationException("this cluster keeps no records");
+    }
+
+    /// The number of bytes that the members have sent to each other, without the headers of TCP; NaN if unknown.
+    default double sentBytes() {
+        return Double.NaN;
+    }
+
+    /// The other processes of this cluster. Their CPU time counts too.
+    default List<Process> processes() {
+        return List.of();
+    }
 
     @Override
     void close();

@@ -1,7 +1,11 @@
 package dev.rumor.bench;
 
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
 
 /// The settings of a benchmark.
 ///
@@ -12,6 +16,8 @@ import java.util.List;
 /// @param rounds that are measured, after one for warming up
 /// @param disk whether the nodes of Rumor store their records on disk
 /// @param security whether to compare Rumor with a secret to Rumor without security, and not to bare Netty
+/// @param processes whether each node of Rumor is a daemon in a separate process
+/// @param backlog the number of records that a new member has to fetch
 public record BenchPlan(
         int nodes,
         int payload,
@@ -21,20 +27,45 @@ public record BenchPlan(
         int rounds,
         List<LoadType> loads,
         boolean disk,
-        boolean security) {
+        boolean security,
+        boolean processes,
+        int backlog) {
 
     /// Each record begins with its id and the time when it was sent.
     public static final int MIN_PAYLOAD = 16;
 
     private static final int MAX_WINDOW = 4_096;
     private static final int MAX_WINDOW_BYTES = 4 << 20;
+    private static final long MAX_OVERHEAD_BYTES = 150;
     private static final long RETAINED_ON_DISK = 256 << 20;
     private static final long RETAINED_IN_MEMORY = 16 << 20;
 
     /// The size of the log that each node of Rumor keeps: the default on disk, and less in memory, so that 25
     /// nodes fit into the heap.
     public long retainBytes() {
+        if (loads.equals(List.of(LoadType.CATCH_UP))) {
+            return RETAINED_ON_DISK + backlog * (payload + MAX_OVERHEAD_BYTES);
+        }
         return disk ? RETAINED_ON_DISK : RETAINED_IN_MEMORY;
+    }
+
+    /// The settings of a node of Rumor, without its seeds.
+    ///
+    /// @param directory for the data directories of all nodes
+    public Map<String, String> nodeSettings(String name, Supplier<Path> directory) {
+        Map<String, String> settings =
+                new HashMap<>(Map.of("name", name, "listen", "127.0.0.1:0", "retain-bytes", retainBytes() + "B"));
+        if (disk) {
+            settings.put("data-dir", directory.get().resolve(name).toString());
+        } else {
+            settings.put("ephemeral", "true");
+        }
+        return settings;
+    }
+
+    BenchPlan only(LoadType load) {
+        return new BenchPlan(
+                nodes, payload, rate, warmUp, duration, rounds, List.of(load), disk, security, processes, backlog);
     }
 
     /// The loads that run on Rumor and on bare Netty.
@@ -46,8 +77,8 @@ public record BenchPlan(
 
     /// The length of the whole benchmark, without the time for starting and stopping clusters and processes.
     Duration total() {
-        Duration clusters =
-                warmUp.plus(duration).multipliedBy(2L * clusterLoads().size());
+        Duration clusters = warmUp.plus(duration)
+                .multipliedBy(2L * (clusterLoads().size() + (loads.contains(LoadType.CATCH_UP) ? 1 : 0)));
         Duration keys = loads.contains(LoadType.KEYS) ? warmUp.plus(duration).multipliedBy(2) : Duration.ZERO;
         Duration idle = loads.contains(LoadType.IDLE) ? duration.multipliedBy(2) : Duration.ZERO;
         return clusters.plus(keys).plus(idle).multipliedBy(1L + rounds);

@@ -41,7 +41,7 @@ public final class BenchReport {
             table.row("cluster", cluster());
         }
         for (LoadType each : plan.loads()) {
-            table.row(each.key(), load(each));
+            table.row(each.option(), load(each));
         }
         table.row("rounds", rounds()).print(out);
         out.println("");
@@ -49,7 +49,9 @@ public final class BenchReport {
     }
 
     private String cluster() {
-        return plan.nodes() + " nodes in this process, connected over loopback; each node of Rumor stores up to "
+        return plan.nodes()
+                + (plan.processes() ? " daemons (bare Netty: nodes in this process)" : " nodes in this process")
+                + ", connected over loopback; each node of Rumor stores up to "
                 + Quantity.bytes(plan.retainBytes()) + " of records "
                 + (plan.disk() ? "in " + DIRECTORY + " (" + Environment.fileSystem(DIRECTORY) + ")" : "in memory");
     }
@@ -60,6 +62,8 @@ public final class BenchReport {
             case QUIET -> "no new records after one from each node";
             case FLOOD ->
                 "at most " + Quantity.number(plan.window()) + " undelivered records, " + plan.payload() + " B each";
+            case CATCH_UP ->
+                "a new member fetches " + Quantity.number(plan.backlog()) + " records, which all nodes keep";
             case KEYS -> Quantity.number(plan.rate()) + " changes per second, " + plan.payload() + " B each";
             case IDLE -> "a daemon with the default settings and one command at a time, in separate processes";
         };
@@ -78,7 +82,7 @@ public final class BenchReport {
         Table table = new Table();
         for (LoadType load : plan.loads()) {
             table.row(
-                    load.name(),
+                    load.option().toUpperCase(Locale.ROOT),
                     plan.security() ? "SECURED" : "RUMOR",
                     plan.security() ? "INSECURE" : load.reference,
                     "RATIO");
@@ -149,6 +153,8 @@ public final class BenchReport {
                 .put("rate", plan.rate())
                 .put("loads", plan.loads().stream().map(LoadType::key).toList())
                 .put("disk", plan.disk())
+                .put("processes", plan.processes())
+                .put("backlog_records", plan.backlog())
                 .put("retain_bytes", plan.retainBytes())
                 .put("file_system", plan.disk() ? Environment.fileSystem(DIRECTORY) : null)
                 .put("window_records", plan.window())

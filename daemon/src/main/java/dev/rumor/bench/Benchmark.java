@@ -53,16 +53,17 @@ public final class Benchmark {
     private Round round(String name) throws IOException, InterruptedException {
         Round round = new Round(new EnumMap<>(Metric.class), new EnumMap<>(Metric.class));
         if (!plan.clusterLoads().isEmpty()) {
-            round.rumor().putAll(measure(rumor, name + ": Rumor, "));
-            round.reference()
-                    .putAll(measure(netty, name + (plan.security() ? ": without security, " : ": bare Netty, ")));
+            compare(plan, plan.clusterLoads(), round, name);
+        }
+        if (plan.loads().contains(LoadType.CATCH_UP)) {
+            compare(plan.only(LoadType.CATCH_UP), List.of(LoadType.CATCH_UP), round, name);
         }
         if (plan.loads().contains(LoadType.KEYS)) {
             measureKeys(round, name + ": keys, ");
         }
         if (plan.loads().contains(LoadType.IDLE)) {
             progress.accept(name + ": " + LoadType.IDLE.key() + remainingTime());
-            Round measured = idle.measure(plan.duration());
+            Round measured = idle.measure(plan);
             round.rumor().putAll(measured.rumor());
             round.reference().putAll(measured.reference());
             remaining = remaining.minus(plan.duration().multipliedBy(2));
@@ -70,17 +71,24 @@ public final class Benchmark {
         return round;
     }
 
-    private Map<Metric, Double> measure(BenchCluster.Starter starter, String name)
+    private void compare(BenchPlan part, List<LoadType> loads, Round round, String name)
+            throws IOException, InterruptedException {
+        String reference = plan.security() ? ": without security, " : ": bare Netty, ";
+        round.rumor().putAll(measure(rumor, part, loads, name + ": Rumor, "));
+        round.reference().putAll(measure(netty, part, loads, name + reference));
+    }
+
+    private Map<Metric, Double> measure(BenchCluster.Starter starter, BenchPlan part, List<LoadType> loads, String name)
             throws IOException, InterruptedException {
         // Otherwise, the garbage of the previous cluster would slow down this one.
         System.gc();
         DeliveryChecker deliveries = new DeliveryChecker(plan.nodes());
         Map<Metric, Double> figures = new EnumMap<>(Metric.class);
         progress.accept(name + "start" + remainingTime());
-        try (BenchCluster cluster = starter.start(plan, deliveries)) {
+        try (BenchCluster cluster = starter.start(part, deliveries)) {
             Measurement measurement = new Measurement(plan, cluster, deliveries);
-            for (LoadType load : plan.clusterLoads()) {
-                progress.accept(name + load.key() + remainingTime());
+            for (LoadType load : loads) {
+                progress.accept(name + load.option() + remainingTime());
                 figures.putAll(measurement.run(load));
                 remaining = remaining.minus(plan.warmUp()).minus(plan.duration());
             }

@@ -11,7 +11,7 @@ import org.HdrHistogram.Histogram;
 ///
 /// One thread creates all records. Each member has its own counters, because members receive records in
 /// parallel.
-final class DeliveryChecker implements BenchCluster.Receiver {
+public final class DeliveryChecker implements BenchCluster.Receiver {
 
     private static final int NUMBER_BITS = 48;
     private static final int SIGNIFICANT_DIGITS = 3;
@@ -33,7 +33,7 @@ final class DeliveryChecker implements BenchCluster.Receiver {
         }
     }
 
-    DeliveryChecker(int members) {
+    public DeliveryChecker(int members) {
         sent = new long[members];
         inboxes = Stream.generate(() -> new Inbox(members)).limit(members).toArray(Inbox[]::new);
     }

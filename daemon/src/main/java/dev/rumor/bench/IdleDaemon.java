@@ -4,62 +4,61 @@ import dev.rumor.bench.Benchmark.Round;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.ProcessBuilder.Redirect;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Measures the memory of an idle daemon and the response time of client commands. The daemon and the commands
 /// run in separate processes, as a user starts them. An empty Java program shows the share of the JVM.
-public final class IdleDaemon implements AutoCloseable {
+public final class IdleDaemon {
 
-    private static final Pattern READY = Pattern.compile("rumor \\S+ ready on (\\S+) .*");
     private static final double MILLI = 1e6;
 
     private final List<String> rumor;
     private final List<String> empty;
     private final Path directory;
-    private final ConcurrentLinkedQueue<Process> running = new ConcurrentLinkedQueue<>();
+    private final Processes processes;
 
-    /// @param rumor the command that starts Rumor, without arguments
-    /// @param directory an empty directory for the data and the output of the processes
-    public IdleDaemon(List<String> rumor, Path directory) {
-        this.rumor = List.copyOf(rumor);
+    public IdleDaemon(Processes processes) {
+        this.processes = processes;
+        this.rumor = processes.rumor();
+        this.directory = processes.directory();
         this.empty = List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-cp",
                 directory.toString(),
                 EmptyProgram.class.getName());
-        this.directory = directory;
     }
 
-    /// Starts a daemon, reads its memory after `duration` without requests, and then runs commands for as long.
+    /// Starts a daemon, measures it while it gets no requests, and then runs commands for as long.
     ///
     /// @throws IOException with a sentence for the user if a process fails
-    Round measure(Duration duration) throws IOException, InterruptedException {
+    Round measure(BenchPlan plan) throws IOException, InterruptedException {
         copyEmptyProgram();
         Map<Metric, Double> ofRumor = new EnumMap<>(Metric.class);
         Map<Metric, Double> ofEmpty = new EnumMap<>(Metric.class);
         try {
-            Process waiting = start(empty, Redirect.DISCARD, "wait");
-            String data = directory.resolve("data").toString();
-            Process daemon = start(rumor, Redirect.PIPE, "daemon", "--listen", "127.0.0.1:0", "--data-dir", data);
-            String address = awaitReady(daemon);
-            Thread.sleep(duration);
-            ofRumor.put(Metric.MEMORY, residentBytes(daemon));
-            ofEmpty.put(Metric.MEMORY, residentBytes(waiting));
-            runCommands(address, duration, ofRumor, ofEmpty);
+            Process waiting = processes.start(empty, Redirect.DISCARD, "wait");
+            Map<String, String> settings = Map.of(
+                    "listen",
+                    "127.0.0.1:0",
+                    "data-dir",
+                    directory.resolve("data").toString());
+            Processes.Daemon daemon = processes.startDaemon(settings);
+            Thread.sleep(plan.warmUp());
+            long daemonBefore = ResourceUsage.cpuNanos(daemon.process());
+            long emptyBefore = ResourceUsage.cpuNanos(waiting);
+            Thread.sleep(plan.duration());
+            ofRumor.putAll(usage(daemon.process(), daemonBefore, plan.duration()));
+            ofEmpty.putAll(usage(waiting, emptyBefore, plan.duration()));
+            runCommands(daemon.address().toString(), plan.duration(), ofRumor, ofEmpty);
         } finally {
-            close();
+            processes.close();
         }
         return new Round(ofRumor, ofEmpty);
     }
@@ -76,13 +75,9 @@ public final class IdleDaemon implements AutoCloseable {
         }
     }
 
-    private String awaitReady(Process daemon) throws IOException {
-        String line = daemon.inputReader(StandardCharsets.UTF_8).readLine();
-        Matcher ready = READY.matcher(line == null ? "" : line);
-        if (!ready.matches()) {
-            throw new IOException("the daemon did not start: " + lastError("daemon"));
-        }
-        return ready.group(1);
+    private static Map<Metric, Double> usage(Process process, long cpuBefore, Duration duration) throws IOException {
+        double percent = 100.0 * (ResourceUsage.cpuNanos(process) - cpuBefore) / duration.toNanos();
+        return Map.of(Metric.MEMORY, residentBytes(process.pid()), Metric.IDLE_CPU, percent);
     }
 
     /// Runs the commands and the empty program in turn, so that a change in the speed of the machine affects
@@ -113,41 +108,13 @@ public final class IdleDaemon implements AutoCloseable {
     /// Runs a program and returns the time until its end, in milliseconds.
     private double time(List<String> program, String... arguments) throws IOException, InterruptedException {
         long start = System.nanoTime();
-        Process process = start(program, Redirect.DISCARD, arguments);
-        int exitCode = process.waitFor();
-        long end = System.nanoTime();
-        running.remove(process);
-        if (exitCode != 0) {
-            throw new IOException(
-                    "'" + String.join(" ", arguments) + "' exited with code " + exitCode + ": " + lastError(arguments));
-        }
-        return (end - start) / MILLI;
-    }
-
-    private Process start(List<String> program, Redirect output, String... arguments) throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(Stream.concat(program.stream(), Arrays.stream(arguments))
-                        .toList())
-                .redirectOutput(output)
-                .redirectError(errors(arguments).toFile());
-        // Other settings of the user would change the result. Options for the JVM remain, to compare their effect.
-        builder.environment().keySet().removeIf(each -> each.startsWith("RUMOR_") && !each.equals("RUMOR_JAVA_OPTS"));
-        Process process = builder.start();
-        running.add(process);
-        return process;
-    }
-
-    private Path errors(String... arguments) {
-        return directory.resolve((arguments.length == 0 ? "empty" : arguments[0]) + ".err");
-    }
-
-    private String lastError(String... arguments) throws IOException {
-        List<String> lines = Files.readAllLines(errors(arguments));
-        return lines.isEmpty() ? "no error message" : lines.getLast();
+        processes.run(program, arguments);
+        return (System.nanoTime() - start) / MILLI;
     }
 
     /// The part of the process that is in memory, with the files that it maps; NaN if the system is not Linux.
-    private static double residentBytes(Process process) throws IOException {
-        Path status = Path.of("/proc", String.valueOf(process.pid()), "status");
+    static double residentBytes(long process) throws IOException {
+        Path status = Path.of("/proc", String.valueOf(process), "status");
         if (!Files.exists(status)) {
             return Double.NaN;
         }
@@ -156,15 +123,6 @@ public final class IdleDaemon implements AutoCloseable {
                     .mapToLong(each -> Long.parseLong(each.replaceAll("\\D", "")) << 10)
                     .findFirst()
                     .orElseThrow();
-        }
-    }
-
-    /// Stops all processes.
-    @Override
-    public void close() {
-        for (Process each = running.poll(); each != null; each = running.poll()) {
-            each.destroy();
-            each.onExit().join();
         }
     }
 }

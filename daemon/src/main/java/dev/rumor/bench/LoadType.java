@@ -10,6 +10,8 @@ public enum LoadType {
     QUIET("netty", "BARE NETTY"),
     /// Records as fast as the cluster delivers them.
     FLOOD("netty", "BARE NETTY"),
+    /// A new member fetches many records, while the others broadcast at the fixed rate.
+    CATCH_UP("netty", "BARE NETTY"),
     /// Changes of keys at the same fixed rate, compared with broadcasts in the same cluster.
     KEYS("broadcast", "BROADCAST"),
     /// A daemon without records, and commands of a client.
@@ -26,7 +28,11 @@ public enum LoadType {
         this.reference = reference;
     }
 
-    /// The name of the load in options and in JSON.
+    public String option() {
+        return key().replace('_', '-');
+    }
+
+    /// The name of the load in JSON.
     public String key() {
         return name().toLowerCase(Locale.ROOT);
     }

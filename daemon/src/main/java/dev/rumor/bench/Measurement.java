@@ -1,15 +1,18 @@
 package dev.rumor.bench;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import org.HdrHistogram.Histogram;
 
 /// Puts loads on one cluster and measures them. The calling thread broadcasts all records.
-final class Measurement {
+public final class Measurement {
 
     /// How long the thread sleeps when no more records may be sent. The cluster delivers only a small part of
     /// the window in this time, so it is never idle.
@@ -27,7 +30,7 @@ final class Measurement {
     private BiConsumer<Integer, byte[]> sender;
     private long records;
 
-    Measurement(BenchPlan plan, BenchCluster cluster, DeliveryChecker deliveries) {
+    public Measurement(BenchPlan plan, BenchCluster cluster, DeliveryChecker deliveries) {
         this.plan = plan;
         this.cluster = cluster;
         this.deliveries = deliveries;
@@ -37,11 +40,12 @@ final class Measurement {
     /// Returns when every member has received every record.
     ///
     /// @throws DeliveryException if a record was lost, duplicated or delivered out of order
-    Map<Metric, Double> run(LoadType load) throws InterruptedException {
+    public Map<Metric, Double> run(LoadType load) throws IOException, InterruptedException {
         return switch (load) {
             case PACED -> measurePaced();
             case QUIET -> measureQuiet();
             case FLOOD -> measureFlood();
+            case CATCH_UP -> measureCatchUp();
             case KEYS, IDLE -> throw new IllegalArgumentException(load + " does not run on all clusters");
         };
     }
@@ -49,7 +53,6 @@ final class Measurement {
     /// @param send how to send a record: as a broadcast, or as the value of a key
     Map<Metric, Double> measureKeys(BiConsumer<Integer, byte[]> send) throws InterruptedException {
         sender = send;
-        deliveries.resetDeliveryNanos();
         Map<Metric, Double> paced = measurePaced();
         return new EnumMap<>(Map.of(
                 Metric.KEY_P50, paced.get(Metric.P50),
@@ -58,6 +61,7 @@ final class Measurement {
     }
 
     private Map<Metric, Double> measurePaced() throws InterruptedException {
+        deliveries.resetDeliveryNanos();
         broadcastPaced(plan.warmUp(), false);
         long recordsBefore = records;
         ResourceUsage before = ResourceUsage.now(cluster, deliveries);
@@ -75,7 +79,7 @@ final class Measurement {
     }
 
     /// Each member first broadcasts one record, because a cluster with empty logs has less to compare.
-    private Map<Metric, Double> measureQuiet() throws InterruptedException {
+    private Map<Metric, Double> measureQuiet() throws IOException, InterruptedException {
         for (int member = 0; member < plan.nodes(); member++) {
             broadcast(member, 0);
         }
@@ -84,7 +88,11 @@ final class Measurement {
         ResourceUsage before = ResourceUsage.now(cluster, deliveries);
         Thread.sleep(plan.duration());
         ResourceUsage used = ResourceUsage.now(cluster, deliveries).since(before);
-        return Map.of(Metric.QUIET_CPU, used.cpuPercent());
+        return Map.of(
+                Metric.QUIET_CPU,
+                used.cpuPercent(),
+                Metric.QUIET_MEMORY,
+                IdleDaemon.residentBytes(ProcessHandle.current().pid()));
     }
 
     private Map<Metric, Double> measureFlood() throws InterruptedException {
@@ -100,8 +108,40 @@ final class Measurement {
         return new EnumMap<>(Map.of(
                 Metric.DELIVERIES, delivered * SECOND / used.nanos(),
                 Metric.CPU_PER_DELIVERY, used.cpuNanos() / MICRO / delivered,
-                Metric.ALLOCATED, used.allocated() / delivered,
-                Metric.SENT, (double) whole.sentBytes() / whole.delivered() / plan.payload()));
+                Metric.ALLOCATED,
+                        plan.processes() && !cluster.processes().isEmpty() ? Double.NaN : used.allocated() / delivered,
+                Metric.SENT, whole.sentBytes() / whole.delivered() / plan.payload()));
+    }
+
+    private Map<Metric, Double> measureCatchUp() throws InterruptedException {
+        while (records < plan.backlog()) {
+            fillWindow(plan.backlog() - records);
+        }
+        awaitDeliveries();
+        double before = measurePaced().get(Metric.P99);
+        deliveries.resetDeliveryNanos();
+        long missing = records;
+        FutureTask<Long> joining = new FutureTask<>(() -> {
+            long start = System.nanoTime();
+            cluster.addMember(missing);
+            return System.nanoTime() - start;
+        });
+        Thread.ofPlatform().daemon().start(joining);
+        do {
+            broadcastPaced(Duration.ofSeconds(1).dividedBy(plan.rate()), true);
+        } while (!joining.isDone());
+        awaitDeliveries();
+        if (joining.state() == Future.State.FAILED) {
+            throw new DeliveryException(
+                    "the new member has failed: " + joining.exceptionNow().getMessage());
+        }
+        return Map.of(
+                Metric.CATCH_UP,
+                joining.resultNow() / SECOND,
+                Metric.P99_BEFORE,
+                before,
+                Metric.P99_DURING,
+                deliveries.deliveryNanos().getValueAtPercentile(99) / MILLI);
     }
 
     /// Broadcasts at the planned rate, or as fast as the cluster delivers if that is less.
@@ -125,11 +165,15 @@ final class Measurement {
     private void broadcastFlood(Duration duration) throws InterruptedException {
         long end = System.nanoTime() + duration.toNanos();
         while (System.nanoTime() - end < 0) {
-            for (long room = room(); room > 0; room--) {
-                broadcast((int) (records % plan.nodes()), 0);
-            }
-            pause(PAUSE_NANOS);
+            fillWindow(Long.MAX_VALUE);
         }
+    }
+
+    private void fillWindow(long maxRecords) throws InterruptedException {
+        for (long room = Math.min(room(), maxRecords); room > 0; room--) {
+            broadcast((int) (records % plan.nodes()), 0);
+        }
+        pause(PAUSE_NANOS);
     }
 
     private void broadcast(int member, long nanos) {

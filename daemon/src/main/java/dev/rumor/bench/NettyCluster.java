@@ -20,8 +20,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /// Broadcasts records over TCP with as little work as possible: without a protocol and without storage. Each
@@ -35,17 +37,21 @@ public final class NettyCluster implements BenchCluster {
     private static final int MAX_BATCH = 256;
 
     private final Receiver receiver;
+    private final int payload;
     private final EventLoops loops = EventLoops.acquire();
     private final List<Member> members;
     private final List<Channel> channels = new ArrayList<>();
 
-    private NettyCluster(int size, Receiver receiver) {
+    private NettyCluster(int size, int payload, Receiver receiver) {
+        this.payload = payload;
         this.receiver = receiver;
-        this.members = IntStream.range(0, size).mapToObj(Member::new).toList();
+        this.members = IntStream.range(0, size)
+                .mapToObj(number -> new Member(record -> receive(number, record)))
+                .toList();
     }
 
     public static BenchCluster start(BenchPlan plan, Receiver receiver) throws IOException {
-        NettyCluster cluster = new NettyCluster(plan.nodes(), receiver);
+        NettyCluster cluster = new NettyCluster(plan.nodes(), plan.payload(), receiver);
         try {
             for (Member each : cluster.members) {
                 each.listen();
@@ -69,8 +75,27 @@ public final class NettyCluster implements BenchCluster {
         members.get(member).broadcast(record);
     }
 
+    /// Netty has no earlier records, so one more member sends as many new ones.
     @Override
-    public long sentBytes() {
+    public void addMember(long records) throws IOException, InterruptedException {
+        Semaphore received = new Semaphore(0);
+        Member source = new Member(record -> {});
+        Member joining = new Member(record -> received.release());
+        source.listen();
+        joining.listen();
+        source.connect(joining);
+        byte[] record = new byte[payload];
+        for (long left = records; left > 0; left -= MAX_BATCH) {
+            int count = (int) Math.min(left, MAX_BATCH);
+            for (int k = 0; k < count; k++) {
+                source.broadcast(record);
+            }
+            received.acquire(count);
+        }
+    }
+
+    @Override
+    public double sentBytes() {
         return members.stream().mapToLong(each -> each.sentBytes.get()).sum();
     }
 
@@ -91,7 +116,7 @@ public final class NettyCluster implements BenchCluster {
     /// All connections of a member use one event loop, because calls to the receiver for the same member must
     /// not overlap.
     private final class Member extends ChannelInitializer<Channel> {
-        private final int number;
+        private final Consumer<ByteBuf> subscriber;
         private final EventLoop loop = loops.next();
         private final List<Channel> others = new ArrayList<>();
         private final Queue<byte[]> waiting = new ConcurrentLinkedQueue<>();
@@ -99,8 +124,8 @@ public final class NettyCluster implements BenchCluster {
         private final AtomicLong sentBytes = new AtomicLong();
         private Channel server;
 
-        private Member(int number) {
-            this.number = number;
+        private Member(Consumer<ByteBuf> subscriber) {
+            this.subscriber = subscriber;
         }
 
         private void listen() throws IOException {
@@ -129,7 +154,7 @@ public final class NettyCluster implements BenchCluster {
                     .addLast(new SimpleChannelInboundHandler<ByteBuf>() {
                         @Override
                         protected void channelRead0(ChannelHandlerContext context, ByteBuf record) {
-                            receive(record);
+                            subscriber.accept(record);
                         }
                     });
         }
@@ -161,13 +186,13 @@ public final class NettyCluster implements BenchCluster {
                 each.write(frame.retainedDuplicate(), each.voidPromise());
             }
             sentBytes.lazySet(sentBytes.getPlain() + (long) frame.readableBytes() * others.size());
-            receive(frame.skipBytes(LENGTH_BYTES));
+            subscriber.accept(frame.skipBytes(LENGTH_BYTES));
             frame.release();
         }
+    }
 
-        private void receive(ByteBuf record) {
-            int start = record.readerIndex();
-            receiver.received(number, record.getLong(start), record.getLong(start + Long.BYTES));
-        }
+    private void receive(int member, ByteBuf record) {
+        int start = record.readerIndex();
+        receiver.received(member, record.getLong(start), record.getLong(start + Long.BYTES));
     }
 }

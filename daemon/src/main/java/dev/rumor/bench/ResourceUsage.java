@@ -3,14 +3,15 @@ package dev.rumor.bench;
 import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
+import java.time.Duration;
 
 /// The resources that the process has used since its start, and the traffic of its members.
 ///
-/// @param cpuNanos CPU time of the whole process
+/// @param cpuNanos CPU time of this process and of those of the cluster
 /// @param allocated bytes that all threads have allocated in the heap
 /// @param delivered records that members have received from others
 /// @param sentBytes bytes that the members have sent to each other
-record ResourceUsage(long nanos, long cpuNanos, long allocated, long delivered, long sentBytes) {
+record ResourceUsage(long nanos, long cpuNanos, long allocated, long delivered, double sentBytes) {
 
     private static final OperatingSystemMXBean SYSTEM =
             ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
@@ -19,10 +20,17 @@ record ResourceUsage(long nanos, long cpuNanos, long allocated, long delivered, 
     static ResourceUsage now(BenchCluster cluster, DeliveryChecker deliveries) {
         return new ResourceUsage(
                 System.nanoTime(),
-                SYSTEM.getProcessCpuTime(),
+                SYSTEM.getProcessCpuTime()
+                        + cluster.processes().stream()
+                                .mapToLong(ResourceUsage::cpuNanos)
+                                .sum(),
                 THREADS.getTotalThreadAllocatedBytes(),
                 deliveries.fromOthers(),
                 cluster.sentBytes());
+    }
+
+    static long cpuNanos(Process process) {
+        return process.info().totalCpuDuration().orElse(Duration.ZERO).toNanos();
     }
 
     /// The CPU time in percent of one core.

@@ -15,7 +15,17 @@ import org.junit.jupiter.api.Test;
 class BenchReportTest {
 
     private static final BenchPlan PLAN = new BenchPlan(
-            5, 64, 100, Duration.ofSeconds(1), Duration.ofSeconds(4), 3, List.of(LoadType.FLOOD), false, false);
+            5,
+            64,
+            100,
+            Duration.ofSeconds(1),
+            Duration.ofSeconds(4),
+            3,
+            List.of(LoadType.FLOOD),
+            false,
+            false,
+            false,
+            1);
     private static final List<Round> ROUNDS =
             List.of(round(400_000, 1_000_000, 0), round(500_000, 1_000_000, 0), round(600_000, 2_000_000, 0));
 
@@ -55,10 +65,21 @@ class BenchReportTest {
     @Test
     void comparesAnIdleDaemonWithAnEmptyJvm() {
         BenchPlan plan = new BenchPlan(
-                5, 64, 100, Duration.ofSeconds(1), Duration.ofSeconds(4), 1, List.of(LoadType.IDLE), false, false);
-        Map<Metric, Double> ofRumor =
-                Map.of(Metric.MEMORY, 80.0 * (1 << 20), Metric.STATUS, 120.0, Metric.BROADCAST, 160.0);
-        Map<Metric, Double> ofEmptyJvm = Map.of(Metric.MEMORY, Double.NaN, Metric.STATUS, 40.0, Metric.BROADCAST, 40.0);
+                5,
+                64,
+                100,
+                Duration.ofSeconds(1),
+                Duration.ofSeconds(4),
+                1,
+                List.of(LoadType.IDLE),
+                false,
+                false,
+                false,
+                1);
+        Map<Metric, Double> ofRumor = Map.of(
+                Metric.IDLE_CPU, 0.1, Metric.MEMORY, 80.0 * (1 << 20), Metric.STATUS, 120.0, Metric.BROADCAST, 160.0);
+        Map<Metric, Double> ofEmptyJvm =
+                Map.of(Metric.IDLE_CPU, 0.1, Metric.MEMORY, Double.NaN, Metric.STATUS, 40.0, Metric.BROADCAST, 40.0);
         BenchReport idle = new BenchReport("1.2.3", plan);
         idle.printSettings(stdio.out());
         idle.printResults(List.of(new Round(ofRumor, ofEmptyJvm)), stdio.out());

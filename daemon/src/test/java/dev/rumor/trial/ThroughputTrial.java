@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
 
 /// Measures how many records per second one daemon acknowledges, and how many records share an fsync. Each
 /// client waits for an acknowledgement before it sends the next record. For comparison, it also measures how
-/// often the disk alone can write and sync a record.
+/// often the disk alone can write and sync a record, and how many requests bare Netty can answer.
 @Command(
         name = "throughput",
         description =
@@ -37,6 +37,7 @@ import picocli.CommandLine.Spec;
 final class ThroughputTrial implements Callable<Integer> {
 
     private static final int RECORD_BYTES = 100;
+    private static final int WARM_UP_ROUNDS = 4;
 
     @Option(
             names = "--clients",
@@ -84,14 +85,27 @@ final class ThroughputTrial implements Callable<Integer> {
         double[] diskRates = new double[rounds];
         List<List<Sample>> samples =
                 clients.stream().<List<Sample>>map(each -> new ArrayList<>()).toList();
-        load(daemon, clients.getLast());
+        double[] nettyRates = new double[rounds];
+        for (int k = 0; k < WARM_UP_ROUNDS; k++) {
+            load(daemon, clients.getLast());
+        }
+        nettyRate();
         for (int round = 0; round < rounds; round++) {
+            nettyRates[round] = nettyRate();
             diskRates[round] = fdatasyncRate(directory.resolve("raw"));
             for (int k = 0; k < clients.size(); k++) {
                 samples.get(k).add(load(daemon, clients.get(k)));
             }
         }
+        out.println("bare Netty, " + clients.getLast() + " clients: "
+                + MedianAndRange.of(nettyRates).text("%,.0f") + " replies/s");
         print(out, diskRates, samples);
+    }
+
+    private double nettyRate() throws Exception {
+        try (EchoServer server = new EchoServer()) {
+            return server.measure(clients.getLast(), RECORD_BYTES, Duration.ofSeconds(seconds));
+        }
     }
 
     private void print(PrintWriter out, double[] diskRates, List<List<Sample>> samples) {
@@ -145,11 +159,16 @@ final class ThroughputTrial implements Callable<Integer> {
                 .toList();
         long fsyncsBefore = fsyncs();
         long start = System.nanoTime();
-        waitingClients.forEach(WaitingClient::sendNext);
+        List<Thread> threads = waitingClients.stream()
+                .map(each -> Thread.ofPlatform().start(each::run))
+                .toList();
         Thread.sleep(Duration.ofSeconds(seconds));
         waitingClients.forEach(each -> each.isStopped = true);
         double elapsed = (System.nanoTime() - start) / 1e9;
         long fsyncCount = fsyncs() - fsyncsBefore;
+        for (Thread each : threads) {
+            each.join();
+        }
         waitingClients.forEach(each -> each.client.close());
         Latencies latencies = Latencies.merge(
                 waitingClients.stream().map(each -> each.latencies).toList());
@@ -168,10 +187,10 @@ final class ThroughputTrial implements Callable<Integer> {
         }
     }
 
-    /// Sends the next record when the last one is acknowledged, on the thread of its connection.
+    /// Sends the next record when the last one is acknowledged.
     private static final class WaitingClient {
 
-        private static final List<byte[]> RECORD = List.of(new byte[RECORD_BYTES]);
+        private static final byte[] RECORD = new byte[RECORD_BYTES];
 
         private final RumorClient client;
         private final Latencies latencies = new Latencies();
@@ -181,14 +200,12 @@ final class ThroughputTrial implements Callable<Integer> {
             this.client = client;
         }
 
-        void sendNext() {
-            long sentAt = System.nanoTime();
-            client.broadcastAsync("", RECORD).thenRun(() -> {
-                if (!isStopped) {
-                    latencies.add(System.nanoTime() - sentAt);
-                    sendNext();
-                }
-            });
+        void run() {
+            while (!isStopped) {
+                long sentAt = System.nanoTime();
+                client.broadcast("", RECORD);
+                latencies.add(System.nanoTime() - sentAt);
+            }
         }
     }
 }

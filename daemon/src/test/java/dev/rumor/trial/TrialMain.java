@@ -1,6 +1,8 @@
 package dev.rumor.trial;
 
 import dev.rumor.node.TestTimeout;
+import dev.rumor.trial.micro.MicroTrial;
+import dev.rumor.trial.peers.PeersTrial;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -25,6 +27,9 @@ import picocli.CommandLine.Spec;
             BitFlipTrial.class,
             CatchUpTrial.class,
             ThroughputTrial.class,
+            PeersTrial.class,
+            MicroTrial.class,
+            SlowMembersTrial.class,
             MemoryTrial.class,
             ModelComparison.class,
             HttpReadersTrial.class

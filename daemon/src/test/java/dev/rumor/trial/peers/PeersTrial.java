@@ -1,0 +1,183 @@
+package dev.rumor.trial.peers;
+
+import dev.rumor.RumorCluster;
+import dev.rumor.bench.BenchCluster;
+import dev.rumor.bench.BenchPlan;
+import dev.rumor.bench.DeliveryChecker;
+import dev.rumor.bench.LoadType;
+import dev.rumor.bench.Measurement;
+import dev.rumor.bench.MedianAndRange;
+import dev.rumor.bench.Metric;
+import dev.rumor.bench.NettyCluster;
+import dev.rumor.trial.MachineDescription;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/// Measures all systems in turn, so that a change in the speed of the machine affects all of them. Prints the tables of
+/// docs/performance.md.
+@Command(name = "peers", description = "Compare Rumor with JGroups, NATS and bare Netty.")
+public final class PeersTrial implements Callable<Integer> {
+    private static final int RATE = 100;
+
+    /// For the first size of the cluster. The others need only one round.
+    private static final int WARM_UP_ROUNDS = 2;
+
+    /// At the normal rate, the JVM would need minutes to compile the code for single records.
+    private static final int WARM_UP_RATE = 1_000;
+
+    private static final List<Load> LOADS = List.of(
+            new Load(LoadType.FLOOD, 64, List.of(Metric.DELIVERIES, Metric.CPU_PER_DELIVERY, Metric.ALLOCATED)),
+            new Load(LoadType.FLOOD, 1024, List.of(Metric.DELIVERIES)),
+            new Load(LoadType.PACED, 64, List.of(Metric.P50, Metric.P99, Metric.CPU)));
+
+    private record Load(LoadType type, int payload, List<Metric> metrics) {}
+
+    private enum Peer {
+        RUMOR,
+        RUMOR_DISK,
+        NETTY,
+        JGROUPS,
+        NATS
+    }
+
+    @Option(names = "--nodes", split = ",", paramLabel = "N", description = "Sizes of the clusters (5,25).")
+    private List<Integer> sizes = List.of(5, 25);
+
+    @Option(
+            names = "--systems",
+            split = ",",
+            paramLabel = "NAME",
+            description = "Any of ${COMPLETION-CANDIDATES} (all).")
+    private List<Peer> peers = List.of(Peer.values());
+
+    @Option(names = "--rounds", paramLabel = "N", description = "Number of measured rounds (${DEFAULT-VALUE}).")
+    private int rounds = 5;
+
+    @Option(
+            names = "--seconds",
+            paramLabel = "S",
+            description = "Duration of each flood; the paced load takes twice as long (${DEFAULT-VALUE}).")
+    private int seconds = 2;
+
+    @Option(names = "--nats-server", paramLabel = "FILE", description = "The program of NATS (${DEFAULT-VALUE}).")
+    private Path natsServer = Path.of("/usr/sbin/nats-server");
+
+    @Spec
+    private CommandSpec spec;
+
+    /// For each row of the table and each system, the figures of all rounds.
+    private final Map<String, Map<Peer, List<Double>>> rows = new LinkedHashMap<>();
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        if (peers.contains(Peer.NATS) && !Files.isExecutable(natsServer)) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    natsServer + " not found; install the package nats-server, or use --nats-server");
+        }
+        PrintWriter out = spec.commandLine().getOut();
+        out.println(MachineDescription.of(Path.of(System.getProperty("java.io.tmpdir"))));
+        out.printf(
+                "%d rounds after the warm-up; floods of %d s; median, and all rounds in brackets%n", rounds, seconds);
+        for (int nodes : sizes) {
+            rows.clear();
+            for (int round = nodes == sizes.getFirst() ? 1 - WARM_UP_ROUNDS : 0; round <= rounds; round++) {
+                spec.commandLine()
+                        .getErr()
+                        .printf("%d members: %s%n", nodes, round > 0 ? "round " + round + " of " + rounds : "warm-up");
+                for (Peer peer : peers) {
+                    measure(peer, nodes, round <= 0);
+                }
+            }
+            print(nodes, out);
+        }
+        return 0;
+    }
+
+    private void measure(Peer peer, int nodes, boolean isWarmUp) throws IOException, InterruptedException {
+        System.gc();
+        DeliveryChecker deliveries = new DeliveryChecker(nodes);
+        try (BenchCluster cluster = start(peer, plan(peer, nodes, LOADS.getFirst(), isWarmUp), deliveries)) {
+            for (Load load : LOADS) {
+                Map<Metric, Double> figures =
+                        new Measurement(plan(peer, nodes, load, isWarmUp), cluster, deliveries).run(load.type);
+                if (!isWarmUp) {
+                    load.metrics.forEach(metric -> add(peer, load, metric, figures.get(metric)));
+                }
+            }
+        }
+    }
+
+    private BenchPlan plan(Peer peer, int nodes, Load load, boolean isWarmUp) {
+        Duration duration = Duration.ofSeconds(load.type == LoadType.PACED ? 2L * seconds : seconds);
+        return new BenchPlan(
+                nodes,
+                load.payload,
+                isWarmUp ? WARM_UP_RATE : RATE,
+                isWarmUp ? duration : duration.dividedBy(2),
+                duration,
+                rounds,
+                List.of(load.type),
+                peer == Peer.RUMOR_DISK,
+                false,
+                false,
+                0);
+    }
+
+    private BenchCluster start(Peer peer, BenchPlan plan, DeliveryChecker deliveries)
+            throws IOException, InterruptedException {
+        return switch (peer) {
+            case RUMOR, RUMOR_DISK -> RumorCluster.start(plan, deliveries);
+            case NETTY -> NettyCluster.start(plan, deliveries);
+            case JGROUPS -> JGroupsCluster.start(plan, deliveries);
+            case NATS -> new NatsCluster(natsServer, plan, deliveries);
+        };
+    }
+
+    private void add(Peer peer, Load load, Metric metric, double figure) {
+        rows.computeIfAbsent(load.type.key() + " " + load.payload + " B: " + metric.label, any -> new LinkedHashMap<>())
+                .computeIfAbsent(peer, any -> new ArrayList<>())
+                .add(figure / metric.divisor);
+    }
+
+    private void print(int nodes, PrintWriter out) {
+        out.println();
+        out.println(row(nodes + " members", peers.stream().map(Peer::name)));
+        out.println(row("---", peers.stream().map(any -> "---")));
+        rows.forEach(
+                (title, cells) -> out.println(row(title, cells.values().stream().map(PeersTrial::cell))));
+    }
+
+    private static String row(String title, Stream<String> cells) {
+        return cells.collect(Collectors.joining(" | ", "| " + title + " | ", " |"));
+    }
+
+    private static String cell(List<Double> figures) {
+        double median = MedianAndRange.of(
+                        figures.stream().mapToDouble(each -> each).toArray())
+                .median();
+        return figures.stream()
+                .map(PeersTrial::format)
+                .collect(Collectors.joining(" ", "**" + format(median) + "** (", ")"));
+    }
+
+    private static String format(double figure) {
+        return String.format(Locale.ROOT, figure < 10 ? "%.2f" : figure < 100 ? "%.1f" : "%.0f", figure);
+    }
+}

@@ -1,0 +1,2 @@
+/// `trial peers`: sends the loads of `rumor bench` through Rumor, JGroups, NATS and bare Netty.
+package dev.rumor.trial.peers;
