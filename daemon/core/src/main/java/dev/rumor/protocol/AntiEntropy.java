@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
@@ -101,12 +102,24 @@ final class AntiEntropy {
     /// it fetched the records of a branch first, it could not move its own copy of them any more.
     void linked(Link link) {
         if (!membership.branches().isEmpty()) {
-            context.send(link, new Message.Entries(List.copyOf(membership.branches()), false));
+            sendBranches(link);
         }
         boolean isEqual = link.hello.entries() == membership.hashAt(context.wallMillis() - Membership.DELIVERY_MILLIS);
         if (settings.hasConnections() && !isEqual && !link.isDialler) {
             sendEntries(link); // the peer answers with those that this node lacks
         }
+    }
+
+    /// With security, a peer accepts a branch only after the removal of its origin.
+    private void sendBranches(Link link) {
+        List<Entry> entries = new ArrayList<>(membership.branches());
+        if (context.hasSecurity()) {
+            membership.branches().stream()
+                    .map(branch -> membership.removal(branch.origin()))
+                    .filter(Objects::nonNull)
+                    .forEach(entries::add);
+        }
+        context.send(link, new Message.Entries(entries, false));
     }
 
     /// Sends the last changes of the member list to a peer that gets the next ones from this node.

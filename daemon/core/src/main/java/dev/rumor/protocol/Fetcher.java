@@ -67,7 +67,7 @@ final class Fetcher {
         /// since.
         private boolean wasRefused;
 
-        /// The number of branches that this node knew at that time.
+        /// The number of branches that this node knew when [#wasRefused] was set.
         private int knownBranches;
 
         /// Forgets the refusals if other records are missing now.

@@ -36,8 +36,8 @@ final class Link {
 
     // --- MessageVerifier
 
-    /// Whether this node has asked the peer for its own records.
-    boolean isOwnLogRequested;
+    /// When this node can ask the peer again for its own records.
+    long nextOwnLogRequest = Long.MIN_VALUE;
 
     // --- AntiEntropy
 

@@ -6,6 +6,7 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -19,6 +20,9 @@ final class MessageVerifier implements Verifier {
 
     /// Limits the time for the signatures of one invalid message.
     private static final int MAX_INVALID_RUNS = 100;
+
+    /// How often this node asks a peer for its own lost records. A transfer can end early.
+    private static final long OWN_LOG_NANOS = Duration.ofSeconds(30).toNanos();
 
     private final Context context;
     private final Directory directory;
@@ -118,7 +122,7 @@ final class MessageVerifier implements Verifier {
     }
 
     /// If the first runs are invalid, the peer cannot provide these records. Their origin may have sent them to
-    /// all members with a wrong signature. This node then reports a gap, and does not wait for them forever.
+    /// all members with a wrong signature. If that origin is not a member any more, this node reports a gap.
     private Message verify(Link link, Message.Runs message) {
         List<Run> runs = message.runs();
         List<Run> valid = runs.stream().takeWhile(run -> isAuthentic(link, run)).toList();
@@ -126,7 +130,7 @@ final class MessageVerifier implements Verifier {
             return new Message.Runs(message.delivery(), valid);
         }
         Run first = runs.getFirst();
-        if (directory.isOwn(first.origin()) || membership.writerOf(first.origin()) == null) {
+        if (membership.get(first.origin()) != null || membership.writerOf(first.origin()) == null) {
             return null;
         }
         Run last = runs.stream()
@@ -173,8 +177,8 @@ final class MessageVerifier implements Verifier {
         }
         if (witnesses.areTwo(link, "lost records of " + origin)) {
             directory.lostRecords();
-        } else if (!link.isOwnLogRequested) {
-            link.isOwnLogRequested = true;
+        } else if (context.now() >= link.nextOwnLogRequest) {
+            link.nextOwnLogRequest = context.now() + OWN_LOG_NANOS;
             context.refuse(Warn.Kind.UNCONFIRMED, link, "the claim that this node has lost records: it has no proof");
             context.send(
                     link, new Message.Fetch(List.of(new Message.Missing(origin, Position.START, Position.MAX_NUMBER))));

@@ -27,7 +27,7 @@ final class Presence {
     private static final Duration FORGET_EPHEMERAL = Duration.ofMinutes(1);
 
     /// If the wall clock is behind, the version increases by a random number. After a crash, a node can have lost
-    /// its newest entry, and must not use the same version for another one.
+    /// its newest entry, and should not use the same version for another one.
     private static final int MAX_VERSION_STEP = 10_000;
 
     /// The first replacements can be late messages of processes that have ended.
@@ -140,8 +140,12 @@ final class Presence {
     /// With security, no other member can stop this node if a copy of its directory runs too. Both processes
     /// would replace each other forever, so the one that notices this first stops.
     private void removed(Removal removal) {
-        boolean isReplaced = removal.reason() == Removal.Reason.REPLACED && membership.get(settings.name()) != null;
-        if (context.hasSecurity() && isReplaced && ++replacements >= MAX_REPLACEMENTS) {
+        boolean isReplaced = removal.reason() == Removal.Reason.REPLACED
+                && context.hasSecurity()
+                && membership.named(settings.name()).stream()
+                        .anyMatch(each ->
+                                each.proof().key().equals(context.signatures().key()));
+        if (isReplaced && ++replacements >= MAX_REPLACEMENTS) {
             context.stop(
                     "another node has the name '" + settings.name() + "' and runs with a copy of this data directory");
         } else {

@@ -21,7 +21,7 @@ import java.nio.ByteBuffer;
 /// The size and age of the durable runs determine when the segment can be deleted. After recovery, only the
 /// event loop updates them.
 final class Segment {
-    static final int FORMAT_VERSION = 3;
+    static final int FORMAT_VERSION = 2;
     static final int HEADER_BYTES = 96;
 
     private static final long MAGIC = 0x52554d4f524c4f47L;

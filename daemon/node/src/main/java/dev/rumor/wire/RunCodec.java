@@ -8,9 +8,6 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.util.function.IntUnaryOperator;
-import java.util.zip.CRC32;
-import java.util.zip.CRC32C;
 
 /// Combines records to runs, and encodes runs as blocks of bytes. Connections and disks use the same blocks. The
 /// message `Run` in peer.proto defines the format.
@@ -31,12 +28,10 @@ public final class RunCodec {
 
     /// Encodes the drafts of this node as its next run.
     public static Run encode(Effect.AppendOwn own) {
-        int count = 0;
-        int size = 0;
-        for (Run.Draft draft : own.drafts()) {
-            count += draft.count();
-            size = Math.toIntExact(size + draft.size());
-        }
+        int count = Math.toIntExact(
+                own.drafts().stream().mapToLong(Run.Draft::count).sum());
+        int size =
+                Math.toIntExact(own.drafts().stream().mapToLong(Run.Draft::size).sum());
         int[] lengths = new int[count];
         byte[] bytes = new byte[size];
         int k = 0;
@@ -48,46 +43,38 @@ public final class RunCodec {
                 offset += record.length;
             }
         }
-        long hash = hash(hashedHeader(own.previous(), own.first(), own.clock(), count, index -> lengths[index]), bytes);
+        long hash = hash(digest(own.previous().hash(), own.first(), own.clock(), lengths, bytes));
         return new Run(own.origin(), own.previous(), own.first(), own.clock(), lengths, bytes, hash);
     }
 
     /// Whether the running hash of the run is correct.
     public static boolean verify(Run run) {
-        return run.end().hash() == hash(hashedHeader(run), run.bytes());
+        return run.end().hash() == hash(digest(run));
     }
 
-    /// The SHA-256 digest of the bytes that the running hash covers. An attacker can forge the running hash, so
-    /// the origin signs this digest.
+    /// The SHA-256 digest that begins with the running hash of this run.
     public static byte[] digest(Run run) {
-        MessageDigest digest = sha256();
-        digest.update(hashedHeader(run));
-        return digest.digest(run.bytes());
-    }
-
-    private static byte[] hashedHeader(Run run) {
-        return hashedHeader(run.previous(), run.first(), run.clock(), run.count(), run::length);
-    }
-
-    private static byte[] hashedHeader(Position previous, long first, long clock, int count, IntUnaryOperator lengths) {
-        ByteBuffer header = ByteBuffer.allocate(3 * Long.BYTES + (1 + count) * Integer.BYTES);
-        header.putLong(previous.hash()).putLong(first).putLong(clock).putInt(count);
-        for (int k = 0; k < count; k++) {
-            header.putInt(lengths.applyAsInt(k));
+        int[] lengths = new int[run.count()];
+        for (int k = 0; k < lengths.length; k++) {
+            lengths[k] = run.length(k);
         }
-        return header.array();
+        return digest(run.previous().hash(), run.first(), run.clock(), lengths, run.bytes());
     }
 
-    /// Two CRCs with different polynomials are equivalent to one of 64 bits, and processors have instructions for
-    /// them.
-    private static long hash(byte[] header, byte[] records) {
-        CRC32C high = new CRC32C();
-        high.update(header);
-        high.update(records);
-        CRC32 low = new CRC32();
-        low.update(header);
-        low.update(records);
-        return high.getValue() << Integer.SIZE | low.getValue();
+    private static long hash(byte[] digest) {
+        return ByteBuffer.wrap(digest).getLong();
+    }
+
+    private static byte[] digest(long previous, long first, long clock, int[] lengths, byte[] bytes) {
+        ByteBuffer header = ByteBuffer.allocate(3 * Long.BYTES + (1 + lengths.length) * Integer.BYTES);
+        header.putLong(previous).putLong(first).putLong(clock).putInt(lengths.length);
+        for (int length : lengths) {
+            header.putInt(length);
+        }
+        MessageDigest digest = sha256();
+        digest.update(header.array());
+        digest.update(bytes);
+        return digest.digest();
     }
 
     private static MessageDigest sha256() {
@@ -169,11 +156,11 @@ public final class RunCodec {
 
     // --- numbers with a variable length, as in protobuf
 
-    static int varintSize(long value) {
+    private static int varintSize(long value) {
         return (Long.SIZE - Long.numberOfLeadingZeros(value | 1) + 6) / 7;
     }
 
-    static void putVarint(ByteBuffer target, long value) {
+    private static void putVarint(ByteBuffer target, long value) {
         long rest = value;
         while ((rest & ~0x7FL) != 0) {
             target.put((byte) (rest & 0x7F | 0x80));
@@ -182,7 +169,7 @@ public final class RunCodec {
         target.put((byte) rest);
     }
 
-    static long getVarint(ByteBuffer source) throws MalformedException {
+    private static long getVarint(ByteBuffer source) throws MalformedException {
         long value = 0;
         for (int shift = 0; shift < Long.SIZE; shift += 7) {
             byte next = source.get();

@@ -174,7 +174,7 @@ class DataDirectoryTest {
         disk.replace(name, bytes);
         assertThatThrownBy(() -> TestStore.open(disk))
                 .hasMessage("the record log cannot be opened: it was written by another version of Rumor: " + name
-                        + " has format 4, and this version supports only format 3");
+                        + " has format 3, and this version supports only format 2");
     }
 
     @Test

@@ -14,8 +14,6 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.List;
-import java.util.zip.CRC32;
-import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 
 class RunCodecTest {
@@ -94,12 +92,7 @@ class RunCodecTest {
                 .putInt(run.length(2))
                 .put(run.bytes());
         byte[] digest = MessageDigest.getInstance("SHA-256").digest(covered.array());
-        CRC32C high = new CRC32C();
-        high.update(covered.array());
-        CRC32 low = new CRC32();
-        low.update(covered.array());
-        assertThat(RunCodec.digest(run)).isEqualTo(digest);
-        assertThat(run.end().hash()).isEqualTo(high.getValue() << 32 | low.getValue());
+        assertThat(run.end().hash()).isEqualTo(ByteBuffer.wrap(digest).getLong());
         assertThat(RunCodec.verify(run)).isTrue();
     }
 

@@ -16,6 +16,7 @@ final class CopyVerifier {
     /// How long to wait for records that only one of two members has reported.
     private static final long AWAIT_NANOS = 3_000_000_000L;
 
+    /// A suspected write is lost if no member has reported it within this time.
     private static final long LOST_NANOS = 20_000_000_000L;
 
     /// A write that other members have lacked since this time.
@@ -54,7 +55,10 @@ final class CopyVerifier {
 
     void received(ReportedMap reported, List<StateEvent> events) {
         answers.put(reported.member(), reported.progress());
-        suspected.values().removeIf(each -> !isCurrent(each.entry));
+        suspected
+                .values()
+                .removeIf(each -> !isCurrent(each.entry)
+                        || !MapAgreement.isNewer(each.entry, reported.entries().get(each.entry.key())));
         findWritesWithoutRecord(reported);
         needsAnotherMap = !reported.differingKeys().isEmpty();
         TreeSet<Origin> trusted = new TreeSet<>(onlySources.keySet());
@@ -84,36 +88,45 @@ final class CopyVerifier {
         waiting = agreement.isComplete() ? agreement : null;
         deadline = host.nanos() + AWAIT_NANOS;
         List<StateEvent> events = map.write(agreement.accepted());
-        findLostWrites(agreement.unshared(), first.progress(), second.progress());
+        if (first != second) {
+            findLostWrites(agreement.unshared(), first.progress(), second.progress());
+        }
         return events;
     }
 
-    /// If only one of the two members has skipped a write, that member may lie, and the other one may be slow.
-    /// The write then counts as lost only if they still lack it in a later comparison.
+    /// A write is lost if both members have passed its record and lack it. If only one has, that member may lie,
+    /// and the other one may be slow. New members never pass the trimmed records of a former member.
     private void findLostWrites(List<Entry> unshared, MapProgress first, MapProgress second) {
 
+        Set<Origin> members = new TreeSet<>();
+        host.status().members().forEach(each -> members.add(each.member().origin()));
         for (Entry entry : unshared) {
             RecordId id = entry.version().id();
             if (first.includes(id) && second.includes(id)) {
                 lost.add(entry);
-            } else if (first.includes(id) || second.includes(id) || id.number() > follower.available(id.origin())) {
+            } else if (first.includes(id) || second.includes(id) || !members.contains(id.origin())) {
                 suspect(entry);
             }
         }
     }
 
-    /// A copied entry keeps its id when the record moves to a branch. Other members then wait for a record that
-    /// does not exist, and may not be able to answer.
+    /// The record of a copied entry can be lost, or can have moved to a branch. New members then wait for it and
+    /// do not answer, so there may be no second map to compare.
     private void findWritesWithoutRecord(ReportedMap reported) {
         for (String key : reported.differingKeys()) {
             Entry own = map.find(key);
-            if (MapAgreement.isNewer(own, reported.entries().get(key))) {
-                long last = follower.available(own.version().id().origin());
-                if (last > 0 && last < own.version().id().number()) {
-                    suspect(own);
-                }
+            Entry theirs = reported.entries().get(key);
+            if (own == null && theirs != null && theirs.isTombstone()) {
+                map.tombstoneReported(theirs.version().timestamp());
+            } else if (MapAgreement.isNewer(own, theirs)
+                    && isAfterLog(own.version().id())) {
+                suspect(own);
             }
         }
+    }
+
+    private boolean isAfterLog(RecordId id) {
+        return id.number() > follower.available(id.origin());
     }
 
     private void suspect(Entry entry) {

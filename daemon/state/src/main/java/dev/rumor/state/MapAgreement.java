@@ -130,7 +130,8 @@ final class MapAgreement {
         boolean isAbsent = other.entries().get(entry.key()) == null;
         boolean isNeeded = !ownProgress.includes(id) && isNewer(entry, own);
         if (!progress.includes(id)) {
-            if (isNeeded) {
+            // A trusted copy advances only the trusted origins, and a full log may have no room for other records.
+            if (isNeeded && (trusted.isEmpty() || trusted.contains(id.origin()))) {
                 awaited.merge(id.origin(), id.number(), Math::max);
             }
         } else if (isAbsent
@@ -138,7 +139,8 @@ final class MapAgreement {
                 && entry.version().timestamp() <= other.progress().removedTimestamp()) {
             accept(own, entry);
         } else {
-            isComplete &= !isNeeded;
+            boolean isDeletedEverywhere = own == null && isAbsent && entry.isTombstone();
+            isComplete &= !isNeeded || isDeletedEverywhere;
             boolean mayBeDeleted = entry.isTombstone() || !entry.lifetime().isPermanent() || !haveSameDeletions;
             if (!isAbsent || !mayBeDeleted) {
                 disputedKey = entry.key();

@@ -29,6 +29,9 @@ public final class StateMap {
     /// The highest timestamp of a tombstone that was removed, or 0.
     private long removedTimestamp;
 
+    /// See [#tombstoneReported].
+    private long reportedTimestamp;
+
     private long wallMillis;
 
     public StateMap() {}
@@ -247,8 +250,14 @@ public final class StateMap {
     /// Whether other members wait for a later timestamp of this node before they remove a tombstone. They can
     /// still have tombstones that do not exist here any more.
     boolean needsAnnouncement(Origin own) {
-        long newest = Math.max(index.newestTombstone(), removedTimestamp);
+        long newest = Math.max(index.newestTombstone(), Math.max(removedTimestamp, reportedTimestamp));
         return newest > 0 && newest >= progressOf(own).timestamp();
+    }
+
+    /// Another member has a tombstone that this map lacks. The member may lie, so a report causes at most one
+    /// announcement.
+    void tombstoneReported(long timestamp) {
+        reportedTimestamp = Math.max(reportedTimestamp, Math.min(timestamp, Math.max(1, latestTimestamp)));
     }
 
     /// Removes the tombstones that are not needed any more, because no older write can arrive.

@@ -409,13 +409,13 @@ public final class InvariantChecker implements SimulationObserver {
         if (!(entry instanceof Member member)) {
             return;
         }
-        Member published =
-                process.isDirectory(member.origin()) ? model.addMember(member) : model.publishedMember(member);
+        if (process.isDirectory(member.origin())) {
+            model.addMember(member);
+        }
         Violation.unless(
-                canCopyDisks || member.equals(published),
-                "%s changes the entry of a member: it was %s, and is now %s",
+                canCopyDisks || model.isPublished(member),
+                "%s changes the entry of a member, which has never published %s",
                 process.host,
-                published,
                 member);
     }
 

@@ -11,8 +11,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /// Everything that the nodes of a simulation have published: their records, and their entries of the member
@@ -26,8 +28,6 @@ final class ReferenceModel {
     /// @param time when it was broadcast
     record BroadcastRun(int index, Run run, long time) {}
 
-    private record MemberVersion(Origin origin, long version) {}
-
     private final Map<Position, BroadcastRun> runs = new HashMap<>();
 
     /// The runs of each origin, sorted by their last number.
@@ -36,7 +36,7 @@ final class ReferenceModel {
     /// For each origin that was created by a [Branch], the origin that had its records before.
     private final Map<Origin, Origin> branchedFrom = new HashMap<>();
 
-    private final Map<MemberVersion, Member> members = new HashMap<>();
+    private final Set<Member> members = new HashSet<>();
 
     /// For each origin, the last number that was ever durable. A process can reuse the numbers of records that
     /// were lost with a crash before they were durable, because nobody has seen them.
@@ -250,15 +250,12 @@ final class ReferenceModel {
         }
     }
 
-    /// The process of this member publishes the entry.
-    ///
-    /// @return the first entry that it has published with the same version
-    Member addMember(Member member) {
-        return members.computeIfAbsent(new MemberVersion(member.origin(), member.version()), any -> member);
+    /// The process of this member publishes the entry. After a crash, it can use a lost version again.
+    void addMember(Member member) {
+        members.add(member);
     }
 
-    /// Returns the entry that the member itself has published with this version, or null.
-    Member publishedMember(Member member) {
-        return members.get(new MemberVersion(member.origin(), member.version()));
+    boolean isPublished(Member member) {
+        return members.contains(member);
     }
 }

@@ -31,7 +31,7 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "log.delivered = Math.min(log.delivered, upTo.number());"),
             new PlantedBug(
                     "a removed member returns to the member list",
-                    483,
+                    128,
                     "protocol/Membership.java",
                     "if (removals.containsKey(member.origin()) || index < 0",
                     "if (index < 0"),
@@ -49,7 +49,7 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "return written;"),
             new PlantedBug(
                     "the records of the remaining continuation are never delivered after a branch was moved",
-                    42,
+                    6,
                     "protocol/OriginLog.java",
                     "delivered = Math.min(delivered, after.number());",
                     "delivered = Math.max(delivered, after.number());"),
@@ -73,7 +73,7 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "int majority = (stored.size() + 1) / 2;"),
             new PlantedBug(
                     "a member that has just become active counts as if it had stored all committed records",
-                    7,
+                    13,
                     "protocol/Receipts.java",
                     "<= log.committedVersion ? log.committed : 0;",
                     "<= log.committedVersion ? log.committed : log.committed;"),

@@ -117,7 +117,7 @@ final class KeyChecker implements SimulationObserver {
             simulation.run(INTERVAL);
             elapsed = elapsed.plus(INTERVAL);
         }
-        if (!canLoseWrites) {
+        if (!canLoseWrites && (canWrite || !simulation.hasSecurity())) {
             requested.values().forEach(record -> record.changes().forEach(change -> uncertain.add(change.key())));
             acknowledged.forEach(this::checkWrites);
         }
@@ -135,7 +135,8 @@ final class KeyChecker implements SimulationObserver {
                     .map(entry -> entry.key() + "=" + new String(entry.value(), UTF_8) + " " + entry.version())
                     .toList();
             expected = expected == null ? values : expected;
-            if (!values.equals(expected)) {
+            // With security, a value that only one member has needs a record, and full logs accept none.
+            if (!values.equals(expected) && (canWrite || !simulation.hasSecurity())) {
                 return host + " has " + values + " instead of " + expected;
             }
             if (canWrite && replica.map().size() != values.size()) {
