@@ -29,6 +29,7 @@ final class PendingRequests implements AutoCloseable {
     private static final int MAX_BYTES = 2 << 20;
 
     private static final int MAX_REQUESTS = 1024;
+    private static final long CLOSE_NANOS = 1_000_000_000L;
 
     /// @param extraTime added to the timeout of the connection
     private record PendingRequest(CompletableFuture<ClientReply> reply, int bytes, Duration extraTime) {}
@@ -39,10 +40,12 @@ final class PendingRequests implements AutoCloseable {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition requestAdded = lock.newCondition();
     private final Condition requestQueued = lock.newCondition();
+    private final Condition allSent = lock.newCondition();
     private final Condition requestRemoved = lock.newCondition();
     private final Map<Long, PendingRequest> requests = new LinkedHashMap<>();
     private final List<ClientRequest> unsent = new ArrayList<>();
     private boolean hasSender;
+    private boolean isSending;
     private long bytes;
 
     /// The reason why the connection has ended; null while the connection is open.
@@ -115,6 +118,7 @@ final class PendingRequests implements AutoCloseable {
 
     private void enqueue(ClientRequest request) {
         unsent.add(request);
+        isSending = true;
         requestQueued.signal();
         if (!hasSender) {
             hasSender = true;
@@ -133,6 +137,8 @@ final class PendingRequests implements AutoCloseable {
         lock.lock();
         try {
             while (failure == null && unsent.isEmpty()) {
+                isSending = false;
+                allSent.signalAll();
                 requestQueued.awaitUninterruptibly();
             }
             List<ClientRequest> batch = failure == null ? List.copyOf(unsent) : List.of();
@@ -222,8 +228,24 @@ final class PendingRequests implements AutoCloseable {
         }
     }
 
+    /// Lets the sending thread write the last requests, unless the daemon does not read them.
+    private void awaitSent() {
+        lock.lock();
+        try {
+            long nanos = CLOSE_NANOS;
+            while (failure == null && isSending && nanos > 0) {
+                nanos = allSent.awaitNanos(nanos);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            lock.unlock();
+        }
+    }
+
     @Override
     public void close() {
+        awaitSent();
         fail(RumorException.failed("the client was closed"));
     }
 }
