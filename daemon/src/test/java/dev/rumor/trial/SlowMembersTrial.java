@@ -16,7 +16,7 @@ import dev.rumor.host.NodeObserver;
 import dev.rumor.host.ProtocolNode;
 import dev.rumor.protocol.Settings;
 import dev.rumor.storage.DataDirectory;
-import dev.rumor.storage.SlowStore;
+import dev.rumor.storage.SlowDisk;
 import dev.rumor.tcp.Sockets;
 import dev.rumor.tcp.TcpHost;
 import io.netty.buffer.ByteBufAllocator;
@@ -114,7 +114,7 @@ final class SlowMembersTrial implements Callable<Integer> {
                 PLAN.payload(),
                 KeyValues.Options.DEFAULT,
                 NodeObserver.NONE,
-                (post, loop) -> SlowStore.of(data, post, loop),
+                (post, loop) -> SlowDisk.store(data, post, loop),
                 bound -> ProtocolNode.of(
                         Settings.of("slow", "default", List.of(Sockets.text(bound)), false, "trial"),
                         new SplittableRandom())));

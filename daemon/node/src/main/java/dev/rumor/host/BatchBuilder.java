@@ -58,7 +58,7 @@ final class BatchBuilder {
             }
         }
         addRange(run, first, last);
-        runBytes += size > sizeBefore ? run.bytes().length : 0;
+        runBytes += size > sizeBefore ? run.cost() : 0;
         full |= runBytes > MAX_BYTES;
         return passed;
     }

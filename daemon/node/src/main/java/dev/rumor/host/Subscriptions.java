@@ -146,7 +146,7 @@ public final class Subscriptions {
         Settings.Retention limits = node.settings().retention();
         return node.status().bytes() <= limits.almostFullBytes()
                 ? new Effect.Trim(read, trim.maxBytes(), trim.maxAgeMillis())
-                : new Effect.Trim(trim.removable(), limits.almostFullBytes(), 0);
+                : new Effect.Trim(trim.removable(), limits.almostFullBytes(), trim.maxAgeMillis());
     }
 
     private Effect.Removable limit(Effect.Removable removable) {

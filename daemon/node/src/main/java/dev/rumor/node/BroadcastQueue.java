@@ -14,9 +14,9 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
+
 /// Combines the records that the application broadcasts during one iteration of the event loop, so that they share a
 /// request, a run and a packet. The first record does not wait. All methods can be called on any thread.
-
 final class BroadcastQueue {
     private static final int MAX_BATCH_BYTES = 64 << 10;
 
@@ -78,7 +78,7 @@ final class BroadcastQueue {
         submit();
     }
 
-    /// The node may have stopped, so that its event loop runs no more tasks.
+    /// Also submits the next batch, because a node that has stopped does not call [#resume] any more.
     private synchronized void discard(Batch batch) {
         open = open == batch ? null : open;
         resume();

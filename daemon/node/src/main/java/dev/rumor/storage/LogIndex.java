@@ -45,7 +45,7 @@ final class LogIndex {
 
     void removeFromMemory(Run run) {
         List<Run> equal = memory.get(run.end());
-        equal.removeFirst();
+        equal.remove(run);
         if (equal.isEmpty()) {
             memory.remove(run.end());
         }
@@ -67,10 +67,15 @@ final class LogIndex {
 
     // --- queries
 
-    /// Returns null if the run is not in memory.
-    Run fromMemory(Position end) {
-        List<Run> equal = memory.get(end);
-        return equal == null ? null : equal.getFirst();
+    /// Returns null if the run is not in memory. A run that was moved to a branch has another origin with the
+    /// same name. The run of another member never counts, because its signature differs.
+    Run fromMemory(Origin origin, Position end) {
+        for (Run run : memory.getOrDefault(end, List.of())) {
+            if (run.origin().name().equals(origin.name())) {
+                return run;
+            }
+        }
+        return null;
     }
 
     /// Finds consecutive runs, at least as many as fit in `maxBytes`. See [OriginIndex#find].
@@ -87,7 +92,7 @@ final class LogIndex {
         List<Run> runs = new ArrayList<>();
         long cost = 0;
         for (StoredRun each : found) {
-            Run run = fromMemory(each.end());
+            Run run = fromMemory(origin, each.end());
             cost += run == null ? 0 : run.cost();
             if (run == null || !runs.isEmpty() && cost > maxBytes) {
                 break;

@@ -82,7 +82,7 @@ public final class MemoryStore implements Store {
         long bytesBefore = bytes;
         while (!candidates.isEmpty()) {
             Candidate oldest = candidates.poll();
-            Run run = index.fromMemory(oldest.first.end());
+            Run run = index.fromMemory(oldest.removable.origin(), oldest.first.end());
             if (bytes > maxBytes || run.clock() < minClock) {
                 bytes -= run.cost();
                 index.removeFromMemory(run);

@@ -8,6 +8,7 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.function.IntUnaryOperator;
 
 /// Combines records to runs, and encodes runs as blocks of bytes. Connections and disks use the same blocks. The
 /// message `Run` in peer.proto defines the format.
@@ -22,16 +23,21 @@ public final class RunCodec {
 
     private static final int SIGNATURE_BYTES = 64;
 
+    /// Creating an instance takes longer than hashing a small run.
+    private static final ThreadLocal<MessageDigest> SHA_256 = ThreadLocal.withInitial(RunCodec::sha256);
+
     private RunCodec() {}
 
     // --- runs
 
     /// Encodes the drafts of this node as its next run.
     public static Run encode(Effect.AppendOwn own) {
-        int count = Math.toIntExact(
-                own.drafts().stream().mapToLong(Run.Draft::count).sum());
-        int size =
-                Math.toIntExact(own.drafts().stream().mapToLong(Run.Draft::size).sum());
+        int count = 0;
+        int size = 0;
+        for (Run.Draft draft : own.drafts()) {
+            count += draft.count();
+            size = Math.toIntExact(size + draft.size());
+        }
         int[] lengths = new int[count];
         byte[] bytes = new byte[size];
         int k = 0;
@@ -43,7 +49,8 @@ public final class RunCodec {
                 offset += record.length;
             }
         }
-        long hash = hash(digest(own.previous().hash(), own.first(), own.clock(), lengths, bytes));
+        long hash =
+                hash(digest(own.previous().hash(), own.first(), own.clock(), count, index -> lengths[index], bytes));
         return new Run(own.origin(), own.previous(), own.first(), own.clock(), lengths, bytes, hash);
     }
 
@@ -54,24 +61,21 @@ public final class RunCodec {
 
     /// The SHA-256 digest that begins with the running hash of this run.
     public static byte[] digest(Run run) {
-        int[] lengths = new int[run.count()];
-        for (int k = 0; k < lengths.length; k++) {
-            lengths[k] = run.length(k);
-        }
-        return digest(run.previous().hash(), run.first(), run.clock(), lengths, run.bytes());
+        return digest(run.previous().hash(), run.first(), run.clock(), run.count(), run::length, run.bytes());
     }
 
     private static long hash(byte[] digest) {
         return ByteBuffer.wrap(digest).getLong();
     }
 
-    private static byte[] digest(long previous, long first, long clock, int[] lengths, byte[] bytes) {
-        ByteBuffer header = ByteBuffer.allocate(3 * Long.BYTES + (1 + lengths.length) * Integer.BYTES);
-        header.putLong(previous).putLong(first).putLong(clock).putInt(lengths.length);
-        for (int length : lengths) {
-            header.putInt(length);
+    private static byte[] digest(
+            long previous, long first, long clock, int count, IntUnaryOperator lengths, byte[] bytes) {
+        ByteBuffer header = ByteBuffer.allocate(3 * Long.BYTES + (1 + count) * Integer.BYTES);
+        header.putLong(previous).putLong(first).putLong(clock).putInt(count);
+        for (int k = 0; k < count; k++) {
+            header.putInt(lengths.applyAsInt(k));
         }
-        MessageDigest digest = sha256();
+        MessageDigest digest = SHA_256.get();
         digest.update(header.array());
         digest.update(bytes);
         return digest.digest();
@@ -156,11 +160,11 @@ public final class RunCodec {
 
     // --- numbers with a variable length, as in protobuf
 
-    private static int varintSize(long value) {
+    static int varintSize(long value) {
         return (Long.SIZE - Long.numberOfLeadingZeros(value | 1) + 6) / 7;
     }
 
-    private static void putVarint(ByteBuffer target, long value) {
+    static void putVarint(ByteBuffer target, long value) {
         long rest = value;
         while ((rest & ~0x7FL) != 0) {
             target.put((byte) (rest & 0x7F | 0x80));
@@ -169,7 +173,7 @@ public final class RunCodec {
         target.put((byte) rest);
     }
 
-    private static long getVarint(ByteBuffer source) throws MalformedException {
+    static long getVarint(ByteBuffer source) throws MalformedException {
         long value = 0;
         for (int shift = 0; shift < Long.SIZE; shift += 7) {
             byte next = source.get();

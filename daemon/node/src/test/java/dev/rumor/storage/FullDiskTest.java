@@ -1,7 +1,7 @@
 package dev.rumor.storage;
 
 import static dev.rumor.storage.TestRuns.A;
-import static dev.rumor.storage.TestRuns.B;
+import static dev.rumor.storage.TestRuns.BRANCH;
 import static dev.rumor.storage.TestRuns.position;
 import static dev.rumor.storage.TestRuns.run;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -99,10 +99,10 @@ class FullDiskTest {
             disk.setFreeSpace(50_000);
             store.append(run(A, 4, 4, LARGE_RECORD_BYTES));
             store.await(() -> !store.fullReason.isEmpty());
-            store.durableStore.moveRecords(A, position(A, 3), B);
+            store.durableStore.moveRecords(A, position(A, 3), BRANCH);
             store.append(run(A, 4, 9));
-            assertThat(store.read(B, 3, 4))
-                    .containsExactly(run(A, 4, 4, LARGE_RECORD_BYTES).withOrigin(B));
+            assertThat(store.read(BRANCH, 3, 4))
+                    .containsExactly(run(A, 4, 4, LARGE_RECORD_BYTES).withOrigin(BRANCH));
             disk.clearFaults();
             store.await(() -> store.fullReason.isEmpty());
             store.appendAndWait();
@@ -113,7 +113,7 @@ class FullDiskTest {
         }
         try (TestStore reopened = TestStore.open(disk)) {
             assertThat(reopened.readable(A)).isEqualTo("1..9");
-            assertThat(reopened.readable(B)).isEqualTo("4..4");
+            assertThat(reopened.readable(BRANCH)).isEqualTo("4..4");
         }
     }
 

@@ -2,6 +2,7 @@ package dev.rumor.storage;
 
 import static dev.rumor.storage.TestRuns.A;
 import static dev.rumor.storage.TestRuns.B;
+import static dev.rumor.storage.TestRuns.BRANCH;
 import static dev.rumor.storage.TestRuns.position;
 import static dev.rumor.storage.TestRuns.run;
 import static dev.rumor.storage.TestRuns.runWithTime;
@@ -140,10 +141,10 @@ class MemoryStoreTest {
     void movedRecordsBelongToTheNewOrigin() {
         store.append(run(A, 1, 3));
         store.append(run(A, 4, 6));
-        store.moveRecords(A, position(A, 3), B);
+        store.moveRecords(A, position(A, 3), BRANCH);
         assertThat(read(A, 0, 6, 10_000)).containsExactly(run(A, 1, 3));
-        assertThat(read(B, 3, 6, 10_000)).containsExactly(run(A, 4, 6).withOrigin(B));
-        assertThat(store.logs()).containsExactly(new Store.LogRange(A, 0, 3), new Store.LogRange(B, 3, 6));
+        assertThat(read(BRANCH, 3, 6, 10_000)).containsExactly(run(A, 4, 6).withOrigin(BRANCH));
+        assertThat(store.logs()).containsExactly(new Store.LogRange(A, 0, 3), new Store.LogRange(BRANCH, 3, 6));
     }
 
     @Test
@@ -152,8 +153,15 @@ class MemoryStoreTest {
         store.append(run(A, 4, 6));
         store.append(run(A, 7, 9));
         store.trim(List.of(new Removable(A, 6)), 0, 0);
-        store.moveRecords(A, position(A, 3), B);
-        assertThat(read(B, 6, 9, 10_000)).containsExactly(run(A, 7, 9).withOrigin(B));
-        assertThat(store.logs()).containsExactly(new Store.LogRange(A, 3, 3), new Store.LogRange(B, 6, 9));
+        store.moveRecords(A, position(A, 3), BRANCH);
+        assertThat(read(BRANCH, 6, 9, 10_000)).containsExactly(run(A, 7, 9).withOrigin(BRANCH));
+        assertThat(store.logs()).containsExactly(new Store.LogRange(A, 3, 3), new Store.LogRange(BRANCH, 6, 9));
+    }
+
+    @Test
+    void theSameRecordsOfAnotherMemberDoNotReplaceARun() {
+        store.append(run(A, 1, 3).withOrigin(B).withSignature(new byte[] {2}));
+        store.append(run(A, 1, 3).withSignature(new byte[] {1}));
+        assertThat(read(A, 0, 3, 10_000).getFirst().signature()).containsExactly(1);
     }
 }

@@ -10,13 +10,13 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /// A real log on a disk that writes only about 1 MB per second.
-public final class SlowStore {
+public final class SlowDisk {
     private static final long NANOS_PER_BYTE = 1_000;
     private static final long SEGMENT_BYTES = 1 << 20;
 
-    private SlowStore() {}
+    private SlowDisk() {}
 
-    public static Store of(DataDirectory directory, Consumer<Event> post, Executor loop) {
+    public static Store store(DataDirectory directory, Consumer<Event> post, Executor loop) {
         StoreOptions options = new StoreOptions(
                 directory.name(),
                 slow(Disk.class, directory.disk()),

@@ -256,7 +256,7 @@ class StoreModelTest {
         } else if (!moveTargets.contains(log.origin())) {
             int index = random.nextInt(log.runEnds().size());
             Position after = index == 0 ? log.begin() : log.runEnds().get(index - 1);
-            Origin target = newOrigin();
+            Origin target = new Origin(log.origin().name(), newOrigin().tag());
             moveTargets.add(target);
             write(new Effect.MoveRecords(log.origin(), after, target));
         }

@@ -15,6 +15,7 @@ import java.util.Random;
 final class TestRuns {
 
     static final Origin A = new Origin("a", 1);
+    static final Origin BRANCH = new Origin("a", 2);
     static final Origin B = new Origin("b", 1);
 
     private static final int DEFAULT_LENGTH = 20;
