@@ -196,10 +196,15 @@ final class Logs {
     /// that are full of different records could never exchange them, and no record would become removable.
     ///
     /// If the records were committed before this node joined, it needs all of them before it can trim the log.
+    /// A collector also needs the records of a receipt before it can count the receipt.
     boolean hasReserve(Origin origin) {
         OriginLog log = logs.get(origin);
         boolean isCommitted = log != null && log.announcements.stream().anyMatch(Message.Commit::isComplete);
-        return bytes < (isCommitted ? 3 : 2) * settings.retention().maxBytes();
+        boolean hasReceipts = log != null
+                && log.stored().number() > log.committed
+                && log.newestReceipt > log.received().number();
+        return bytes
+                < (isCommitted || hasReceipts ? 3 : 2) * settings.retention().maxBytes();
     }
 
     boolean isAlmostFull() {

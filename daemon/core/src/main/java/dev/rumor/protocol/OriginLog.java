@@ -65,6 +65,9 @@ final class OriginLog {
     /// The number of members that have stored the records up to [#majority].
     int majorityMembers;
 
+    /// The highest number in a receipt that this node has collected.
+    long newestReceipt;
+
     /// The last stored record when the collector last checked for lost receipts.
     long expected;
 

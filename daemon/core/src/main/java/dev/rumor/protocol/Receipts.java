@@ -73,6 +73,11 @@ final class Receipts {
         /// The members whose newest receipt this node still has to forward.
         private final Set<Origin> unsent = new LinkedHashSet<>();
 
+        /// The members whose newest receipt is inferred from a version vector. It has the number of an
+        /// older receipt, so a delayed one can replace it at the collector. The next real receipt must
+        /// therefore reach the collector.
+        private final Set<Origin> inferred = new LinkedHashSet<>();
+
         /// The active member that had stored the fewest records when the log was last evaluated, or null.
         private Member slowest;
 
@@ -87,9 +92,15 @@ final class Receipts {
             count -= known != null && known.upTo().number() > counted ? 1 : 0;
         }
 
+        /// Returns the previous value.
+        private boolean setInferred(Origin member, boolean isInferred) {
+            return isInferred ? !inferred.add(member) : inferred.remove(member);
+        }
+
         private void removeIf(Predicate<Receipt> condition) {
             if (newest.values().removeIf(condition)) {
                 unsent.retainAll(newest.keySet());
+                inferred.retainAll(newest.keySet());
                 counted = -1;
             }
         }
@@ -288,10 +299,14 @@ final class Receipts {
                 continue;
             }
             others.put(receipt);
-            if (known != null && known.upTo().equals(receipt.upTo()) && known.version() == receipt.version()) {
+            boolean wasInferred = others.setInferred(receipt.member(), child == null);
+            boolean isRepeated =
+                    known != null && known.upTo().equals(receipt.upTo()) && known.version() == receipt.version();
+            if (isRepeated && !wasInferred && (child == null || child.isTo(receipt.member()))) {
                 continue; // two members that forward receipts to each other would otherwise never stop
             }
             if (routes.collects(receipt.origin())) {
+                log.newestReceipt = Math.max(log.newestReceipt, receipt.upTo().number());
                 changed.add(log);
             }
             if (routes.receiptLink(receipt.origin()) != null) {

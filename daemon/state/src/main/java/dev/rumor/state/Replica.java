@@ -4,6 +4,7 @@ import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.cluster.Removal;
+import dev.rumor.protocol.log.Hash;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.state.SyncMessage.ProgressMode;
@@ -442,13 +443,18 @@ public final class Replica {
         if (returned != null && isReady()) {
             repeatReturned();
         } else if (host.nanos() >= nextComparison) {
-            nextComparison = host.nanos() + COMPARE_NANOS;
+            nextComparison = host.nanos() + COMPARE_NANOS - jitter();
             copier.restart();
             verifier.reset();
             copier.start(ProgressMode.IF_DIFFERENT);
         } else if (!verifier.needsAnotherMap() || !copier.start(ProgressMode.ALWAYS)) {
             verifier.reset();
         }
+    }
+
+    /// Two pairs of members that always compare at the same moment could swap a disputed value forever.
+    private long jitter() {
+        return host.verifiesCopies() ? Math.floorMod(Hash.combine(Hash.of(own), host.nanos()), COMPARE_NANOS / 2) : 0;
     }
 
     private void copyMissing() {

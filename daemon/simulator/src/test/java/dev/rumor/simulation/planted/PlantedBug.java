@@ -13,7 +13,7 @@ record PlantedBug(String description, long seed, String file, String original, S
             // The author of these bugs had not read the checks of the swarm.
             new PlantedBug(
                     "a comparison that excludes the newest records counts as a receipt for them",
-                    6,
+                    7,
                     "protocol/AntiEntropy.java",
                     "return digest.vector() == logs.vectorHash(Long.MAX_VALUE);",
                     "return isEqual;"),
