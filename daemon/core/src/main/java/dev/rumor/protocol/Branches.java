@@ -99,7 +99,7 @@ final class Branches {
 
     private void apply(Branch branch) {
         OriginLog log = logs.get(branch.origin());
-        if (log != null && log.ownWrites > 0) {
+        if (log != null && log.ownWrites > 0 && !applied.contains(branch)) {
             logs.reserve(branch.target());
         } else if (applied.add(branch)) {
             OriginLog moved = logs.move(branch);

@@ -398,7 +398,10 @@ final class Fetcher {
             requests.remove(key);
         } else {
             logs.skip(key.origin(), new Gap(request.after, end(key, next)));
-            request.deadline = context.now();
+            // A reserved origin has no log yet, so an immediate attempt would fail again.
+            if (logs.get(key.origin()) != null) {
+                request.deadline = context.now();
+            }
         }
     }
 

@@ -2,6 +2,7 @@ package dev.rumor.state;
 
 import dev.rumor.state.SyncMessage.ProgressMode;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -82,6 +83,15 @@ final class Copier {
     /// Forgets which members were asked.
     void restart() {
         asked.clear();
+    }
+
+    /// Like [#restart], but begins with another member if the last round has asked all of them. Only consecutive
+    /// maps are compared, so the same order would never compare the first one with the last one.
+    void restartInAnotherOrder() {
+        if (host.verifiesCopies() && asked.size() > 2 && asked.size() == links.size()) {
+            source = Objects.requireNonNullElse(links.higherKey(source), links.firstKey());
+        }
+        restart();
     }
 
     /// Copies from the next member. Returns false if all members were asked.

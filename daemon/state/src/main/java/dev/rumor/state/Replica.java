@@ -444,7 +444,7 @@ public final class Replica {
             repeatReturned();
         } else if (host.nanos() >= nextComparison) {
             nextComparison = host.nanos() + COMPARE_NANOS - jitter();
-            copier.restart();
+            copier.restartInAnotherOrder();
             verifier.reset();
             copier.start(ProgressMode.IF_DIFFERENT);
         } else if (!verifier.needsAnotherMap() || !copier.start(ProgressMode.ALWAYS)) {

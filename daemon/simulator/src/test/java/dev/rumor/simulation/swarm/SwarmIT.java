@@ -31,6 +31,16 @@ class SwarmIT {
         assertThat(swarm.recordsRead()).isGreaterThan(100L * SEEDS);
     }
 
+    @Test
+    void twoPairsOfMembersWithDifferentKeysConverge() {
+        assertThat(Swarm.findViolation(24_076_220)).isNull();
+    }
+
+    @Test
+    void aSecondBranchDuringAWriteDoesNotBlockTheFirstOne() {
+        assertThat(Swarm.findViolation(24_014_352)).isNull();
+    }
+
     /// After an intended change of the protocol or the simulator, record new hashes with
     /// -Dsimulation.hashes.update=true.
     @Test
