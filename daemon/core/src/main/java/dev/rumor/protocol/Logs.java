@@ -38,9 +38,6 @@ final class Logs {
 
     private static final int MAX_RECENT = 1_024;
 
-    /// Receipts and commits wait for at most one step of growth at each hop, and a tree has several hops.
-    private static final int GROWTH_STEPS = 32;
-
     enum Outcome {
         /// The run continues the log.
         APPENDED,
@@ -216,9 +213,9 @@ final class Logs {
         return writtenBytes;
     }
 
-    /// Whether the runs after this value of [#writtenBytes] take a significant part of the space.
-    boolean hasGrownSince(long earlierBytes) {
-        return writtenBytes - earlierBytes > settings.retention().maxBytes() / GROWTH_STEPS;
+    /// Whether the logs have grown by more than `maxBytes / parts` since this value of [#writtenBytes].
+    boolean hasGrownSince(long earlierBytes, int parts) {
+        return writtenBytes - earlierBytes > settings.retention().maxBytes() / parts;
     }
 
     // --- records of this node

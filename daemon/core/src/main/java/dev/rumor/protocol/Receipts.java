@@ -50,6 +50,11 @@ final class Receipts {
     /// The maximum number of receipts in a message.
     private static final int MAX_RECEIPTS = 10_000;
 
+    // At each hop, receipts and commits wait until the logs have grown by one step at most. These are the numbers of
+    // steps in a full log. A tree needs small steps, because it has several hops.
+    private static final int SMALL_STEPS_PER_LOG = 32;
+    private static final int LARGE_STEPS_PER_LOG = 8;
+
     private static final int MAX_NAMES = 1_000;
 
     /// How long other members can take to answer a question.
@@ -412,11 +417,13 @@ final class Receipts {
 
     /// Members trim only committed records. In a flood, their logs would be full before the usual delays end.
     private void shortenDelaysIfLogsGrow() {
-        if (!unsent.isEmpty() && logs.hasGrownSince(bytesAtSend)) {
+        int steps = routes.isForwarding() || logs.isAlmostFull() ? SMALL_STEPS_PER_LOG : LARGE_STEPS_PER_LOG;
+        if (!unsent.isEmpty() && logs.hasGrownSince(bytesAtSend, steps)) {
             schedule(true);
         }
-        boolean isFilling = !unannounced.isEmpty() && logs.isAlmostFull() && logs.hasGrownSince(bytesAtCommit);
-        if (isFilling || hasCompleteCommit && logs.hasGrownSince(bytesAtAnnouncement)) {
+        boolean isFilling =
+                !unannounced.isEmpty() && logs.isAlmostFull() && logs.hasGrownSince(bytesAtCommit, SMALL_STEPS_PER_LOG);
+        if (isFilling || hasCompleteCommit && logs.hasGrownSince(bytesAtAnnouncement, steps)) {
             announceAt = Math.min(announceAt, context.now() + URGENT_NANOS);
         }
     }

@@ -260,9 +260,11 @@ final class Sender {
     private void request(Chunk chunk, List<Cursor> cursors) {
         long reference = ++lastReference;
         transfers.put(reference, cursors);
+        List<Long> receivers = new ArrayList<>(cursors.size());
+        cursors.forEach(cursor -> receivers.add(cursor.link.id));
         context.add(new Effect.SendRuns(
                 reference,
-                cursors.stream().map(cursor -> cursor.link.id).toList(),
+                receivers,
                 new Message.Delivery(chunk.isForwarded, chunk.log.isReceiptUrgent()),
                 chunk.log.origin,
                 chunk.after,

@@ -19,6 +19,12 @@ import java.util.function.LongSupplier;
 /// returns.
 public final class MemoryStore implements Store {
 
+    /// A trim takes time for each origin. A large log therefore frees this much more space than necessary, so
+    /// that the next record does not cause another trim.
+    private static final long EXTRA_TRIM_BYTES = 256 << 10;
+
+    private static final long LARGE_LOG_BYTES = 8 * EXTRA_TRIM_BYTES;
+
     private final Consumer<Event> post;
     private final LongSupplier wallMillis;
 
@@ -80,10 +86,11 @@ public final class MemoryStore implements Store {
         removable.forEach(each -> addCandidate(each, 0, candidates));
         Map<Origin, Candidate> lastRemoved = new TreeMap<>();
         long bytesBefore = bytes;
+        long targetBytes = bytes > maxBytes && maxBytes >= LARGE_LOG_BYTES ? maxBytes - EXTRA_TRIM_BYTES : maxBytes;
         while (!candidates.isEmpty()) {
             Candidate oldest = candidates.poll();
             Run run = index.fromMemory(oldest.removable.origin(), oldest.first.end());
-            if (bytes > maxBytes || run.clock() < minClock) {
+            if (bytes > targetBytes || run.clock() < minClock) {
                 bytes -= run.cost();
                 index.removeFromMemory(run);
                 lastRemoved.put(oldest.removable.origin(), oldest);

@@ -164,4 +164,17 @@ class MemoryStoreTest {
         store.append(run(A, 1, 3).withSignature(new byte[] {1}));
         assertThat(read(A, 0, 3, 10_000).getFirst().signature()).containsExactly(1);
     }
+
+    @Test
+    void aLargeLogAtItsLimitIsNotTrimmedForEachRecord() {
+        long limit = 2 << 20;
+        for (int k = 1; k <= 3_000; k++) {
+            store.append(run(A, k, k, 1_000));
+            store.trim(List.of(new Removable(A, k)), limit, 0);
+        }
+        assertThat(events)
+                .filteredOn(each -> each instanceof Event.Trimmed trimmed && trimmed.bytes() > 0)
+                .hasSizeBetween(1, 10);
+        assertThat(store.recordCount() * run(A, 1, 1, 1_000).cost()).isBetween(limit * 3 / 4, limit);
+    }
 }
