@@ -162,6 +162,21 @@ final class Connection implements AutoCloseable {
         }
     }
 
+    /// Returns whether a reply, or the end of the connection, has arrived within this time.
+    boolean awaitData(int millis) {
+        try {
+            socket.setSoTimeout(millis);
+            in.mark(1);
+            in.read();
+            in.reset();
+            return true;
+        } catch (SocketTimeoutException e) {
+            return false;
+        } catch (IOException e) {
+            throw connectionLost(e);
+        }
+    }
+
     /// Waits for the next reply. Fails if the daemon sends nothing for longer than the timeout.
     ///
     /// @param extraTime added to the timeout, for requests that take longer

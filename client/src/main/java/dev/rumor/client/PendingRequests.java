@@ -19,8 +19,10 @@ import java.util.concurrent.locks.ReentrantLock;
 /// all others that were added during its last write.
 ///
 /// A third thread receives the replies. This thread never waits for a
-/// thread that sends, so the client receives replies even while the daemon does not read. The thread reads only
+/// blocked write, so the client receives replies even while the daemon does not read. The thread reads only
 /// while a request is pending. Therefore a read that times out always means that the daemon is late.
+///
+/// A caller that waits for the only pending request receives its reply itself, which saves two thread switches.
 final class PendingRequests implements AutoCloseable {
 
     /// A daemon stops reading when a client has 4 MiB of unanswered broadcasts, and counts 64 bytes of overhead
@@ -30,6 +32,12 @@ final class PendingRequests implements AutoCloseable {
 
     private static final int MAX_REQUESTS = 1024;
     private static final long CLOSE_NANOS = 1_000_000_000L;
+
+    /// A request of this size fits into the buffer of the socket, so its write needs no time limit.
+    private static final int MAX_SMALL_BYTES = 4 << 10;
+
+    /// How long a caller waits on the socket. An interrupt does not end this wait.
+    private static final int CALLER_WAIT_MILLIS = 50;
 
     /// @param extraTime added to the timeout of the connection
     private record PendingRequest(CompletableFuture<ClientReply> reply, int bytes, Duration extraTime) {}
@@ -46,6 +54,10 @@ final class PendingRequests implements AutoCloseable {
     private final List<ClientRequest> unsent = new ArrayList<>();
     private boolean hasSender;
     private boolean isSending;
+
+    /// The caller that receives the next reply; null if the receiving thread does.
+    private volatile Thread receivingCaller;
+
     private long bytes;
 
     /// The reason why the connection has ended; null while the connection is open.
@@ -71,9 +83,49 @@ final class PendingRequests implements AutoCloseable {
     /// @param extraTime added to the timeout of the connection
     /// @return completes with the reply or a [RumorException], on the thread that receives replies
     CompletableFuture<ClientReply> send(ClientRequest.Builder request, Duration extraTime) {
+        return send(request, extraTime, false);
+    }
+
+    /// Like [#send], for a caller that waits for the reply anyway. The reply has often arrived when this method
+    /// returns.
+    CompletableFuture<ClientReply> call(ClientRequest.Builder request, Duration extraTime) {
+        CompletableFuture<ClientReply> reply = send(request, extraTime, !isVirtualThread());
+        if (receivingCaller == Thread.currentThread()) {
+            try {
+                failOnError(() -> {
+                    if (connection.awaitData(CALLER_WAIT_MILLIS)) {
+                        complete(connection.receive(extraTime));
+                    }
+                });
+            } finally {
+                resumeReceivingThread();
+            }
+        }
+        return reply;
+    }
+
+    /// An interrupt of a virtual thread would close the socket on which it waits. Java 17 has no
+    /// `Thread.isVirtual`.
+    private static boolean isVirtualThread() {
+        return Thread.currentThread().getClass().getName().endsWith("VirtualThread");
+    }
+
+    private void resumeReceivingThread() {
+        lock.lock();
+        try {
+            receivingCaller = null;
+            if (!requests.isEmpty()) {
+                requestAdded.signal();
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private CompletableFuture<ClientReply> send(ClientRequest.Builder request, Duration extraTime, boolean canReceive) {
         ClientRequest numbered = request.setId(lastId.incrementAndGet()).build();
         CompletableFuture<ClientReply> reply = new CompletableFuture<>();
-        if (add(numbered, new PendingRequest(reply, numbered.getSerializedSize(), extraTime))) {
+        if (add(numbered, new PendingRequest(reply, numbered.getSerializedSize(), extraTime), canReceive)) {
             write(List.of(numbered));
         }
         return reply;
@@ -89,7 +141,7 @@ final class PendingRequests implements AutoCloseable {
     }
 
     /// @return whether the caller has to send the request
-    private boolean add(ClientRequest request, PendingRequest pending) {
+    private boolean add(ClientRequest request, PendingRequest pending, boolean canReceive) {
         lock.lock();
         try {
             while (failure == null && !requests.isEmpty() && !hasRoomFor(pending.bytes)) {
@@ -103,6 +155,12 @@ final class PendingRequests implements AutoCloseable {
             bytes += pending.bytes;
             if (requests.size() > 1) {
                 enqueue(request);
+                return false;
+            }
+            if (canReceive && receivingCaller == null && pending.bytes <= MAX_SMALL_BYTES) {
+                // The lock ensures that no large request can block the socket first.
+                write(List.of(request));
+                receivingCaller = Thread.currentThread();
                 return false;
             }
             requestAdded.signal();
@@ -154,10 +212,16 @@ final class PendingRequests implements AutoCloseable {
     }
 
     private void receiveReplies() {
-        try {
+        failOnError(() -> {
             for (PendingRequest oldest = awaitOldest(); oldest != null; oldest = awaitOldest()) {
                 complete(connection.receive(oldest.extraTime));
             }
+        });
+    }
+
+    private void failOnError(Runnable receive) {
+        try {
+            receive.run();
         } catch (RumorException e) {
             fail(e);
         } catch (RuntimeException | Error e) {
@@ -170,7 +234,7 @@ final class PendingRequests implements AutoCloseable {
     private PendingRequest awaitOldest() {
         lock.lock();
         try {
-            while (failure == null && requests.isEmpty()) {
+            while (failure == null && (requests.isEmpty() || receivingCaller != null)) {
                 requestAdded.awaitUninterruptibly();
             }
             return failure == null ? requests.values().iterator().next() : null;

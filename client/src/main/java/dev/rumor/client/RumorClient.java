@@ -104,7 +104,8 @@ public final class RumorClient implements AutoCloseable {
     /// }
     /// ```
     public Acknowledgement broadcast(String topic, byte[] payload, Wait wait) {
-        return await(send(topic, List.of(payload), wait));
+        ClientRequest.Builder request = broadcastRequest(topic, List.of(payload), wait);
+        return acknowledgement(await(requests.call(request, wait.within())), 1, wait);
     }
 
     /// Broadcasts records without waiting for the acknowledgement. The daemon stores either all records of the
@@ -127,22 +128,22 @@ public final class RumorClient implements AutoCloseable {
     /// too. The daemon acknowledges requests in their order, so a request that waits delays the acknowledgements
     /// of later requests.
     public CompletableFuture<Acknowledgement> broadcastAsync(String topic, List<byte[]> payloads, Wait wait) {
+        int count = payloads.size();
         // The thread that completes a future also runs the functions that were added to it. If this were the
         // thread that receives the replies, a function that waits for another reply would block forever.
-        return send(topic, payloads, wait).whenCompleteAsync((result, failure) -> {}, CALLBACKS);
+        return requests.send(broadcastRequest(topic, payloads, wait), wait.within())
+                .thenApply(reply -> acknowledgement(reply, count, wait))
+                .whenCompleteAsync((result, failure) -> {}, CALLBACKS);
     }
 
-    /// The future completes on the thread that receives the replies.
-    private CompletableFuture<Acknowledgement> send(String topic, List<byte[]> payloads, Wait wait) {
+    private static ClientRequest.Builder broadcastRequest(String topic, List<byte[]> payloads, Wait wait) {
         checkLimits(topic, payloads);
         BroadcastRequest.Builder request = ProtobufMapper.toProtobuf(wait);
         for (byte[] each : payloads) {
             request.addRecords(
                     NewRecord.newBuilder().setTopic(topic).setPayload(UnsafeByteOperations.unsafeWrap(each)));
         }
-        int count = payloads.size();
-        return requests.send(ClientRequest.newBuilder().setBroadcast(request), wait.within())
-                .thenApply(reply -> acknowledgement(reply, count, wait));
+        return ClientRequest.newBuilder().setBroadcast(request);
     }
 
     private static void checkLimits(String topic, List<byte[]> payloads) {
@@ -384,7 +385,7 @@ public final class RumorClient implements AutoCloseable {
     }
 
     private ClientReply request(ClientRequest.Builder request, Duration extraTime, AnsweredCase expected) {
-        return Connection.checkReply(await(requests.send(request, extraTime)), expected);
+        return Connection.checkReply(await(requests.call(request, extraTime)), expected);
     }
 
     private static <T> T await(CompletableFuture<T> result) {

@@ -12,6 +12,7 @@ import static dev.rumor.proto.client.v2.ClientRequest.AskedCase.RECEIPTS;
 import static dev.rumor.proto.client.v2.ClientRequest.AskedCase.STATUS;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.google.protobuf.ByteString;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -366,6 +368,30 @@ class RumorClientTest {
             Iterator<ReceivedRecord> records = interrupted.iterator();
             assertThat(records.next().id().number()).isEqualTo(1);
             assertThat(failureOf(records::hasNext).kind()).isEqualTo(Kind.UNREACHABLE);
+        }
+    }
+
+    @Test
+    void anInterruptEndsOnlyTheRequestOfItsThread() throws Exception {
+        CountDownLatch arrived = new CountDownLatch(1);
+        daemon.on(STATUS, (request, connection) -> arrived.countDown());
+        try (RumorClient client = connect(LONG_TIMEOUT)) {
+            FutureTask<Status> status = new FutureTask<>(client::status);
+            Thread caller = new Thread(status);
+            caller.start();
+            waitFor(arrived);
+            caller.interrupt();
+            assertThatThrownBy(status::get).hasMessageContaining("interrupted");
+            assertThat(client.broadcast("", bytes("")).number()).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void threadsThatShareAClientEachGetAReply() {
+        try (RumorClient client = connect(LONG_TIMEOUT)) {
+            assertThat(IntStream.range(0, 2_000).parallel().mapToObj(k -> client.broadcast("", bytes(""))))
+                    .hasSize(2_000)
+                    .doesNotHaveDuplicates();
         }
     }
 
