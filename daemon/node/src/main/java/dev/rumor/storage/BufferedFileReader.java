@@ -12,11 +12,18 @@ final class BufferedFileReader {
 
     private final Disk.File file;
     private final long size;
+    private final ByteBuffer reusable;
     private ByteBuffer buffer = ByteBuffer.allocate(0);
     private long bufferStart;
     private boolean readErrors;
 
     BufferedFileReader(Disk.File file) throws IOException {
+        this(file, ByteBuffer.allocate(0));
+    }
+
+    /// @param reusable is used for all reads that fit into it
+    BufferedFileReader(Disk.File file, ByteBuffer reusable) throws IOException {
+        this.reusable = reusable;
         this.file = file;
         this.size = file.size();
     }
@@ -41,7 +48,9 @@ final class BufferedFileReader {
     }
 
     private void fill(long position, int length) {
-        if (buffer.capacity() < length || buffer.capacity() > 4 * length) {
+        if (length <= reusable.capacity()) {
+            buffer = reusable;
+        } else if (buffer.capacity() < length || buffer.capacity() > 4 * length) {
             buffer = ByteBuffer.allocate(length);
         }
         bufferStart = position;

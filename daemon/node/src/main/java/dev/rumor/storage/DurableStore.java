@@ -42,6 +42,9 @@ public final class DurableStore implements Store {
     /// The maximum cost of the durable runs that remain in memory.
     private static final long CACHE_BYTES = 16 << 20;
 
+    /// A larger backlog is written at once.
+    private static final long MAX_DEFERRED_BYTES = 256 << 10;
+
     /// The location of a run that is not durable yet. No segment has the number 0.
     private static final long PENDING = 0;
 
@@ -70,6 +73,7 @@ public final class DurableStore implements Store {
     private RetainedSegments segments;
     private LogWriter writer;
     private long backlogBytes;
+    private int urgentRuns;
 
     /// The newest durable runs that are still in memory, oldest first.
     private final Deque<Run> cache = new ArrayDeque<>();
@@ -118,7 +122,7 @@ public final class DurableStore implements Store {
         this.log = LoggerFactory.getLogger("rumor." + options.name());
         this.stateFile = new StateFile(options.disk());
         this.reader = new BackgroundReader(
-                options.name(), options.disk(), eventLoop, () -> backlogBytes > 0, observer, this::fail, log);
+                options.name(), options.disk(), eventLoop, () -> urgentRuns > 0, observer, this::fail, log);
     }
 
     @Override
@@ -195,6 +199,15 @@ public final class DurableStore implements Store {
 
     @Override
     public void append(Run run) {
+        append(run, true);
+    }
+
+    @Override
+    public void appendDeferred(Run run) {
+        append(run, backlogBytes + run.cost() > MAX_DEFERRED_BYTES);
+    }
+
+    private void append(Run run, boolean isUrgent) {
         OriginIndex existing = index.getOrCreate(run.origin());
         if (run.end().number() <= existing.begin().number()) {
             // The damaged run was trimmed in the meantime.
@@ -203,9 +216,10 @@ public final class DurableStore implements Store {
             return;
         }
         WriteRequest.AppendRun append = new WriteRequest.AppendRun(
-                run, run.end().number() <= existing.end().number());
+                run, run.end().number() <= existing.end().number(), isUrgent);
         index.add(run, PENDING);
         backlogBytes += run.cost();
+        urgentRuns += isUrgent ? 1 : 0;
         writer.add(append);
     }
 
@@ -280,6 +294,7 @@ public final class DurableStore implements Store {
     private void markDurable(WriteRequest.AppendRun append) {
         Run run = append.run;
         backlogBytes -= run.cost();
+        urgentRuns -= append.isUrgent ? 1 : 0;
         segments.add(append.segment);
         append.segment.addRun(run, !append.isRepair);
         OriginIndex current = find(run);

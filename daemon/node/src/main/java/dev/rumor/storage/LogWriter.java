@@ -10,6 +10,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedTransferQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /// The thread that writes the log. It writes all queued requests as one group, syncs the group with one
@@ -27,13 +29,16 @@ final class LogWriter {
         final class AppendRun implements WriteRequest {
             final Run run;
             final boolean isRepair;
+            final boolean isUrgent;
             Segment segment;
             long location;
 
             /// @param isRepair whether the run replaces a damaged one
-            AppendRun(Run run, boolean isRepair) {
+            /// @param isUrgent false if the run can wait for [#MAX_DEFER_NANOS]
+            AppendRun(Run run, boolean isRepair, boolean isUrgent) {
                 this.run = run;
                 this.isRepair = isRepair;
+                this.isUrgent = isUrgent;
             }
         }
 
@@ -62,6 +67,9 @@ final class LogWriter {
     /// A group accepts no more requests when its runs reach this cost.
     private static final long MAX_GROUP_BYTES = 8 << 20;
 
+    /// Runs that are not urgent wait this long for others, so that they share a sync.
+    private static final long MAX_DEFER_NANOS = Duration.ofMillis(50).toNanos();
+
     /// After this time without requests, the writer calls [SegmentWriter#writeSyncedOffset].
     private static final long IDLE_MILLIS = 100;
 
@@ -84,6 +92,7 @@ final class LogWriter {
     record WrittenGroup(List<WriteRequest> requests, List<Event.Stored> runs, Segment newestSegment, long nanos) {}
 
     private final LinkedTransferQueue<WriteRequest> queue = new LinkedTransferQueue<>();
+    private final AtomicInteger urgentRequests = new AtomicInteger();
     private final StoreOptions options;
     private final Disk disk;
     private final ReservedSpace reservedSpace;
@@ -129,13 +138,21 @@ final class LogWriter {
 
     void add(WriteRequest request) {
         queue.add(request);
+        if (isUrgent(request)) {
+            urgentRequests.incrementAndGet();
+            LockSupport.unpark(thread);
+        }
+    }
+
+    private static boolean isUrgent(WriteRequest request) {
+        return !(request instanceof WriteRequest.AppendRun append) || append.isUrgent;
     }
 
     /// Writes all queued requests and ends the thread.
     ///
     /// @return false if the disk needs longer than `timeout`; the thread then continues
     boolean close(Duration timeout) {
-        queue.add(new WriteRequest.Close());
+        add(new WriteRequest.Close());
         try {
             return thread.join(timeout);
         } catch (InterruptedException e) {
@@ -195,10 +212,16 @@ final class LogWriter {
             WriteRequest request = syncedOffsetWritten && !full
                     ? queue.take()
                     : queue.poll(full ? FULL_DISK_CHECK_MILLIS : IDLE_MILLIS, TimeUnit.MILLISECONDS);
+            if (request != null && !isUrgent(request)) {
+                awaitUrgentRequest();
+            }
             long cost = 0;
             boolean hasOrderedChange = false;
             while (request != null) {
                 group.add(request);
+                if (isUrgent(request)) {
+                    urgentRequests.decrementAndGet();
+                }
                 cost += cost(request);
                 hasOrderedChange |= dependsOnOrder(request);
                 WriteRequest next = queue.peek();
@@ -211,6 +234,13 @@ final class LogWriter {
             }
         } catch (InterruptedException e) {
             group.add(new WriteRequest.Close());
+        }
+    }
+
+    private void awaitUrgentRequest() {
+        long end = System.nanoTime() + MAX_DEFER_NANOS;
+        for (long left = MAX_DEFER_NANOS; left > 0 && urgentRequests.get() <= 0; left = end - System.nanoTime()) {
+            LockSupport.parkNanos(left);
         }
     }
 
@@ -344,7 +374,7 @@ final class LogWriter {
 
     private void rollSegment() throws IOException {
         try {
-            segmentWriter = segmentWriter.createNext(disk, options.saltSource().getAsLong(), state);
+            segmentWriter = segmentWriter.createNext(options.saltSource().getAsLong(), state);
             syncedOffsetWritten = true;
         } catch (Disk.SyncFailedException e) {
             throw e;

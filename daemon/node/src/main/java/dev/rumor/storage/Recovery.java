@@ -16,6 +16,7 @@ import java.util.function.LongSupplier;
 /// are missing. The header of a group and the snapshot in the next segment show this for the last runs of an
 /// origin. If both are damaged, the missing records can be unknown, and the node needs a new origin.
 final class Recovery {
+
     private final Disk disk;
     private final LogState state = new LogState();
     private final LogIndex index = new LogIndex();
@@ -74,7 +75,7 @@ final class Recovery {
             endOffset = segment.logOffset + (readable ? scanner.end() : reader.size());
             if (isNewest && reader.size() > scanner.end()) {
                 if (readable) {
-                    discardedBytes = reader.size() - scanner.end();
+                    discardedBytes = endWithoutZeros(reader, scanner.end()) - scanner.end();
                     file.truncate(scanner.end());
                     file.sync();
                 } else {
@@ -88,6 +89,15 @@ final class Recovery {
                 damagedSegments.add(segment);
             }
         }
+    }
+
+    /// [SegmentWriter] writes zeros after the last group. They are not a part of an interrupted write.
+    private static long endWithoutZeros(BufferedFileReader file, long start) {
+        long end = Math.max(start, file.size() - SegmentWriter.ZEROS.length);
+        for (long next = end; next < file.size(); next++) {
+            end = file.read(next, 1, SegmentWriter.ZEROS.length).get() == 0 ? end : next + 1;
+        }
+        return end;
     }
 
     /// Deletes segments whose records were all trimmed. Such a segment still exists if the process ended before

@@ -3,6 +3,7 @@ package dev.rumor.storage;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -13,7 +14,7 @@ import java.util.List;
 /// Runs can be very small, so one disk read covers many runs, including runs of other origins in between.
 final class SegmentReader implements AutoCloseable {
     private static final int MAX_OPEN_FILES = 32;
-    private static final int READ_AHEAD_BYTES = 256 << 10;
+    private static final int READ_AHEAD_BYTES = 128 << 10;
 
     /// Estimated length of the last run in a disk read, because the index contains only positions.
     private static final int EXPECTED_RUN_BYTES = 4 << 10;
@@ -23,6 +24,9 @@ final class SegmentReader implements AutoCloseable {
     record ReadResult(List<Run> runs, StoredRun damaged) {}
 
     private final Disk disk;
+
+    /// Null before the first read. With a new buffer for each read, a catch-up would cause garbage collections.
+    private ByteBuffer buffer;
 
     /// Open segments by number, the least recently used first.
     private final LinkedHashMap<Long, OpenSegment> segments = new LinkedHashMap<>(MAX_OPEN_FILES, 0.75f, true);
@@ -52,7 +56,11 @@ final class SegmentReader implements AutoCloseable {
             if (part == null || part.number != Segment.numberAt(next.location())) {
                 part = open(requested.subList(k, requested.size()), isLastAttempt);
             }
-            Run run = part == null ? null : readRun(part, next);
+            Block block = part == null ? null : readBlock(part, next);
+            if (block != null && !runs.isEmpty() && cost + block.size() > maxBytes) {
+                break;
+            }
+            Run run = decode(block, next);
             if (run == null) {
                 if (part != null) {
                     checkReadErrors(part.number, part.file, isLastAttempt);
@@ -92,9 +100,12 @@ final class SegmentReader implements AutoCloseable {
         if (segment == null) {
             segment = open(number, isLastAttempt);
         }
+        if (buffer == null) {
+            buffer = ByteBuffer.allocate(READ_AHEAD_BYTES + EXPECTED_RUN_BYTES);
+        }
         return segment == null
                 ? null
-                : new Part(number, new BufferedFileReader(segment.file), segment.salt, lastPosition);
+                : new Part(number, new BufferedFileReader(segment.file, buffer), segment.salt, lastPosition);
     }
 
     private OpenSegment open(long number, boolean isLastAttempt) throws IOException {
@@ -148,11 +159,14 @@ final class SegmentReader implements AutoCloseable {
         }
     }
 
-    /// @return null if the block is damaged or does not contain this run
-    private static Run readRun(Part part, StoredRun expected) {
+    private static Block readBlock(Part part, StoredRun expected) {
         long position = Segment.positionAt(expected.location());
         long readAhead = Math.clamp(part.lastPosition - position, 0, READ_AHEAD_BYTES) + EXPECTED_RUN_BYTES;
-        Block block = Block.read(part.file, part.salt, position, (int) readAhead);
+        return Block.read(part.file, part.salt, position, (int) readAhead);
+    }
+
+    /// @return null if the block is damaged or does not contain this run
+    private static Run decode(Block block, StoredRun expected) {
         if (block == null || block.kind() != Block.Kind.RUN || block.content() == null) {
             return null;
         }

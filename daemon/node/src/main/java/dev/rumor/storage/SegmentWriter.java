@@ -15,10 +15,20 @@ import java.util.List;
 /// The header of each group contains the synced offset: all data before this offset in the log is durable. With
 /// it, [Recovery] can distinguish damaged data from an interrupted write.
 final class SegmentWriter implements Closeable {
-    private static final int BUFFER_BYTES = 1 << 20;
+    private static final int BUFFER_BYTES = 256 << 10;
     private static final String TEMPORARY_SUFFIX = ".new";
-    private static final byte[] PADDING = new byte[8];
 
+    /// A sync is much faster if it does not have to save a new length of the file. After several small groups,
+    /// the file therefore grows by these zeros, which the next groups overwrite.
+    static final byte[] ZEROS = new byte[64 << 10];
+
+    private static final int SMALL_GROUP_BYTES = 4 << 10;
+    private static final int MIN_SMALL_GROUPS = 16;
+
+    /// On a fuller disk, the zeros could take the space that the records need.
+    private static final long MIN_SPACE_FOR_ZEROS = 16 << 20;
+
+    private final Disk disk;
     private final Segment segment;
     private final Disk.File file;
     private final ByteBuffer buffer;
@@ -34,10 +44,13 @@ final class SegmentWriter implements Closeable {
 
     private long writtenPosition;
     private long syncedPosition;
+    private long zerosEnd;
+    private long consecutiveSmallGroups;
     private long cost;
     private long syncedCost;
 
-    private SegmentWriter(Segment segment, Disk.File file, ByteBuffer buffer, long end, int nextBlockIndex) {
+    private SegmentWriter(Disk disk, Segment segment, Disk.File file, ByteBuffer buffer, long end, int nextBlockIndex) {
+        this.disk = disk;
         this.segment = segment;
         this.file = file;
         this.buffer = buffer;
@@ -58,7 +71,8 @@ final class SegmentWriter implements Closeable {
             throws IOException {
         String temporaryName = segment.fileName() + TEMPORARY_SUFFIX;
         disk.delete(temporaryName);
-        SegmentWriter writer = new SegmentWriter(segment, disk.create(temporaryName), buffer, Segment.HEADER_BYTES, 0);
+        SegmentWriter writer =
+                new SegmentWriter(disk, segment, disk.create(temporaryName), buffer, Segment.HEADER_BYTES, 0);
         try {
             writer.file.write(segment.encodeHeader(), 0);
             writer.writeGroup(List.of(), state.snapshot());
@@ -79,7 +93,8 @@ final class SegmentWriter implements Closeable {
     /// @param nextBlockIndex index of the next block
     static SegmentWriter open(Disk disk, Segment segment, long end, int nextBlockIndex) throws IOException {
         ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
-        SegmentWriter writer = new SegmentWriter(segment, disk.open(segment.fileName()), buffer, end, nextBlockIndex);
+        SegmentWriter writer =
+                new SegmentWriter(disk, segment, disk.open(segment.fileName()), buffer, end, nextBlockIndex);
         writer.cost = segment.cost();
         writer.syncedCost = writer.cost;
         return writer;
@@ -91,7 +106,7 @@ final class SegmentWriter implements Closeable {
     }
 
     /// Creates the next segment and closes this one.
-    SegmentWriter createNext(Disk disk, long salt, LogState state) throws IOException {
+    SegmentWriter createNext(long salt, LogState state) throws IOException {
         Segment nextSegment = new Segment(segment.number + 1, syncedOffset(), salt);
         SegmentWriter next = create(disk, nextSegment, state, buffer);
         close();
@@ -141,11 +156,22 @@ final class SegmentWriter implements Closeable {
             writeBlock(Block.Kind.STATE, ByteBuffer.wrap(state));
         }
         flush();
+        if (!appends.isEmpty()) {
+            appendZeros();
+        }
         file.sync();
         syncedPosition = position;
         syncedBlockIndex = nextBlockIndex;
         syncedCost = cost;
         return header;
+    }
+
+    private void appendZeros() throws IOException {
+        consecutiveSmallGroups = position - syncedPosition <= SMALL_GROUP_BYTES ? consecutiveSmallGroups + 1 : 0;
+        if (consecutiveSmallGroups >= MIN_SMALL_GROUPS && position >= zerosEnd && disk.hasSpace(MIN_SPACE_FOR_ZEROS)) {
+            file.write(ByteBuffer.wrap(ZEROS), position);
+            zerosEnd = position + ZEROS.length;
+        }
     }
 
     /// Describes the runs. Consecutive runs of an origin are combined.
@@ -177,6 +203,7 @@ final class SegmentWriter implements Closeable {
     void discardUnsynced() throws IOException {
         buffer.clear();
         file.truncate(syncedPosition);
+        zerosEnd = 0;
         position = syncedPosition;
         writtenPosition = syncedPosition;
         nextBlockIndex = syncedBlockIndex;
@@ -195,7 +222,7 @@ final class SegmentWriter implements Closeable {
             write(part);
         }
         position += Block.size(contentBytes);
-        write(ByteBuffer.wrap(PADDING, 0, (int) (position - writtenPosition - buffer.position())));
+        write(ByteBuffer.wrap(ZEROS, 0, (int) (position - writtenPosition - buffer.position())));
         nextBlockIndex++;
     }
 

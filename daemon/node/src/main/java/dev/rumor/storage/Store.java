@@ -38,6 +38,11 @@ public interface Store extends AutoCloseable {
     /// [Event.Stored] reports when it is durable. One event can cover several consecutive runs.
     void append(Run run);
 
+    /// Like [#append], but may delay the write. Use it when no client waits for a receipt.
+    default void appendDeferred(Run run) {
+        append(run);
+    }
+
     /// Remembers that these records are lost, see [Effect.Skip].
     void skip(Origin origin, Gap gap);
 

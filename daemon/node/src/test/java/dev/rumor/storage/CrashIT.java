@@ -227,4 +227,29 @@ class CrashIT {
             assertThat(disk.fileNames()).doesNotContain("log-00000002.seg.new");
         }
     }
+
+    @Test
+    void aPowerFailureWhileAGroupOverwritesZerosLosesNoAcknowledgedRecord() throws IOException {
+        for (int seed = 0; seed < 100; seed++) {
+            disk = new FaultyDisk();
+            int acknowledged = 20 + seed;
+            try (TestStore store = TestStore.create(disk)) {
+                for (int k = 1; k <= acknowledged; k++) {
+                    store.appendAndWait(run(A, k, k, 1_000));
+                }
+                if (seed == 0) {
+                    assertThat(disk.bytes(disk.segmentNames().getFirst())).endsWith(new byte[10_000]);
+                }
+                disk.failAfterSyncs(0);
+                store.appendAndWait(run(A, acknowledged + 1, acknowledged + 1, 3_000));
+                disk.crash(new Random(seed));
+                disk = disk.copy();
+            }
+            try (TestStore reopened = TestStore.open(disk)) {
+                assertThat(reopened.started.origin()).contains(A);
+                assertThat(reopened.damaged(A)).isEmpty();
+                assertThat(reopened.readable(A)).isIn("1.." + acknowledged, "1.." + (acknowledged + 1));
+            }
+        }
+    }
 }

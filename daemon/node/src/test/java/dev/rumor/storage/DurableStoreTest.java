@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
@@ -356,12 +357,28 @@ class DurableStoreTest {
             TestStore.open(afterKill).close();
             String segment = disk.segmentNames().getFirst();
             byte[] whole = disk.bytes(segment);
-            afterKill.replace(segment, Arrays.copyOf(whole, whole.length + 10));
+            byte[] interrupted = Arrays.copyOf(whole, whole.length + 1_000);
+            interrupted[whole.length + 9] = 1; // the following zeros do not count
+            afterKill.replace(segment, interrupted);
             TestStore.open(afterKill).close();
             assertThat(log.all())
                     .containsExactly(
                             "INFO unclean shutdown: recovered 1,204 records, discarded 0 bytes",
                             "WARN unclean shutdown: recovered 1,204 records, discarded 10 bytes");
+        }
+    }
+
+    @Test
+    void deferredRunsBecomeDurableWithoutAnotherRequestAndAtAShutdown() throws IOException {
+        try (TestStore store = TestStore.create(disk)) {
+            store.appendDeferred(run(A, 1, 3));
+            store.await(() -> !store.events.isEmpty());
+            assertThat(store.events).containsExactly(new Event.Stored(A, position(A, 0), position(A, 3)));
+            store.appendDeferred(run(A, 4, 6));
+        }
+        disk.crash(new Random(1));
+        try (TestStore reopened = TestStore.open(disk)) {
+            assertThat(reopened.readable(A)).isEqualTo("1..6");
         }
     }
 }

@@ -105,7 +105,7 @@ class SegmentFormatTest {
     }
 
     private static WriteRequest.AppendRun append(Run run) {
-        return new WriteRequest.AppendRun(run, false);
+        return new WriteRequest.AppendRun(run, false, true);
     }
 
     private static Run run(long first, String... records) {

@@ -97,6 +97,11 @@ final class TestStore implements AutoCloseable {
         durableStore.append(run);
     }
 
+    void appendDeferred(Run run) {
+        pending.add(run);
+        durableStore.appendDeferred(run);
+    }
+
     /// Appends the runs, and waits until all appended runs are durable or the disk is full.
     void appendAndWait(Run... runs) {
         for (Run run : runs) {
