@@ -12,12 +12,13 @@ import java.util.function.Supplier;
 
 /// Selects records up to the maximum size of a batch.
 final class BatchBuilder {
-    /// Maximum size of the records in a batch. A single larger record is allowed.
+    /// Maximum size of the records in a batch for a client. A single larger record is allowed.
     static final int MAX_BYTES = 256 << 10;
 
     private final Supplier<String> cursor;
     private final Predicate<String> topics;
     private final long maxRecords;
+    private final long maxBytes;
     private final List<EncodedRecords.Range> ranges = new ArrayList<>(1);
     private String startCursor;
     private Optional<RecordRange> gap = Optional.empty();
@@ -30,10 +31,11 @@ final class BatchBuilder {
     private boolean full;
 
     /// @param cursor returns the reader's position; called before the first record is added
-    BatchBuilder(Supplier<String> cursor, Predicate<String> topics, long maxRecords) {
+    BatchBuilder(Supplier<String> cursor, Predicate<String> topics, long maxRecords, long maxBytes) {
         this.cursor = cursor;
         this.topics = topics;
         this.maxRecords = maxRecords;
+        this.maxBytes = maxBytes;
     }
 
     /// Adds the records of a run that follow this number, while there is space for them.
@@ -59,14 +61,14 @@ final class BatchBuilder {
         }
         addRange(run, first, last);
         runBytes += size > sizeBefore ? run.cost() : 0;
-        full |= runBytes > MAX_BYTES;
+        full |= runBytes > maxBytes;
         return passed;
     }
 
     /// Counts a record if there is space for it.
     private boolean reserve(int recordBytes) {
         bytes += Run.RECORD_OVERHEAD_BYTES + recordBytes;
-        if (full || size > 0 && bytes > MAX_BYTES) {
+        if (full || size > 0 && bytes > maxBytes) {
             full = true;
             return false;
         }
@@ -87,6 +89,11 @@ final class BatchBuilder {
         saveStartCursor();
         gap = Optional.of(missing);
         full = true;
+    }
+
+    /// Later records need another batch, because the cursor of this one is outdated.
+    void end() {
+        full |= !isEmpty();
     }
 
     private void saveStartCursor() {

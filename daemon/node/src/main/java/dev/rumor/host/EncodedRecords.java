@@ -1,10 +1,9 @@
 package dev.rumor.host;
 
 import dev.rumor.client.ReceivedRecord;
-import dev.rumor.client.RecordId;
+import dev.rumor.client.RecordView;
+import dev.rumor.client.protocol.RecordBatch;
 import dev.rumor.protocol.log.Run;
-import dev.rumor.wire.RecordScanner;
-import java.time.Instant;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +11,7 @@ import java.util.function.Consumer;
 
 /// The records of a batch. All readers share the bytes of the runs, and each one decodes its records on the thread
 /// that reads this list.
-final class EncodedRecords extends AbstractList<ReceivedRecord> {
+public final class EncodedRecords extends AbstractList<ReceivedRecord> {
     /// The readable records of a run from `first` up to and including `last`.
     record Range(Run run, long first, long last) {}
 
@@ -45,29 +44,25 @@ final class EncodedRecords extends AbstractList<ReceivedRecord> {
     /// Decodes one record at a time.
     @Override
     public void forEach(Consumer<? super ReceivedRecord> action) {
+        forEachView(view -> action.accept(view.copy()));
+    }
+
+    /// Visits the records of a batch from a [LogReader] without copying them.
+    public static void forEachView(RecordBatch batch, Consumer<RecordView> action) {
+        ((EncodedRecords) batch.records()).forEachView(action);
+    }
+
+    private void forEachView(Consumer<RecordView> action) {
         Run run = null;
-        RecordScanner scanner = null;
+        ScannedRecord view = null;
         for (Range range : ranges) {
             if (range.run != run) {
                 run = range.run;
-                scanner = new RecordScanner(run);
+                view = new ScannedRecord(run);
             }
-            forEach(range, scanner, action);
-        }
-    }
-
-    private static void forEach(Range range, RecordScanner scanner, Consumer<? super ReceivedRecord> action) {
-        String origin = range.run.origin().toString();
-        long millis = 0;
-        Instant time = Instant.EPOCH;
-        while (scanner.number() < range.last && scanner.moveAfter(range.first - 1)) {
-            if (millis != scanner.clock() >>> Run.CLOCK_COUNTER_BITS) {
-                millis = scanner.clock() >>> Run.CLOCK_COUNTER_BITS;
-                time = Instant.ofEpochMilli(millis);
+            while (view.moveWithin(range.first, range.last)) {
+                action.accept(view);
             }
-            byte[] payload = scanner.copyPayload();
-            RecordId id = new RecordId(origin, scanner.number());
-            action.accept(new ReceivedRecord(id, scanner.topic(), payload, time));
         }
     }
 }

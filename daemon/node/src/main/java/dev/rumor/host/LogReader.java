@@ -71,7 +71,7 @@ public final class LogReader implements AutoCloseable {
         this.topics = topics;
         this.follows = follows;
         this.remaining = limit;
-        this.batch = new BatchBuilder(this::cursor, topics, limit);
+        this.batch = new BatchBuilder(this::cursor, topics, limit, BatchBuilder.MAX_BYTES);
     }
 
     boolean follows() {
@@ -103,7 +103,8 @@ public final class LogReader implements AutoCloseable {
     /// @return whether the whole run was added
     boolean offer(Run run) {
         long after = run.previous().number();
-        if (callback == null || batch.isFull() || !position.isDone() || position.number(run.origin()) != after) {
+        boolean isWaiting = callback != null || isInProcess && positionSent;
+        if (!isWaiting || batch.isFull() || !position.isDone() || position.number(run.origin()) != after) {
             return false;
         }
         long passed = batch.add(run, after);
@@ -118,12 +119,14 @@ public final class LogReader implements AutoCloseable {
 
     /// All records of `from` that follow this number belong to another origin now.
     void move(Origin from, long after, Origin to) {
+        batch.end();
         merger.remove(from);
         position.move(from, after, to);
     }
 
     /// The log of this origin does not exist any more.
     void remove(Origin origin) {
+        batch.end();
         merger.remove(origin);
         position.remove(origin);
     }
@@ -271,11 +274,16 @@ public final class LogReader implements AutoCloseable {
         return sendsCursors ? position.encode(subscriptions.cursorCodec()) : "";
     }
 
+    /// A batch for this process does not have to fit into a frame. A subscriber has up to three batches.
+    private long maxBatchBytes() {
+        return Math.max(BatchBuilder.MAX_BYTES, isInProcess ? subscriptions.maxReaderBytes() / 2 : 0);
+    }
+
     private void sendBatch() {
         remaining -= batch.size();
         readBytes = 0;
         RecordBatch next = batch.build(remaining == 0 || position.isDone() && !follows);
-        batch = new BatchBuilder(this::cursor, topics, remaining);
+        batch = new BatchBuilder(this::cursor, topics, remaining, maxBatchBytes());
         reduceMemory();
         if (next.isLast()) {
             subscriptions.remove(this);

@@ -31,6 +31,7 @@ public final class Subscriptions {
     public static final String FROM_NOW = "now";
 
     /// Maximum size of the records that all readers together keep in memory between two batches.
+    /// The batches of subscribers in this process can take 1.5 times this size in addition.
     private static final long MAX_BUFFERED_BYTES = 32 << 20;
 
     private static final long MAX_BUFFERED_BYTES_EACH = 4 << 20;
@@ -116,6 +117,11 @@ public final class Subscriptions {
 
     public void runAppended(Run run) {
         logs.setAppended(run);
+    }
+
+    /// See [ReadableLogs#appended].
+    public Run appended(Origin origin, long after, long upTo) {
+        return logs.appended(origin, after, upTo);
     }
 
     /// Notifies readers that these records are available, or that they are lost.

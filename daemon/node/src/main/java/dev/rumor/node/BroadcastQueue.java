@@ -102,28 +102,27 @@ final class BroadcastQueue {
         /// The event loop first sends the records, because waking another thread takes time.
         @Override
         public void succeeded(Acknowledgement result) {
-            host.loop().execute(() -> completeFutures(k -> futures.get(k).complete(result.id(k))));
+            Callbacks.of(host.loop())
+                    .execute(() -> completeFutures(k -> futures.get(k).complete(result.id(k))));
         }
 
         @Override
         public void failed(String reason) {
             discard(this);
             Throwable failure = new CompletionException(RumorException.failed(reason));
-            completeFutures(k -> futures.get(k).completeExceptionally(failure));
+            callbacks.execute(() -> completeFutures(k -> futures.get(k).completeExceptionally(failure)));
         }
 
         /// A function that the application has added to a future can block. Each thread therefore starts another
         /// one, which continues with the remaining futures as soon as a core is free.
         private void completeFutures(IntConsumer complete) {
-            callbacks.execute(() -> {
-                int next = nextFuture.getAndIncrement();
-                if (next + 1 < futures.size()) {
-                    completeFutures(complete);
-                }
-                for (; next < futures.size(); next = nextFuture.getAndIncrement()) {
-                    complete.accept(next);
-                }
-            });
+            int next = nextFuture.getAndIncrement();
+            if (next + 1 < futures.size()) {
+                callbacks.execute(() -> completeFutures(complete));
+            }
+            for (; next < futures.size(); next = nextFuture.getAndIncrement()) {
+                complete.accept(next);
+            }
         }
     }
 }

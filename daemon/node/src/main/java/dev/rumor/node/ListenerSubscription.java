@@ -2,13 +2,15 @@ package dev.rumor.node;
 
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.ReadEvent;
-import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordRange;
+import dev.rumor.client.RecordView;
 import dev.rumor.client.protocol.RecordBatch;
+import dev.rumor.host.EncodedRecords;
 import dev.rumor.host.KeyWatcher;
 import dev.rumor.host.LogReader;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -37,31 +39,34 @@ public final class ListenerSubscription implements AutoCloseable {
     private final AtomicInteger unfinished = new AtomicInteger();
 
     private final AutoCloseable reader;
+    private final Executor callbacks;
     private volatile boolean closed;
 
-    private ListenerSubscription(AutoCloseable reader) {
+    private ListenerSubscription(AutoCloseable reader, Executor callbacks) {
+        this.callbacks = callbacks;
         this.reader = reader;
     }
 
-    static ListenerSubscription start(LogReader reader, Consumer<ReadEvent> listener) {
-        ListenerSubscription subscription = new ListenerSubscription(reader);
+    static ListenerSubscription start(LogReader reader, Executor callbacks, Consumer<ReadEvent> listener) {
+        ListenerSubscription subscription = new ListenerSubscription(reader, callbacks);
         subscription.follow(reader, batch -> batch.events().forEach(subscription.untilClosed(listener)));
         return subscription;
     }
 
     /// Computes no cursors, which cost more than the records.
-    static ListenerSubscription start(LogReader reader, Consumer<ReceivedRecord> listener, Consumer<RecordRange> gaps) {
-        ListenerSubscription subscription = new ListenerSubscription(reader);
+    static ListenerSubscription start(
+            LogReader reader, Executor callbacks, Consumer<RecordView> listener, Consumer<RecordRange> gaps) {
+        ListenerSubscription subscription = new ListenerSubscription(reader, callbacks);
         reader.disableCursors();
         subscription.follow(reader, batch -> {
-            batch.records().forEach(subscription.untilClosed(listener));
+            EncodedRecords.forEachView(batch, subscription.untilClosed(listener));
             batch.gap().ifPresent(gaps);
         });
         return subscription;
     }
 
-    static ListenerSubscription start(KeyWatcher watcher, Consumer<KeyEvent> listener) {
-        ListenerSubscription subscription = new ListenerSubscription(watcher);
+    static ListenerSubscription start(KeyWatcher watcher, Executor callbacks, Consumer<KeyEvent> listener) {
+        ListenerSubscription subscription = new ListenerSubscription(watcher, callbacks);
         watcher.disableHeartbeats();
         subscription.requestBatch(callback -> watcher.next(batch ->
                 callback.accept(() -> batch.events().forEach(subscription.untilClosed(listener)), batch.isLast())));
@@ -94,7 +99,7 @@ public final class ListenerSubscription implements AutoCloseable {
     private void received(Batch batch) {
         batches.add(batch);
         if (unfinished.getAndIncrement() == 0) {
-            Thread.ofVirtual().name("rumor-subscriber").start(this::deliverBatches);
+            callbacks.execute(this::deliverBatches);
             batch.requestNext.run();
         }
     }

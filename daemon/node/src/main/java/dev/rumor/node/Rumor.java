@@ -12,6 +12,7 @@ import dev.rumor.client.Receipts;
 import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RecordRange;
+import dev.rumor.client.RecordView;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.Status;
 import dev.rumor.client.Wait;
@@ -89,6 +90,7 @@ public final class Rumor implements AutoCloseable {
 
     private final Config config;
     private final TcpHost host;
+    private final Executor callbacks;
     private final BroadcastQueue broadcasts;
     private final CompletableFuture<Void> ended;
     private final Logger log;
@@ -96,6 +98,7 @@ public final class Rumor implements AutoCloseable {
     private Rumor(Config config, TcpHost host, NodeObserver observer) {
         this.config = config;
         this.host = host;
+        this.callbacks = task -> Callbacks.of(host.loop()).execute(task);
         this.broadcasts = new BroadcastQueue(host, CALLBACKS);
         this.log = LoggerFactory.getLogger("rumor." + config.name());
         HealthLog health = new HealthLog(log, InstantSource.system());
@@ -297,10 +300,16 @@ public final class Rumor implements AutoCloseable {
     /// If the consumer throws an exception, the subscription ends, and the exception goes to the uncaught
     /// exception handler.
     public ListenerSubscription subscribe(Consumer<ReceivedRecord> consumer) {
+        return subscribeInPlace(view -> consumer.accept(view.copy()));
+    }
+
+    /// Like [#subscribe(Consumer)], but does not copy the records. Each view is valid only until the consumer
+    /// returns.
+    public ListenerSubscription subscribeInPlace(Consumer<RecordView> consumer) {
         Consumer<RecordRange> gaps =
                 gap -> log.warn("a subscriber missed records that were deleted before it received them: {}", gap);
         return await(host.openReader(Subscriptions.FROM_NOW, Optional.empty(), Long.MAX_VALUE, true)
-                .thenApply(reader -> ListenerSubscription.start(reader, consumer, gaps)));
+                .thenApply(reader -> ListenerSubscription.start(reader, callbacks, consumer, gaps)));
     }
 
     /// Calls the listener for each record and gap. The options can contain a cursor from any node of the
@@ -318,7 +327,7 @@ public final class Rumor implements AutoCloseable {
     public ListenerSubscription subscribe(ReadOptions options, Consumer<ReadEvent> listener) {
         long limit = options.limit() == 0 ? Long.MAX_VALUE : options.limit();
         return await(host.openReader(options.from(), options.topic(), limit, true)
-                .thenApply(reader -> ListenerSubscription.start(reader, listener)));
+                .thenApply(reader -> ListenerSubscription.start(reader, callbacks, listener)));
     }
 
     // --- keys and values
@@ -384,8 +393,8 @@ public final class Rumor implements AutoCloseable {
     /// @param cursor the last [KeyEvent.Live#cursor], to get only the changes after it; empty for all values
     /// @throws RumorException if the node has stopped, or if the cursor is invalid
     public ListenerSubscription watch(String prefix, String cursor, Consumer<KeyEvent> listener) {
-        return await(
-                host.watch(prefix, cursor, true).thenApply(watcher -> ListenerSubscription.start(watcher, listener)));
+        return await(host.watch(prefix, cursor, true)
+                .thenApply(watcher -> ListenerSubscription.start(watcher, callbacks, listener)));
     }
 
     // --- the cluster

@@ -6,6 +6,8 @@ import com.google.protobuf.WireFormat;
 import dev.rumor.proto.peer.v2.Record;
 import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.log.Run;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /// Visits the records of a run that readers receive, without creating objects for them. It skips changes of keys, and
@@ -31,6 +33,9 @@ public final class RecordScanner {
 
     /// Null unless the current record has another form.
     private StoredRecord decoded;
+
+    /// Null until [#payload] needs it.
+    private ByteBuffer readOnly;
 
     public RecordScanner(Run run) {
         this.run = run;
@@ -117,6 +122,17 @@ public final class RecordScanner {
 
     public String topic() {
         return decoded == null ? topic : decoded.topic();
+    }
+
+    /// A read-only buffer, valid until the next call.
+    public ByteBuffer payload() {
+        if (decoded != null) {
+            return ByteBuffer.wrap(decoded.payload()).asReadOnlyBuffer();
+        }
+        if (readOnly == null) {
+            readOnly = ByteBuffer.wrap(bytes).asReadOnlyBuffer();
+        }
+        return readOnly.order(ByteOrder.BIG_ENDIAN).limit(end).position(offset);
     }
 
     public byte[] copyPayload() {

@@ -18,6 +18,7 @@ import dev.rumor.protocol.Settings.Gossip;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -64,6 +65,22 @@ class RumorIT {
         assertThat(id).matches("n1~[0-9a-z]{6}/[0-9a-z]{12}");
         assertThat(received.getFirst().topic()).isEqualTo("späh");
         assertThat(received.getFirst().payload()).containsExactly(0, -1);
+    }
+
+    @Test
+    void aViewShowsEachRecordAndCannotChangeTheLog() throws IOException {
+        Rumor node = start("n1");
+        List<String> received = new CopyOnWriteArrayList<>();
+        node.subscribeInPlace(view -> received.add(view.id()
+                + view.topic()
+                + StandardCharsets.UTF_8.decode(view.payload())
+                + view.payload().isReadOnly()));
+        List<CompletableFuture<String>> sent = IntStream.range(0, 300)
+                .mapToObj(k -> node.broadcast("t" + k, bytes("x".repeat(k)))
+                        .thenApply(id -> id + "t" + k + "x".repeat(k) + true))
+                .toList();
+        List<String> expected = sent.stream().map(CompletableFuture::join).toList();
+        await().untilAsserted(() -> assertThat(received).isEqualTo(expected));
     }
 
     @Test
