@@ -2,10 +2,12 @@ package dev.rumor.tcp;
 
 import dev.rumor.host.DropCounter;
 import dev.rumor.host.DropReason;
+import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.wire.Framing;
 import dev.rumor.wire.MalformedException;
 import dev.rumor.wire.PeerCodec;
+import dev.rumor.wire.RunCodec;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
@@ -43,10 +45,23 @@ final class PeerHandler extends SimpleChannelInboundHandler<ByteBuf> {
         connection.dataReceived();
         if (!connection.isClosing()) {
             connection.limits().frameReceived();
-            events.received(
-                    connection, PeerCodec.decode(frame.nioBuffer()), Framing.LENGTH_BYTES + frame.readableBytes());
+            Message message = PeerCodec.decode(frame.nioBuffer());
+            if (message instanceof Message.Runs runs && AuthenticationHandler.identity(context.channel()) != null) {
+                verifyHashes(runs);
+            }
+            events.received(connection, message, Framing.LENGTH_BYTES + frame.readableBytes());
             if (connection.limits().hasReachedFrameLimit()) {
                 connection.framing().pause();
+            }
+        }
+    }
+
+    /// Runs from the time before the cluster used security have a checksum. The decoder has verified only the
+    /// checksum, which a compromised member can compute for a wrong hash.
+    private static void verifyHashes(Message.Runs message) throws MalformedException {
+        for (Run run : message.runs()) {
+            if (RunCodec.hasChecksum(run) && !RunCodec.verify(run)) {
+                throw new MalformedException("the run " + run + " has a wrong hash");
             }
         }
     }

@@ -98,7 +98,6 @@ public final class TcpHost {
 
     private static final String STOPPED = "the node has stopped";
     private static final int STOP_TIMEOUT_SECONDS = 2;
-    private static final int RELOAD_SECONDS = 5;
 
     /// The node runs its own checks at multiples of five seconds after this time.
     private final long startNanos = PeriodicChecks.lastNanoTime();
@@ -151,7 +150,7 @@ public final class TcpHost {
                 () -> diskFullReason.isEmpty() ? store.backlogBytes() : 0, MAX_BACKLOG_BYTES, this::post);
         this.peerConnections = new PeerConnections(channels, options.observer(), backpressure);
         this.signer = options.security() == null
-                ? run -> run
+                ? RunCodec::withChecksum
                 : new NodeSignatures(options.security(), options.cluster())::sign;
         this.peers = new PeerManager(this, options, channels, peerConnections);
         this.clients = new ClientConnections(this, options, channels, backpressure);
@@ -237,11 +236,10 @@ public final class TcpHost {
         peers.start();
         if (options.security() != null) {
             options.security().onChange(() -> post(channels::closeRevoked));
-            Future<?> reload = loop.scheduleWithFixedDelay(
-                    () -> Thread.startVirtualThread(() -> options.security().refresh(log)),
-                    0,
-                    RELOAD_SECONDS,
-                    TimeUnit.SECONDS);
+            Runnable refresh =
+                    () -> Thread.startVirtualThread(() -> options.security().refresh(log));
+            refresh.run();
+            Future<?> reload = PeriodicChecks.start(loop, refresh);
             ended.whenComplete((done, problem) -> reload.cancel(false));
         }
     }
@@ -437,7 +435,7 @@ public final class TcpHost {
             options.observer().observe(event, effects);
             scheduleFlush(effects);
             for (Effect effect : effects) {
-                perform(effect);
+                perform(effect, event);
                 keys.effectPerformed(effect);
             }
         } catch (RuntimeException | Error bug) {
@@ -464,7 +462,7 @@ public final class TcpHost {
         }
     }
 
-    private void perform(Effect effect) {
+    private void perform(Effect effect, Event cause) {
         switch (effect) {
             case Effect.OpenOrigin open -> {
                 requests.setReady(false);
@@ -483,8 +481,8 @@ public final class TcpHost {
             case Effect.Close close -> peers.close(close);
             case Effect.Connect connect -> peers.connect(connect);
             case Effect.Disconnect disconnect -> peers.disconnect(disconnect);
-            case Effect.Append append -> append(append.run());
-            case Effect.AppendOwn own -> append(signer.apply(RunCodec.encode(own)));
+            case Effect.Append append -> append(append.run(), isUrgent(cause));
+            case Effect.AppendOwn own -> append(signer.apply(RunCodec.encode(own)), true);
             case Effect.Skip skip -> {
                 store.skip(skip.origin(), skip.gap());
                 subscriptions.recordsSkipped(skip);
@@ -510,23 +508,45 @@ public final class TcpHost {
         }
     }
 
-    private void append(Run run) {
-        store.append(run);
+    /// A peer says whether a client waits for the receipts of its runs.
+    private static boolean isUrgent(Event event) {
+        return !(event instanceof Event.Received(long _, Message.Runs runs))
+                || runs.delivery().isReceiptUrgent();
+    }
+
+    private void append(Run run, boolean isUrgent) {
+        if (isUrgent) {
+            store.append(run);
+        } else {
+            store.appendDeferred(run);
+        }
         subscriptions.runAppended(run);
     }
 
     /// Reports the runs as sent as soon as they are in the send buffers. If a buffer is full, the node gets
     /// [Event.SendBufferFull] first, and sends no more.
     private void sendRuns(Effect.SendRuns send) {
-        store.read(send.origin(), send.after().number(), send.upTo().number(), send.maxBytes(), runs -> {
-            if (runs.isEmpty()) {
-                post(() -> handle(new Event.NotSent(send.reference())));
-            } else {
-                peerConnections.send(send.links(), new Message.Runs(send.delivery(), runs));
-                post(() ->
-                        handle(new Event.Sent(send.reference(), runs.getLast().end())));
-            }
-        });
+        Run newest = subscriptions.appended(
+                send.origin(), send.after().number(), send.upTo().number());
+        if (newest != null) {
+            sendRuns(send, List.of(newest));
+        } else {
+            store.read(
+                    send.origin(),
+                    send.after().number(),
+                    send.upTo().number(),
+                    send.maxBytes(),
+                    runs -> sendRuns(send, runs));
+        }
+    }
+
+    private void sendRuns(Effect.SendRuns send, List<Run> runs) {
+        if (runs.isEmpty()) {
+            post(() -> handle(new Event.NotSent(send.reference())));
+        } else {
+            peerConnections.send(send.links(), new Message.Runs(send.delivery(), runs));
+            post(() -> handle(new Event.Sent(send.reference(), runs.getLast().end())));
+        }
     }
 
     /// While the disk is full, the host still reads from all connections: clients can read records, and peers

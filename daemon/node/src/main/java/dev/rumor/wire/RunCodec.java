@@ -8,7 +8,9 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
 import java.util.function.IntUnaryOperator;
+import java.util.zip.CRC32C;
 
 /// Combines records to runs, and encodes runs as blocks of bytes. Connections and disks use the same blocks. The
 /// message `Run` in peer.proto defines the format.
@@ -22,6 +24,7 @@ public final class RunCodec {
     private static final int POSITIONS_AND_CLOCK_BYTES = 4 * Long.BYTES;
 
     private static final int SIGNATURE_BYTES = 64;
+    private static final int CHECKSUM_BYTES = 4;
 
     /// Creating an instance takes longer than hashing a small run.
     private static final ThreadLocal<MessageDigest> SHA_256 = ThreadLocal.withInitial(RunCodec::sha256);
@@ -59,6 +62,31 @@ public final class RunCodec {
         return run.end().hash() == hash(digest(run));
     }
 
+    /// Adds a checksum in place of a signature. A receiver verifies it much faster than the running hash.
+    public static Run withChecksum(Run run) {
+        return run.withSignature(checksum(run));
+    }
+
+    public static boolean hasChecksum(Run run) {
+        return run.signature().length == CHECKSUM_BYTES;
+    }
+
+    /// Detects damage with the checksum, or with the running hash if the run has no checksum.
+    static boolean isIntact(Run run) {
+        return hasChecksum(run) ? Arrays.equals(run.signature(), checksum(run)) : verify(run);
+    }
+
+    private static byte[] checksum(Run run) {
+        CRC32C checksum = new CRC32C();
+        checksum.update(hashedHeader(run.previous().hash(), run.first(), run.clock(), run.count(), run::length));
+        checksum.update(run.bytes());
+        checksum.update(
+                ByteBuffer.allocate(Long.BYTES).putLong(run.end().hash()).array());
+        return ByteBuffer.allocate(CHECKSUM_BYTES)
+                .putInt((int) checksum.getValue())
+                .array();
+    }
+
     /// The SHA-256 digest that begins with the running hash of this run.
     public static byte[] digest(Run run) {
         return digest(run.previous().hash(), run.first(), run.clock(), run.count(), run::length, run.bytes());
@@ -70,15 +98,18 @@ public final class RunCodec {
 
     private static byte[] digest(
             long previous, long first, long clock, int count, IntUnaryOperator lengths, byte[] bytes) {
+        MessageDigest digest = SHA_256.get();
+        digest.update(hashedHeader(previous, first, clock, count, lengths));
+        return digest.digest(bytes);
+    }
+
+    private static byte[] hashedHeader(long previous, long first, long clock, int count, IntUnaryOperator lengths) {
         ByteBuffer header = ByteBuffer.allocate(3 * Long.BYTES + (1 + count) * Integer.BYTES);
         header.putLong(previous).putLong(first).putLong(clock).putInt(count);
         for (int k = 0; k < count; k++) {
             header.putInt(lengths.applyAsInt(k));
         }
-        MessageDigest digest = SHA_256.get();
-        digest.update(header.array());
-        digest.update(bytes);
-        return digest.digest();
+        return header.array();
     }
 
     private static MessageDigest sha256() {
@@ -142,7 +173,8 @@ public final class RunCodec {
                 lengths[k] = (int) length;
                 size += length;
             }
-            byte[] signature = new byte[block.remaining() == size + SIGNATURE_BYTES ? SIGNATURE_BYTES : 0];
+            long extra = block.remaining() - size;
+            byte[] signature = new byte[extra == SIGNATURE_BYTES || extra == CHECKSUM_BYTES ? (int) extra : 0];
             block.get(signature);
             if (size != block.remaining()) {
                 throw new MalformedException("a run has " + block.remaining() + " bytes, but its records have " + size);

@@ -97,6 +97,32 @@ class CompromisedMemberIT extends SecuredNodes {
         assertThat(log()).contains("their origin has not signed them");
     }
 
+    @Test
+    void aChecksumDoesNotReplaceTheRunningHash() throws IOException {
+        Rumor victim = start("n1", null);
+        NodeSecurity attacker = credentials("attacker", new NodeSecurity.Secret(file("secret")));
+        Run run = new Run(new Origin("attacker", 9), Position.START, 1, 1, new int[1], new byte[0], 42);
+        Socket socket = authenticate(openTls(victim, attacker.tcpContext(false)), attacker);
+        send(socket, Framing.PEER_PREFACE.getBytes(US_ASCII), hello("default", "attacker"));
+        send(
+                socket,
+                PeerCodec.encode(
+                        new Message.Runs(new Message.Delivery(false, false), List.of(RunCodec.withChecksum(run)))));
+        awaitClose(socket);
+        assertThat(log()).contains("has a wrong hash");
+    }
+
+    @Test
+    void aNewMemberReceivesRecordsFromTheTimeBeforeSecurity() throws IOException {
+        RecordId id;
+        try (Rumor insecure = Rumor.start(Config.of(Map.of(
+                "name", "n1", "listen", "127.0.0.1:0", "data-dir", file("n1").toString())))) {
+            id = insecure.broadcast("", DATA).join();
+        }
+        Rumor joined = start("n2", start("n1", null));
+        await().atMost(TIMEOUT).until(() -> joined.host().findRecord(id).join().isPresent());
+    }
+
     private static Message signedMember(Origin origin, NodeSignatures signatures) {
         Member member = new Member(origin, Member.MAX_VERSION, true, 1, false, List.of(), "");
         return new Message.Entries(List.of(member.withProof(signatures.sign(member.statement("default")))), false);

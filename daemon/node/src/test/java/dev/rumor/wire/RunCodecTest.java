@@ -103,7 +103,16 @@ class RunCodecTest {
 
     @Test
     void theHashDetectsEachChangedBitOfABlock() {
-        byte[] block = block(run);
+        changeEachBit(block(run));
+    }
+
+    @Test
+    void theChecksumDetectsEachChangedBitOfABlock() {
+        changeEachBit(block(RunCodec.withChecksum(run)));
+    }
+
+    private static void changeEachBit(byte[] block) {
+        assertThat(isValid(block)).isTrue();
         for (int k = 0; k < 8 * block.length; k++) {
             byte[] changed = block.clone();
             changed[k / 8] ^= (byte) (1 << k % 8);
@@ -114,7 +123,7 @@ class RunCodecTest {
 
     private static boolean isValid(byte[] block) {
         try {
-            return RunCodec.verify(RunCodec.decodeBlock(ORIGIN, ByteBuffer.wrap(block)));
+            return RunCodec.isIntact(RunCodec.decodeBlock(ORIGIN, ByteBuffer.wrap(block)));
         } catch (MalformedException invalid) {
             return false;
         }

@@ -84,7 +84,7 @@ public final class Run {
         return new Run(origin, this, newSignature);
     }
 
-    /// The signature of the origin, for the hosts; empty without security.
+    /// The signature of the origin, for the hosts. Without security, it is a checksum, or empty.
     public byte[] signature() {
         return signature;
     }
