@@ -12,15 +12,12 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.SecureRandom;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import javax.net.ssl.KeyManager;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
@@ -128,21 +125,11 @@ final class TlsSocket {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(
-                    own == null ? null : keyManagers(own), new TrustManager[] {ANY_CERTIFICATE}, new SecureRandom());
+                    own == null ? null : own.keyManagers(), new TrustManager[] {ANY_CERTIFICATE}, new SecureRandom());
             return context;
         } catch (GeneralSecurityException e) {
             throw RumorException.failed("cannot use TLS: " + e.getMessage());
         }
-    }
-
-    private static KeyManager[] keyManagers(CertifiedKey own) throws GeneralSecurityException, IOException {
-        // The store exists only in memory. PKCS #12 would spend time on encrypting the key.
-        KeyStore store = KeyStore.getInstance("JKS");
-        store.load(null, null);
-        store.setKeyEntry("client", own.key(), new char[0], own.chain().toArray(new X509Certificate[0]));
-        KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-        factory.init(store, new char[0]);
-        return factory.getKeyManagers();
     }
 
     private TlsSocket() {}

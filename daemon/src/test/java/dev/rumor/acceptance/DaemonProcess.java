@@ -23,6 +23,10 @@ public final class DaemonProcess implements AutoCloseable {
     private final int port;
     private final List<String> options;
     private int heapMib = 320;
+
+    /// Most daemons live for seconds. The optimizing compiler would use most of their CPU time.
+    private int compilerLevel = 1;
+
     private Program program;
 
     /// Does not start the daemon.
@@ -47,6 +51,12 @@ public final class DaemonProcess implements AutoCloseable {
     /// Takes effect at the next start.
     public DaemonProcess withHeap(int mib) {
         heapMib = mib;
+        return this;
+    }
+
+    /// For measurements: the JVM compiles the code as it does for `rumor daemon`.
+    public DaemonProcess withOptimizingCompiler() {
+        compilerLevel = 4;
         return this;
     }
 
@@ -103,9 +113,8 @@ public final class DaemonProcess implements AutoCloseable {
                 directory,
                 List.of(
                         "-Xmx" + heapMib + "m",
-                        // The daemon lives for seconds. The optimizing compiler would use most of its CPU time.
-                        "-XX:TieredStopAtLevel=1",
-                        "-Xbootclasspath/a:" + Program.picocli(),
+                        "-XX:TieredStopAtLevel=" + compilerLevel,
+                        "-Xbootclasspath/a:" + Program.bootClassPath(),
                         "-XX:AOTCache=" + Program.HOME.resolve("target/rumor.aot"),
                         "-Xlog:aot=off"),
                 options);
@@ -126,6 +135,16 @@ public final class DaemonProcess implements AutoCloseable {
 
     public void signal(String signal) {
         program.signal(signal);
+    }
+
+    /// All other processes get priority over this one. Works only on Linux.
+    public void useOnlyIdleCpu() throws IOException, InterruptedException {
+        Process chrt = new ProcessBuilder("chrt", "--all-tasks", "--idle", "--pid", "0", String.valueOf(program.pid()))
+                .inheritIO()
+                .start();
+        if (chrt.waitFor() != 0) {
+            throw new IOException("cannot change the priority of " + name);
+        }
     }
 
     /// Sends SIGKILL.

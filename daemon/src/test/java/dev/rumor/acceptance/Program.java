@@ -7,11 +7,13 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// A process that a test starts, usually the built program. Its output is written to files. It ends at [#close],
@@ -173,13 +175,18 @@ final class Program implements AutoCloseable {
         return process.info().commandLine().orElse("process " + process.pid());
     }
 
-    /// The jar that the launcher adds to the boot class path. The JVM uses a start-up cache only with the same
-    /// path.
-    static Path picocli() {
+    long pid() {
+        return process.pid();
+    }
+
+    /// The jars that the launcher adds to the boot class path, in its order. The JVM uses a start-up cache only
+    /// with the same path.
+    static String bootClassPath() {
         try (Stream<Path> jars = Files.list(HOME.resolve("target/lib"))) {
-            return jars.filter(each -> each.getFileName().toString().startsWith("picocli-"))
-                    .findFirst()
-                    .orElseThrow();
+            return jars.filter(each -> each.getFileName().toString().matches("(picocli-|bc).*"))
+                    .map(Path::toString)
+                    .sorted(Comparator.reverseOrder())
+                    .collect(Collectors.joining(":"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
+import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.Signature;
 import java.security.cert.X509Certificate;
@@ -12,6 +13,8 @@ import java.util.Base64;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.KeyManagerFactory;
 
 /// A private key for TLS and its certificate.
 ///
@@ -42,6 +45,16 @@ public record CertifiedKey(PrivateKey key, List<X509Certificate> chain) {
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             throw new IOException(mismatch + ", or is not an RSA, EC or EdDSA key", e);
         }
+    }
+
+    public KeyManager[] keyManagers() throws GeneralSecurityException, IOException {
+        // The store exists only in memory. PKCS #12 would spend time on encrypting the key.
+        KeyStore store = KeyStore.getInstance("JKS");
+        store.load(null, null);
+        store.setKeyEntry("own", key, new char[0], chain.toArray(new X509Certificate[0]));
+        KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+        factory.init(store, new char[0]);
+        return factory.getKeyManagers();
     }
 
     public byte[] sign(byte[] statement) throws GeneralSecurityException {

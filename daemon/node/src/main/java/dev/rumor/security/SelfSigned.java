@@ -2,26 +2,32 @@ package dev.rumor.security;
 
 import dev.rumor.client.security.Certificates;
 import dev.rumor.client.security.CertifiedKey;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.security.PrivateKey;
 import java.security.SecureRandom;
+import java.security.Signature;
 import java.security.spec.ECGenParameterSpec;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Date;
 import java.util.List;
 import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
-import org.bouncycastle.operator.OperatorCreationException;
-import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.bouncycastle.operator.ContentSigner;
+import org.bouncycastle.operator.RuntimeOperatorException;
 import org.bouncycastle.util.IPAddress;
 
 /// Creates the P-256 keys and certificates of a node that has no certificate authority.
@@ -64,11 +70,42 @@ final class SelfSigned {
             if (!hosts.isEmpty()) {
                 builder.addExtension(Extension.subjectAlternativeName, false, names(hosts));
             }
-            byte[] encoded = builder.build(new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate()))
-                    .getEncoded();
+            byte[] encoded = builder.build(new Signer(keys.getPrivate())).getEncoded();
             return new CertifiedKey(keys.getPrivate(), Certificates.decode(encoded));
-        } catch (GeneralSecurityException | OperatorCreationException e) {
+        } catch (GeneralSecurityException | RuntimeOperatorException e) {
             throw new IOException("cannot create a certificate: " + e.getMessage(), e);
+        }
+    }
+
+    /// The signer of Bouncy Castle loads hundreds of classes for other algorithms, which remain in memory.
+    private static final class Signer implements ContentSigner {
+        private final ByteArrayOutputStream content = new ByteArrayOutputStream();
+        private final PrivateKey key;
+
+        Signer(PrivateKey key) {
+            this.key = key;
+        }
+
+        @Override
+        public AlgorithmIdentifier getAlgorithmIdentifier() {
+            return new AlgorithmIdentifier(X9ObjectIdentifiers.ecdsa_with_SHA256);
+        }
+
+        @Override
+        public OutputStream getOutputStream() {
+            return content;
+        }
+
+        @Override
+        public byte[] getSignature() {
+            try {
+                Signature signature = Signature.getInstance("SHA256withECDSA");
+                signature.initSign(key);
+                signature.update(content.toByteArray());
+                return signature.sign();
+            } catch (GeneralSecurityException e) {
+                throw new RuntimeOperatorException(e.getMessage(), e);
+            }
         }
     }
 

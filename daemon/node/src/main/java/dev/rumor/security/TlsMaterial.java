@@ -5,17 +5,22 @@ import dev.rumor.client.security.CertifiedKey;
 import dev.rumor.client.security.ClusterSecrets;
 import dev.rumor.client.security.Handshake;
 import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.IdentityCipherSuiteFilter;
+import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContext;
-import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.TrustManagerFactory;
 
 /// Everything that a node derives from its secret file, or from its certificate files.
 ///
@@ -43,7 +48,7 @@ record TlsMaterial(
                 new byte[0],
                 accepting(own),
                 connecting(own),
-                server(https).build(),
+                context(https, new TrustManager[0], false, ClientAuth.NONE),
                 https.chain());
     }
 
@@ -57,10 +62,7 @@ record TlsMaterial(
                 throw new CertificateException("the certificate is for node '" + owner + "', not for '" + name + "'");
             }
             byte[] admission = Admission.create(own, cluster, name, key.publicKey());
-            SslContext https = server(own)
-                    .clientAuth(ClientAuth.OPTIONAL)
-                    .trustManager(authorities)
-                    .build();
+            SslContext https = context(own, trustManagers(authorities), false, ClientAuth.OPTIONAL);
             return new TlsMaterial(
                     List.of(), authorities, admission, accepting(own), connecting(own), https, own.chain());
         } catch (GeneralSecurityException | SSLException e) {
@@ -68,29 +70,43 @@ record TlsMaterial(
         }
     }
 
-    private static SslContextBuilder server(CertifiedKey own) {
-        // Strangers can fill the cache, and a session can contain 32 KiB of certificates.
-        return SslContextBuilder.forServer(own.key(), own.chain())
-                .protocols(Handshake.TLS_VERSION)
-                .sessionCacheSize(64);
+    private static TrustManager[] trustManagers(List<X509Certificate> authorities)
+            throws GeneralSecurityException, IOException {
+        KeyStore store = KeyStore.getInstance("JKS");
+        store.load(null, null);
+        for (X509Certificate each : authorities) {
+            store.setCertificateEntry("authority " + store.size(), each);
+        }
+        TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        factory.init(store);
+        return factory.getTrustManagers();
+    }
+
+    /// Does not use the `SslContextBuilder` of Netty, because it loads all algorithms of Bouncy Castle into
+    /// memory.
+    private static SslContext context(CertifiedKey own, TrustManager[] trust, boolean isClient, ClientAuth clientAuth)
+            throws IOException {
+        try {
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(own.keyManagers(), trust, null);
+            // Strangers can fill the cache, and a session can contain 32 KiB of certificates.
+            context.getServerSessionContext().setSessionCacheSize(64);
+            String[] protocols = {Handshake.TLS_VERSION};
+            return new JdkSslContext(
+                    context, isClient, null, IdentityCipherSuiteFilter.INSTANCE, null, clientAuth, protocols, false);
+        } catch (GeneralSecurityException e) {
+            throw new SSLException(e.getMessage(), e);
+        }
     }
 
     // In the following contexts, TLS checks only that the other side has the key of its certificate.
     // Authentication checks the certificate itself before any data is exchanged, and can explain a refusal.
 
-    private static SslContext accepting(CertifiedKey own) throws SSLException {
-        return server(own)
-                .clientAuth(ClientAuth.OPTIONAL)
-                .trustManager(InsecureTrustManagerFactory.INSTANCE)
-                .build();
+    private static SslContext accepting(CertifiedKey own) throws IOException {
+        return context(own, InsecureTrustManagerFactory.INSTANCE.getTrustManagers(), false, ClientAuth.OPTIONAL);
     }
 
-    private static SslContext connecting(CertifiedKey own) throws SSLException {
-        return SslContextBuilder.forClient()
-                .protocols(Handshake.TLS_VERSION)
-                .keyManager(own.key(), own.chain())
-                .trustManager(InsecureTrustManagerFactory.INSTANCE)
-                .endpointIdentificationAlgorithm(null)
-                .build();
+    private static SslContext connecting(CertifiedKey own) throws IOException {
+        return context(own, InsecureTrustManagerFactory.INSTANCE.getTrustManagers(), true, ClientAuth.NONE);
     }
 }
