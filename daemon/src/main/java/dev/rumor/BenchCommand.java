@@ -53,8 +53,8 @@ import picocli.CommandLine.Spec;
             "'idle' starts a daemon with the default settings. It reports the memory of the daemon, and the response "
                     + "time of commands. An empty Java program shows the share of the JVM.",
             "",
-            "'security' runs 'paced', 'flood' and 'catch-up' on nodes with and without a secret. It is not "
-                    + "part of 'all'.",
+            "'security' runs 'paced', 'flood' and 'catch-up' on nodes with and without a secret. "
+                    + "'idle-security' does the same for 'idle'. These two are not part of 'all'.",
             "",
             "Rumor and the program that it is compared with run in turn. Run nothing else at the same time.",
             ""
@@ -63,6 +63,7 @@ final class BenchCommand implements Callable<Integer> {
 
     private static final String ALL = "all";
     private static final String SECURITY = "security";
+    private static final String IDLE_SECURITY = "idle-security";
     private static final Set<LoadType> SECURITY_LOADS = Set.of(LoadType.PACED, LoadType.FLOOD, LoadType.CATCH_UP);
 
     /// The script `rumor` sets this property to its own path.
@@ -80,7 +81,7 @@ final class BenchCommand implements Callable<Integer> {
     private static final Setting<String> LOAD = OPTIONS.add(Setting.choice(
             "load",
             "LOAD",
-            List.of("paced", "quiet", "flood", "catch-up", "keys", "idle", SECURITY, ALL),
+            List.of("paced", "quiet", "flood", "catch-up", "keys", "idle", SECURITY, IDLE_SECURITY, ALL),
             ALL,
             "Loads to measure."));
 
@@ -192,10 +193,14 @@ final class BenchCommand implements Callable<Integer> {
 
     private static BenchPlan plan(ConfigSources options) {
         String load = options.get(LOAD);
-        boolean security = load.equals(SECURITY);
+        boolean security = load.equals(SECURITY) || load.equals(IDLE_SECURITY);
         List<LoadType> loads = Stream.of(LoadType.values())
-                .filter(each ->
-                        load.equals(ALL) || load.equals(each.option()) || security && SECURITY_LOADS.contains(each))
+                .filter(each -> switch (load) {
+                    case ALL -> true;
+                    case SECURITY -> SECURITY_LOADS.contains(each);
+                    case IDLE_SECURITY -> each == LoadType.IDLE;
+                    default -> load.equals(each.option());
+                })
                 .filter(each -> each != LoadType.KEYS || !options.get(PROCESSES))
                 .toList();
         if (loads.isEmpty()) {

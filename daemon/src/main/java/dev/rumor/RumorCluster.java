@@ -17,6 +17,7 @@ import dev.rumor.protocol.Event;
 import dev.rumor.protocol.message.Message;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,9 +32,17 @@ public final class RumorCluster implements BenchCluster {
     /// A key is written again so much later that all watchers have received the previous value.
     private static final int KEYS_PER_MEMBER = 10_000;
 
+    private enum Variant {
+        DEFAULT,
+        SECURED,
+        COPYING
+    }
+
     private final BenchPlan plan;
     private final Receiver receiver;
+    private final Variant variant;
     private Path secret;
+
     private long keyNumber;
     private final TemporaryDirectory directory = new TemporaryDirectory();
     private final List<DaemonNode> nodes = new CopyOnWriteArrayList<>();
@@ -45,27 +54,34 @@ public final class RumorCluster implements BenchCluster {
     };
     private volatile boolean stopping;
 
-    private RumorCluster(BenchPlan plan, Receiver receiver) {
+    private RumorCluster(BenchPlan plan, Receiver receiver, Variant variant) {
+        this.variant = variant;
         this.plan = plan;
         this.receiver = receiver;
     }
 
     /// Nodes on disk use a temporary directory, which [#close] removes.
     public static RumorCluster start(BenchPlan plan, Receiver receiver) throws IOException, InterruptedException {
-        return start(plan, receiver, false);
+        return start(plan, receiver, Variant.DEFAULT);
     }
 
     /// Starts nodes that share a secret.
     static RumorCluster startSecured(BenchPlan plan, Receiver receiver) throws IOException, InterruptedException {
-        return start(plan, receiver, true);
+        return start(plan, receiver, Variant.SECURED);
     }
 
-    private static RumorCluster start(BenchPlan plan, Receiver receiver, boolean isSecured)
+    /// Starts nodes whose subscribers get a copy of each record.
+    public static RumorCluster startCopying(BenchPlan plan, Receiver receiver)
             throws IOException, InterruptedException {
-        RumorCluster started = new RumorCluster(plan, receiver);
+        return start(plan, receiver, Variant.COPYING);
+    }
+
+    private static RumorCluster start(BenchPlan plan, Receiver receiver, Variant variant)
+            throws IOException, InterruptedException {
+        RumorCluster started = new RumorCluster(plan, receiver, variant);
         Runtime.getRuntime().addShutdownHook(started.shutdownHook);
         try {
-            started.start(isSecured);
+            started.start();
             started.subscribeWhenConnected(plan.loads().contains(LoadType.KEYS));
             return started;
         } catch (IllegalStateException | UncheckedIOException failed) {
@@ -78,8 +94,10 @@ public final class RumorCluster implements BenchCluster {
     }
 
     /// Synchronized with [#stop], so that a signal during the start stops all nodes.
-    private synchronized void start(boolean isSecured) throws IOException {
-        secret = isSecured ? Files.writeString(directory.path().resolve("secret"), ClusterSecrets.generate()) : null;
+    private synchronized void start() throws IOException {
+        secret = variant == Variant.SECURED
+                ? Files.writeString(directory.path().resolve("secret"), ClusterSecrets.generate())
+                : null;
         while (nodes.size() < plan.nodes()) {
             startNode();
         }
@@ -124,7 +142,15 @@ public final class RumorCluster implements BenchCluster {
     }
 
     private void subscribe(int member) {
-        nodes.get(member).rumor().subscribe(record -> receiver.received(member, record.payload(), 0));
+        Rumor node = nodes.get(member).rumor();
+        if (variant == Variant.COPYING) {
+            node.subscribe(record -> receiver.received(member, record.payload(), 0));
+            return;
+        }
+        node.subscribeInPlace(record -> {
+            ByteBuffer payload = record.payload();
+            receiver.received(member, payload.getLong(), payload.getLong());
+        });
     }
 
     private void watch(int member) {

@@ -1,7 +1,6 @@
 package dev.rumor.bench;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 
@@ -31,8 +30,8 @@ public interface BenchCluster extends AutoCloseable {
 
         /// @param offset where the record begins
         default void received(int member, byte[] bytes, int offset) {
-            ByteBuffer record = ByteBuffer.wrap(bytes);
-            received(member, record.getLong(offset), record.getLong(offset + Long.BYTES));
+            received(member, (long) DeliveryChecker.LONGS.get(bytes, offset), (long)
+                    DeliveryChecker.LONGS.get(bytes, offset + Long.BYTES));
         }
 
         /// The cluster refused or lost a record.

@@ -1,6 +1,8 @@
 package dev.rumor.bench;
 
-import java.nio.ByteBuffer;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
@@ -12,6 +14,9 @@ import org.HdrHistogram.Histogram;
 /// One thread creates all records. Each member has its own counters, because members receive records in
 /// parallel.
 public final class DeliveryChecker implements BenchCluster.Receiver {
+
+    /// A ByteBuffer for each record would count as memory that the cluster allocates.
+    static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
     private static final int NUMBER_BITS = 48;
     private static final int SIGNIFICANT_DIGITS = 3;
@@ -43,7 +48,8 @@ public final class DeliveryChecker implements BenchCluster.Receiver {
     /// @param nanos the current [System#nanoTime] if the time until delivery is measured, otherwise 0
     byte[] nextRecord(int member, int bytes, long nanos) {
         byte[] record = new byte[bytes];
-        ByteBuffer.wrap(record).putLong(id(member, ++sent[member])).putLong(nanos);
+        LONGS.set(record, 0, id(member, ++sent[member]));
+        LONGS.set(record, Long.BYTES, nanos);
         return record;
     }
 

@@ -1,6 +1,8 @@
 package dev.rumor.bench;
 
 import dev.rumor.bench.Benchmark.Round;
+import dev.rumor.client.security.ClusterSecrets;
+import dev.rumor.client.security.Token;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.ProcessBuilder.Redirect;
@@ -9,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -40,15 +43,26 @@ public final class IdleDaemon {
     /// @throws IOException with a sentence for the user if a process fails
     Round measure(BenchPlan plan) throws IOException, InterruptedException {
         copyEmptyProgram();
+        return plan.security()
+                ? new Round(measure(plan, true).rumor(), measure(plan, false).rumor())
+                : measure(plan, false);
+    }
+
+    private Round measure(BenchPlan plan, boolean isSecured) throws IOException, InterruptedException {
         Map<Metric, Double> ofRumor = new EnumMap<>(Metric.class);
         Map<Metric, Double> ofEmpty = new EnumMap<>(Metric.class);
         try {
             Process waiting = processes.start(empty, Redirect.DISCARD, "wait");
-            Map<String, String> settings = Map.of(
-                    "listen",
-                    "127.0.0.1:0",
-                    "data-dir",
-                    directory.resolve("data").toString());
+            Path data = Files.createTempDirectory(directory, "data");
+            Map<String, String> settings = new HashMap<>(Map.of("listen", "127.0.0.1:0", "data-dir", data.toString()));
+            List<String> clientOptions = new ArrayList<>();
+            if (isSecured) {
+                settings.put(
+                        "secret-file",
+                        Files.writeString(directory.resolve("secret"), ClusterSecrets.generate())
+                                .toString());
+                clientOptions.add("--token-file=" + data.resolve(Token.LOCAL_FILE));
+            }
             Processes.Daemon daemon = processes.startDaemon(settings);
             Thread.sleep(plan.warmUp());
             long daemonBefore = ResourceUsage.cpuNanos(daemon.process());
@@ -56,7 +70,8 @@ public final class IdleDaemon {
             Thread.sleep(plan.duration());
             ofRumor.putAll(usage(daemon.process(), daemonBefore, plan.duration()));
             ofEmpty.putAll(usage(waiting, emptyBefore, plan.duration()));
-            runCommands(daemon.address().toString(), plan.duration(), ofRumor, ofEmpty);
+            clientOptions.addAll(List.of("--node", daemon.address().toString()));
+            runCommands(clientOptions, plan.duration(), ofRumor, ofEmpty);
         } finally {
             processes.close();
         }
@@ -83,21 +98,25 @@ public final class IdleDaemon {
     /// Runs the commands and the empty program in turn, so that a change in the speed of the machine affects
     /// all.
     private void runCommands(
-            String address, Duration duration, Map<Metric, Double> ofRumor, Map<Metric, Double> ofEmpty)
+            List<String> options, Duration duration, Map<Metric, Double> ofRumor, Map<Metric, Double> ofEmpty)
             throws IOException, InterruptedException {
         List<Double> status = new ArrayList<>();
         List<Double> broadcast = new ArrayList<>();
         List<Double> nothing = new ArrayList<>();
         long start = System.nanoTime();
         do {
-            status.add(time(rumor, "status", "--node", address));
-            broadcast.add(time(rumor, "broadcast", "--node", address, "hello"));
+            status.add(time(rumor, arguments(options, "status")));
+            broadcast.add(time(rumor, arguments(options, "broadcast", "hello")));
             nothing.add(time(empty));
         } while (System.nanoTime() - start < duration.toNanos());
         ofRumor.put(Metric.STATUS, median(status));
         ofRumor.put(Metric.BROADCAST, median(broadcast));
         ofEmpty.put(Metric.STATUS, median(nothing));
         ofEmpty.put(Metric.BROADCAST, median(nothing));
+    }
+
+    private static String[] arguments(List<String> options, String... command) {
+        return Stream.concat(Stream.of(command), options.stream()).toArray(String[]::new);
     }
 
     private static double median(List<Double> values) {

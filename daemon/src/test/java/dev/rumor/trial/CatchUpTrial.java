@@ -12,6 +12,7 @@ import dev.rumor.node.TestTimeout;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -55,6 +56,13 @@ final class CatchUpTrial implements Callable<Integer> {
             description = "Duration of the measurement before the catch-up (${DEFAULT-VALUE}).")
     private int seconds = 8;
 
+    @Option(
+            names = "--isolate",
+            paramLabel = "DIR",
+            description = "Treat the member like one on another host: it stores its data in DIR, for example"
+                    + " /dev/shm, and gets only unused CPU time.")
+    private Path isolated;
+
     @Spec
     private CommandSpec spec;
 
@@ -66,11 +74,16 @@ final class CatchUpTrial implements Callable<Integer> {
     public Integer call() throws Exception {
         PrintWriter out = spec.commandLine().getOut();
         try (ScratchDirectory scratch = ScratchDirectory.of("catch-up");
-                Daemons daemons =
-                        Daemons.of(scratch.path(), 3, "--retain-bytes", "8GiB").start();
+                ScratchDirectory other = isolated == null
+                        ? null
+                        : new ScratchDirectory(Files.createTempDirectory(isolated, "catch-up-"));
+                Daemons daemons = start(scratch.path(), other);
                 Rumor probe = probe(scratch.path(), daemons);
                 SteadyTraffic _ = new SteadyTraffic(daemons.all().subList(0, 2), rate)) {
             out.println(MachineDescription.of(scratch.path()));
+            if (other != null) {
+                daemons.all().getLast().useOnlyIdleCpu();
+            }
             probe.subscribe(this::measure);
             runRound(daemons, probe, out);
             out.println("end of the warm-up; the following rounds are measured");
@@ -84,6 +97,16 @@ final class CatchUpTrial implements Callable<Integer> {
             out.printf("p99 during the catch-up / p99 before: %.2f%n", during / before);
             return during <= 2 * before ? 0 : 1;
         }
+    }
+
+    /// @param other the directory for an isolated member, or null
+    private static Daemons start(Path directory, ScratchDirectory other) throws IOException {
+        if (other != null) {
+            Files.createSymbolicLink(directory.resolve("n3"), other.path());
+        }
+        return Daemons.of(directory, 3, "--retain-bytes", "8GiB")
+                .withOptimizingCompiler()
+                .start();
     }
 
     private static Rumor probe(Path directory, Daemons daemons) throws IOException {

@@ -22,6 +22,11 @@ record Daemons(List<DaemonProcess> all) implements AutoCloseable {
         return new Daemons(all);
     }
 
+    Daemons withOptimizingCompiler() {
+        all.forEach(DaemonProcess::withOptimizingCompiler);
+        return this;
+    }
+
     Daemons start() {
         all.forEach(DaemonProcess::start);
         all.forEach(DaemonProcess::awaitReady);

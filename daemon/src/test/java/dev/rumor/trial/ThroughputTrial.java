@@ -37,7 +37,7 @@ import picocli.CommandLine.Spec;
 final class ThroughputTrial implements Callable<Integer> {
 
     private static final int RECORD_BYTES = 100;
-    private static final int WARM_UP_ROUNDS = 4;
+    private static final int WARM_UP_ROUNDS = 6;
 
     @Option(
             names = "--clients",
@@ -75,7 +75,7 @@ final class ThroughputTrial implements Callable<Integer> {
             PrintWriter out = spec.commandLine().getOut();
             out.println(MachineDescription.of(scratch.path()));
             out.println(rounds + " rounds of " + seconds + " s each; medians, with minimum and maximum");
-            daemon.start().awaitReady();
+            daemon.withOptimizingCompiler().start().awaitReady();
             measure(daemon, scratch.path(), out);
         }
         return 0;
@@ -87,7 +87,9 @@ final class ThroughputTrial implements Callable<Integer> {
                 clients.stream().<List<Sample>>map(each -> new ArrayList<>()).toList();
         double[] nettyRates = new double[rounds];
         for (int k = 0; k < WARM_UP_ROUNDS; k++) {
-            load(daemon, clients.getLast());
+            for (int count : clients) {
+                load(daemon, count);
+            }
         }
         nettyRate();
         for (int round = 0; round < rounds; round++) {

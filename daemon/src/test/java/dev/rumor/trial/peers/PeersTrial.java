@@ -50,10 +50,12 @@ public final class PeersTrial implements Callable<Integer> {
 
     private enum Peer {
         RUMOR,
-        RUMOR_DISK,
-        NETTY,
         JGROUPS,
-        NATS
+        RUMOR_COPY,
+        NETTY,
+        NATS,
+        RUMOR_DISK,
+        DISK
     }
 
     @Option(names = "--nodes", split = ",", paramLabel = "N", description = "Sizes of the clusters (5,25).")
@@ -102,7 +104,11 @@ public final class PeersTrial implements Callable<Integer> {
                         .getErr()
                         .printf("%d members: %s%n", nodes, round > 0 ? "round " + round + " of " + rounds : "warm-up");
                 for (Peer peer : peers) {
-                    measure(peer, nodes, round <= 0);
+                    if (peer != Peer.DISK) {
+                        measure(peer, nodes, round <= 0);
+                    } else if (round > 0) {
+                        measureDisk(nodes);
+                    }
                 }
             }
             print(nodes, out);
@@ -121,6 +127,13 @@ public final class PeersTrial implements Callable<Integer> {
                     load.metrics.forEach(metric -> add(peer, load, metric, figures.get(metric)));
                 }
             }
+        }
+    }
+
+    private void measureDisk(int nodes) throws IOException, InterruptedException {
+        for (Load load : LOADS) {
+            BareDisk.measure(plan(Peer.DISK, nodes, load, false))
+                    .forEach((metric, figure) -> add(Peer.DISK, load, metric, figure));
         }
     }
 
@@ -144,6 +157,8 @@ public final class PeersTrial implements Callable<Integer> {
             throws IOException, InterruptedException {
         return switch (peer) {
             case RUMOR, RUMOR_DISK -> RumorCluster.start(plan, deliveries);
+            case RUMOR_COPY -> RumorCluster.startCopying(plan, deliveries);
+            case DISK -> throw new IllegalArgumentException("the disk is not a cluster");
             case NETTY -> NettyCluster.start(plan, deliveries);
             case JGROUPS -> JGroupsCluster.start(plan, deliveries);
             case NATS -> new NatsCluster(natsServer, plan, deliveries);
@@ -160,8 +175,8 @@ public final class PeersTrial implements Callable<Integer> {
         out.println();
         out.println(row(nodes + " members", peers.stream().map(Peer::name)));
         out.println(row("---", peers.stream().map(any -> "---")));
-        rows.forEach(
-                (title, cells) -> out.println(row(title, cells.values().stream().map(PeersTrial::cell))));
+        rows.forEach((title, cells) ->
+                out.println(row(title, peers.stream().map(cells::get).map(PeersTrial::cell))));
     }
 
     private static String row(String title, Stream<String> cells) {
@@ -169,6 +184,9 @@ public final class PeersTrial implements Callable<Integer> {
     }
 
     private static String cell(List<Double> figures) {
+        if (figures == null) {
+            return "";
+        }
         double median = MedianAndRange.of(
                         figures.stream().mapToDouble(each -> each).toArray())
                 .median();
