@@ -78,7 +78,7 @@ class BenchCommandTest {
         --nodes 1     | --nodes: must be 2 to 64, not '1'
         --payload 15  | --payload: must be 16B to 1MiB, in B, KiB, MiB, GiB or TiB, not '15'
         --rate 0      | --rate: must be 1 to 100000, not '0'
-        --load heavy  | --load: must be paced, quiet, flood, catch-up, keys, idle, security, idle-security or all, not 'heavy'
+        --load x | --load: must be paced, quiet, flood, catch-up, keys, idle, security, idle-security or all, not 'x'
         --duration 2m | --duration: must be 100ms to 1m, in ms, s, m, h or d, not '2m'
         --rounds 0    | --rounds: must be 1 to 100, not '0'
         """)

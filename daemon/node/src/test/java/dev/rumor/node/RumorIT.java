@@ -213,16 +213,20 @@ class RumorIT {
                             .count());
             }
         });
-        for (int k = 0; k < 400; k++) {
+        // The batches of the subscription also keep up to 2 MiB.
+        for (int k = 0; k < 1_000; k++) {
             sent.add(node.broadcast("", new byte[4 << 10]).join().number());
+            if (k % 100 == 0) {
+                await().until(() -> node.status().bytes() <= (1024 + 32) << 10);
+            }
         }
         await().until(() -> node.status().bytes() <= (1024 + 32) << 10);
         released.countDown();
-        await().until(() -> received.size() + missed.get() == 400);
+        await().until(() -> received.size() + missed.get() == 1_000);
         assertThat(missed.get()).isPositive();
         assertThat(received)
                 .as("the log keeps unread records beyond --retain-bytes")
-                .hasSizeGreaterThan(200);
+                .hasSizeGreaterThan(700);
         assertThat(received).isSorted().endsWith(sent.getLast());
         await().until(() -> node.status().bytes() <= 64 << 10);
     }
