@@ -122,7 +122,7 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "known.hello.process() == hello.process()"),
             new PlantedBug(
                     "a node appends an early run that it has stored in the meantime",
-                    60,
+                    103,
                     "protocol/Logs.java",
                     "if (next.previous().equals(log.received())) {",
                     "if (next.previous().number() >= 0) {"),
@@ -140,7 +140,7 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "written = gap.upTo().equals(written) ? gap.upTo() : written;"),
             new PlantedBug(
                     "a node replaces damaged records in any order, and forgets those that are still missing",
-                    885,
+                    240,
                     "protocol/OriginLog.java",
                     "run.previous().equals(repairs.getOrDefault(gap.after(), gap.after()))",
                     "run.previous().number() >= gap.after().number()"),
