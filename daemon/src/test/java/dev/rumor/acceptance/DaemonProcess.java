@@ -12,11 +12,16 @@ import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 
 /// A daemon in a process of its own, on a free port. It can be killed and started again with the same options.
 public final class DaemonProcess implements AutoCloseable {
+
+    /// A port remains free until its daemon has started, so another call must not return it again.
+    private static final Set<Integer> RETURNED_PORTS = ConcurrentHashMap.newKeySet();
 
     private final Path directory;
     private final String name;
@@ -65,7 +70,7 @@ public final class DaemonProcess implements AutoCloseable {
     public static List<Integer> freePorts(int count) {
         return ThreadLocalRandom.current()
                 .ints(10_000, 32_000)
-                .distinct()
+                .filter(RETURNED_PORTS::add)
                 .filter(DaemonProcess::isFree)
                 .limit(count)
                 .boxed()
