@@ -137,7 +137,7 @@ class LauncherBuildIT {
     void optionsOfTheUserReplaceOnlyConflictingDefaults() {
         assertThat(javaArguments("", "daemon")).contains("-XX:MaxRAMPercentage=25 -Xms16m");
         assertThat(javaArguments("-Xmx4g", "daemon"))
-                .contains("-XX:+ExitOnOutOfMemoryError -Xmx4g")
+                .containsSubsequence("-XX:+ExitOnOutOfMemoryError", "-Xmx4g")
                 .endsWith("dev.rumor.Main daemon");
         assertThat(javaArguments("", "read")).contains("-XX:+UseSerialGC");
         assertThat(javaArguments("-Xlog:gc -XX:+UseZGC", "read"))

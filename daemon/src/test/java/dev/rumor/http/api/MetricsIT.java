@@ -122,7 +122,7 @@ class MetricsIT {
 
     @Test
     void anHttpPortInUseIsReportedBeforeTheNodeJoinsTheCluster() throws IOException {
-        Rumor one = nodes.start("n1");
+        Rumor one = nodes.start("n1").ready().join();
         Address taken = http.address(one);
         assertThatThrownBy(() -> nodes.start("n2", Map.of("http", taken.toString(), "seeds", TestNodes.address(one))))
                 .hasMessage("cannot listen on " + taken + ": the port is in use");
