@@ -23,7 +23,7 @@ public final class StateMap {
     private final Map<Origin, Progress> progress = new LinkedHashMap<>();
     private final TreeMap<Origin, Presence> presences = new TreeMap<>();
 
-    /// The highest timestamp of all applied records.
+    /// The highest timestamp of all applied records and copied entries.
     private long latestTimestamp;
 
     /// The highest timestamp of a tombstone that was removed, or 0.
@@ -39,7 +39,10 @@ public final class StateMap {
     /// @param saved the state before a restart
     public StateMap(Snapshot saved) {
         entries.set(saved.entries());
-        saved.entries().list("").forEach(entry -> index.replace(null, entry));
+        for (Entry entry : saved.entries().list("")) {
+            index.replace(null, entry);
+            latestTimestamp = Math.max(latestTimestamp, entry.version().timestamp());
+        }
         advance(saved.progress());
     }
 
@@ -141,8 +144,9 @@ public final class StateMap {
         return vector;
     }
 
+    /// A new record needs a higher timestamp than this one.
     long latestTimestamp() {
-        return latestTimestamp;
+        return Math.max(latestTimestamp, removedTimestamp);
     }
 
     Entries entries() {
@@ -157,6 +161,7 @@ public final class StateMap {
 
         /// Applies another write of this key.
         void write(Entry written) {
+            latestTimestamp = Math.max(latestTimestamp, written.version().timestamp());
             Entry known = changed.get(written.key());
             if (known == null) {
                 replace(null, written);

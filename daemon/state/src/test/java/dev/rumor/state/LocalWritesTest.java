@@ -145,4 +145,15 @@ class LocalWritesTest {
         assertThat(second.record().timestamp()).isGreaterThan(first.record().timestamp());
         assertThat(third.record().timestamp() - second.record().timestamp()).isBetween(9L << 16, 10L << 16);
     }
+
+    @Test
+    void a_write_replaces_a_copied_entry_whose_record_has_not_arrived() {
+        TestNode ahead = new TestNode("b");
+        ahead.now += 3_600_000;
+        ahead.put("k", "copied");
+        a.map.write(ahead.map.list(""));
+        assertThat(new StateMap(a.map.snapshot()).latestTimestamp()).isEqualTo(ahead.map.latestTimestamp());
+        a.put("k", "new");
+        assertThat(a.get("k")).isEqualTo("new");
+    }
 }
