@@ -27,10 +27,6 @@ final class AntiEntropy {
     /// How long a record usually takes to reach all members, in addition to the delivery budget.
     private static final long DELIVERY_MILLIS = 200;
 
-    /// One of so many comparisons includes the newest records. The others miss a difference if the clock of an
-    /// origin is ahead, because its records then always count as new.
-    private static final int COMPLETE_COMPARISON = 32;
-
     private static final long CHANGES_NANOS = Duration.ofMillis(200).toNanos();
 
     /// When nothing changes, the interval grows up to this factor.
@@ -53,8 +49,6 @@ final class AntiEntropy {
 
     /// Grows like [#backoff], but also while records arrive, as long as the comparisons find no difference.
     private int equalBackoff = 1;
-
-    private int comparisons;
 
     /// When this node can request the next version vector because of a comparison.
     private long nextRequest;
@@ -244,8 +238,7 @@ final class AntiEntropy {
     }
 
     void compare(Link link) {
-        boolean isComplete =
-                settings.hasConnections() ? ++comparisons % COMPLETE_COMPARISON == 0 : backoff == MAX_BACKOFF;
+        boolean isComplete = !settings.hasConnections() && backoff == MAX_BACKOFF;
         long newest = context.wallMillis()
                 - DELIVERY_MILLIS
                 - settings.deliveryBudget().toMillis();

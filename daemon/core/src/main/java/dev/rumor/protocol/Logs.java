@@ -499,7 +499,9 @@ final class Logs {
     long vectorHash(long cutoff) {
         long hash = vectorHash;
         for (Recent each : recent) {
-            hash -= each.clock() > cutoff ? each.hashChange() : 0;
+            // If the clock of an origin is ahead, its records remain newer than the cutoff for a long time.
+            boolean isNew = each.clock() > cutoff && each.storedAt() >= context.now() - RECENT_NANOS;
+            hash -= isNew ? each.hashChange() : 0;
         }
         return hash;
     }

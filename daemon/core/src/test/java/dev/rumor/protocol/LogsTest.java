@@ -144,6 +144,14 @@ class LogsTest {
         assertThat(logs.vectorHash(1_000)).isEqualTo(hash());
     }
 
+    @Test
+    void records_from_a_clock_that_is_ahead_are_excluded_only_for_some_seconds() {
+        store(List.of(TestHost.run(B, Position.START, 1, 1_000, 10)));
+        assertThat(logs.vectorHash(999)).isNotEqualTo(hash());
+        context.begin(Duration.ofSeconds(6).toNanos());
+        assertThat(logs.vectorHash(999)).isEqualTo(hash());
+    }
+
     // --- damage and gaps
 
     @Test
