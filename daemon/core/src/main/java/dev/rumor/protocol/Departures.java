@@ -44,6 +44,11 @@ final class Departures {
     private State state = State.MEMBER;
     private long request;
     private boolean isStopping;
+
+    /// Whether a peer has answered after the removal. An earlier answer can be from a process that has ended
+    /// since.
+    private boolean isConfirmed;
+
     private long deadline = Context.NEVER;
     private long nextQuery = Context.NEVER;
 
@@ -109,6 +114,7 @@ final class Departures {
     }
 
     private void leave() {
+        isConfirmed = false;
         state = State.LEAVING;
         nextQuery = Context.NEVER;
         deadline = context.now() + FAREWELL_NANOS;
@@ -134,6 +140,7 @@ final class Departures {
 
     void received(Link link, Message.Pong pong) {
         if (state == State.LEAVING && pong.number() == PING) {
+            isConfirmed = true;
             waiting.remove(link.name());
             completeIfKnown();
         }
@@ -146,10 +153,11 @@ final class Departures {
     }
 
     private void complete() {
-        if (presence.isClusterEmpty() && !isStopping) {
-            // All members have left at the same time, each of them after the others had stored its records.
+        // If all members leave at the same time, each of them has handed its records to the others.
+        boolean isEmpty = presence.isClusterEmpty();
+        if (!isStopping && (isEmpty || !isConfirmed)) {
             presence.rejoin();
-            remain("all other members have left too");
+            remain(isEmpty ? "all other members have left too" : "no other member has confirmed that it leaves");
             return;
         }
         state = State.GONE;

@@ -200,6 +200,18 @@ class RegressionTest {
     }
 
     @Test
+    void a_member_remains_if_its_only_peer_ends_before_it_confirms_the_removal() {
+        connect();
+        send(new Message.Entries(List.of(member(PEER)), false));
+        host.handle(new Event.LeaveRequested(7, SECOND.multipliedBy(30)));
+        send(new Message.Vector(List.of(), true, false, true));
+        host.handle(new Event.Disconnected(1));
+        assertThat(host.effects(Effect.Complete.class)).isEmpty();
+        assertThat(host.effects(Effect.Reject.class).getFirst().reason()).contains("no other member has confirmed");
+        assertThat(host.node.status().members()).hasSize(2);
+    }
+
+    @Test
     void an_idle_member_can_leave() {
         TestHost one = TestHost.started("a");
         TestHost other = TestHost.started("b");
