@@ -78,7 +78,7 @@ final class Branches {
     }
 
     private static boolean isInside(Position position, List<Gap> gaps) {
-        return gaps.stream().anyMatch(gap -> gap.contains(position.number()));
+        return gaps.stream().anyMatch(gap -> gap.hides(position));
     }
 
     /// The continuation with the lower number keeps its origin. After the restore of a backup, this is the one

@@ -132,8 +132,7 @@ final class OriginLog {
         return isInRange
                 && !positions.contains(position)
                 && skipped.stream()
-                        .noneMatch(gap -> gap.after().number() < position.number()
-                                && position.number() < gap.upTo().number());
+                        .noneMatch(gap -> gap.hides(position));
     }
 
     /// The last position at or before this number, if this node still has it; otherwise the start.

@@ -18,4 +18,9 @@ public record Gap(Position after, Position upTo) {
     public String toString() {
         return after + ".." + upTo;
     }
+
+    /// Whether the position is between the two ends. A node knows the hashes of the ends, but no others.
+    public boolean hides(Position position) {
+        return after.number() < position.number() && position.number() < upTo.number();
+    }
 }

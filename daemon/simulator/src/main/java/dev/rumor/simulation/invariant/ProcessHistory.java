@@ -64,13 +64,19 @@ final class ProcessHistory {
         for (Event.StoredLog log : started.logs()) {
             Position end = log.runEnds().isEmpty() ? log.begin() : log.runEnds().getLast();
             logs.put(log.origin(), new ProcessLog(log.begin(), end, log.damaged()));
-            model.forEachRun(Position.START, end, run -> {
-                written.set(run.index());
-                durable.set(run.index());
-                model.addDurable(run);
-            });
+            addLoaded(end);
+            // The runs before a gap can be from another copy of the directory than those after it.
+            log.skipped().forEach(gap -> addLoaded(gap.after()));
         }
         started.origin().ifPresent(this::setDirectory);
+    }
+
+    private void addLoaded(Position end) {
+        model.forEachRun(Position.START, end, run -> {
+            written.set(run.index());
+            durable.set(run.index());
+            model.addDurable(run);
+        });
     }
 
     void setDirectory(Origin origin) {

@@ -41,6 +41,11 @@ class SwarmIT {
         assertThat(Swarm.findViolation(24_014_352)).isNull();
     }
 
+    @Test
+    void aForkAtTheEndOfLostRecordsIsResolved() {
+        assertThat(Swarm.findViolation(26_056_366)).isNull();
+    }
+
     /// After an intended change of the protocol or the simulator, record new hashes with
     /// -Dsimulation.hashes.update=true.
     @Test
