@@ -129,10 +129,7 @@ final class OriginLog {
     boolean contradicts(Position position) {
         boolean isInRange = positions.begin().number() <= position.number()
                 && position.number() <= received().number();
-        return isInRange
-                && !positions.contains(position)
-                && skipped.stream()
-                        .noneMatch(gap -> gap.hides(position));
+        return isInRange && !positions.contains(position) && skipped.stream().noneMatch(gap -> gap.hides(position));
     }
 
     /// The last position at or before this number, if this node still has it; otherwise the start.
