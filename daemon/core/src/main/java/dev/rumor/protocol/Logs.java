@@ -192,16 +192,29 @@ final class Logs {
     /// Whether there is room for records that this node requests. They can exceed the limit: otherwise, members
     /// that are full of different records could never exchange them, and no record would become removable.
     ///
+    /// The last part of the reserve is for records that let a log be trimmed.
+    boolean hasReserve(Origin origin) {
+        long maxBytes = settings.retention().maxBytes();
+        return bytes < 2 * maxBytes
+                || bytes < 3 * maxBytes && (isNeededForCommit(origin) || isFirstUncommitted(origin));
+    }
+
     /// If the records were committed before this node joined, it needs all of them before it can trim the log.
     /// A collector also needs the records of a receipt before it can count the receipt.
-    boolean hasReserve(Origin origin) {
+    private boolean isNeededForCommit(Origin origin) {
         OriginLog log = logs.get(origin);
-        boolean isCommitted = log != null && log.announcements.stream().anyMatch(Message.Commit::isComplete);
-        boolean hasReceipts = log != null
-                && log.stored().number() > log.committed
-                && log.newestReceipt > log.received().number();
-        return bytes
-                < (isCommitted || hasReceipts ? 3 : 2) * settings.retention().maxBytes();
+        return log != null
+                && (log.announcements.stream().anyMatch(Message.Commit::isComplete)
+                        || log.stored().number() > log.committed
+                                && log.newestReceipt > log.received().number());
+    }
+
+    /// Members can fill their reserves with the records of different origins. All of them then complete the same
+    /// log, trim it, and continue with the next one.
+    private boolean isFirstUncommitted(Origin origin) {
+        return logs.values().stream()
+                .noneMatch(log ->
+                        log.origin.compareTo(origin) < 0 && log.received().number() > log.committed);
     }
 
     boolean isAlmostFull() {

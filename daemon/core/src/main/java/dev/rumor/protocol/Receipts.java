@@ -721,8 +721,10 @@ final class Receipts {
         if (log.waits == 0) {
             return;
         }
+        // A member that has skipped trimmed records sends the same receipt as one that has stored them.
+        long unprovable = Math.max(log.lastBeforeGap, log.positions.begin().number());
         waits.values().removeIf(wait -> {
-            boolean isConfirmed = wait.log == log && wait.number > wait.log.lastBeforeGap && isReached(wait, stored);
+            boolean isConfirmed = wait.log == log && wait.number > unprovable && isReached(wait, stored);
             if (isConfirmed) {
                 log.waits--;
                 context.add(new Effect.Confirm(wait.request));

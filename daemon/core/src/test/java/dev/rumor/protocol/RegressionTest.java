@@ -399,7 +399,7 @@ class RegressionTest {
         host = TestHost.started(TestHost.settings("victim")
                 .withRetention(new Settings.Retention(0, 100, Duration.ZERO, Settings.WhenFull.REFUSE)));
         connect();
-        Run run = TestHost.run(PEER, Position.START, 10, 1, 100);
+        Run run = TestHost.run(PEER, Position.START, 10, 1, 200);
         Message.Stored stored = new Message.Stored(PEER, run.end(), run.end(), 1, 1);
         send(new Message.Vector(List.of(stored), false, false, false));
         TestHost.pass(SECOND, host);

@@ -71,6 +71,40 @@ class RetentionScenarioTest {
         cluster.awaitConvergence();
     }
 
+    @Test
+    void aMemberThatHasSkippedARecordDoesNotConfirmIt() {
+        TestCluster cluster = TestCluster.started(options(3, 1));
+        cluster.run(10);
+        cluster.host(2).powerOff();
+        long request = cluster.host(0).broadcast(1, 100, Quorum.ALL);
+        for (int k = 0; k < 500; k++) {
+            cluster.host(0).broadcast(1, 100, Quorum.MAJORITY);
+            cluster.simulation.run(Duration.ofMillis(200));
+        }
+        cluster.host(2).start();
+        cluster.awaitConvergence();
+        assertThat(cluster.effects(Effect.Skip.class)).isNotEmpty();
+        assertThat(cluster.confirmedAfter(request)).isNull();
+    }
+
+    /// Each member fills its log alone. Each half of the cluster then fills the reserves with its own records.
+    @Test
+    void membersThatAreFullOfDifferentRecordsExchangeThem() {
+        TestCluster cluster = TestCluster.started(options(6, 1));
+        cluster.run(10);
+        cluster.simulation.partition((from, to) -> false, "all hosts isolated");
+        cluster.run(20);
+        cluster.simulation.hosts().forEach(host -> cluster.broadcastEach(host, 300, Quorum.ONE));
+        cluster.simulation.partition((from, to) -> from / 3 == to / 3, "two halves");
+        cluster.run(30);
+        cluster.simulation.healPartition();
+        cluster.run(120);
+        long request = cluster.host(5).broadcast(1, 100, Quorum.ALL);
+        cluster.run(10);
+        assertThat(cluster.rejection(request)).isEmpty();
+        assertThat(cluster.confirmedAfter(request)).isNotNull();
+    }
+
     /// Case 9. The first host commits records before it knows the new member, and all members trim them.
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
