@@ -127,6 +127,11 @@ public final class Token {
         return node;
     }
 
+    /// The bytes of the Ed25519 key. A node uses them instead of [#key], which would load a second library.
+    public byte[] privateKey() {
+        return seed.clone();
+    }
+
     public SigningKey key() {
         return new SigningKey(seed);
     }

@@ -89,7 +89,7 @@ public final class NodeSecurity {
         localToken = savedLocalToken()
                 .filter(saved -> saved.trust().equals(self))
                 .orElseGet(() -> Token.generate(LOCAL.name(), self));
-        localKey = localToken.key().publicKey();
+        localKey = new NodeKey(localToken.privateKey()).publicKey();
         localBearerHash = Token.bearerHash(localToken.bearer());
     }
 

@@ -3,10 +3,7 @@ package dev.rumor.security;
 import dev.rumor.client.security.Certificates;
 import dev.rumor.client.security.CertifiedKey;
 import dev.rumor.client.security.ClusterSecrets;
-import dev.rumor.client.security.Handshake;
-import io.netty.handler.ssl.ClientAuth;
-import io.netty.handler.ssl.IdentityCipherSuiteFilter;
-import io.netty.handler.ssl.JdkSslContext;
+import dev.rumor.security.TlsContext.Role;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
@@ -17,7 +14,6 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
@@ -48,7 +44,7 @@ record TlsMaterial(
                 new byte[0],
                 accepting(own),
                 connecting(own),
-                context(https, new TrustManager[0], false, ClientAuth.NONE),
+                new TlsContext(Role.SERVER, https, new TrustManager[0]),
                 https.chain());
     }
 
@@ -62,7 +58,7 @@ record TlsMaterial(
                 throw new CertificateException("the certificate is for node '" + owner + "', not for '" + name + "'");
             }
             byte[] admission = Admission.create(own, cluster, name, key.publicKey());
-            SslContext https = context(own, trustManagers(authorities), false, ClientAuth.OPTIONAL);
+            SslContext https = new TlsContext(Role.SERVER_WITH_CLIENT_CERTIFICATES, own, trustManagers(authorities));
             return new TlsMaterial(
                     List.of(), authorities, admission, accepting(own), connecting(own), https, own.chain());
         } catch (GeneralSecurityException | SSLException e) {
@@ -82,31 +78,15 @@ record TlsMaterial(
         return factory.getTrustManagers();
     }
 
-    /// Does not use the `SslContextBuilder` of Netty, because it loads all algorithms of Bouncy Castle into
-    /// memory.
-    private static SslContext context(CertifiedKey own, TrustManager[] trust, boolean isClient, ClientAuth clientAuth)
-            throws IOException {
-        try {
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(own.keyManagers(), trust, null);
-            // Strangers can fill the cache, and a session can contain 32 KiB of certificates.
-            context.getServerSessionContext().setSessionCacheSize(64);
-            String[] protocols = {Handshake.TLS_VERSION};
-            return new JdkSslContext(
-                    context, isClient, null, IdentityCipherSuiteFilter.INSTANCE, null, clientAuth, protocols, false);
-        } catch (GeneralSecurityException e) {
-            throw new SSLException(e.getMessage(), e);
-        }
-    }
-
     // In the following contexts, TLS checks only that the other side has the key of its certificate.
     // Authentication checks the certificate itself before any data is exchanged, and can explain a refusal.
 
     private static SslContext accepting(CertifiedKey own) throws IOException {
-        return context(own, InsecureTrustManagerFactory.INSTANCE.getTrustManagers(), false, ClientAuth.OPTIONAL);
+        return new TlsContext(
+                Role.SERVER_WITH_CLIENT_CERTIFICATES, own, InsecureTrustManagerFactory.INSTANCE.getTrustManagers());
     }
 
     private static SslContext connecting(CertifiedKey own) throws IOException {
-        return context(own, InsecureTrustManagerFactory.INSTANCE.getTrustManagers(), true, ClientAuth.NONE);
+        return new TlsContext(Role.CLIENT, own, InsecureTrustManagerFactory.INSTANCE.getTrustManagers());
     }
 }

@@ -14,7 +14,6 @@ import dev.rumor.protocol.message.Message;
 import dev.rumor.wire.Framing;
 import dev.rumor.wire.PeerCodec;
 import io.netty.handler.ssl.SslContext;
-import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.net.Socket;
 import java.nio.file.Path;
@@ -72,10 +71,8 @@ class AuthorityTest extends SecuredNodes {
         for (String owner : List.of("default/client/web", "other/node/n2")) {
             Path pem = authority.issue(file("other.pem"), owner);
             CertifiedKey key = CertifiedKey.read(pem, pem);
-            SslContext context = SslContextBuilder.forClient()
-                    .keyManager(key.key(), key.chain())
-                    .trustManager(InsecureTrustManagerFactory.INSTANCE)
-                    .build();
+            SslContext context = new TlsContext(
+                    TlsContext.Role.CLIENT, key, InsecureTrustManagerFactory.INSTANCE.getTrustManagers());
             assertThatThrownBy(() -> authenticate(openTls(node, context), stranger))
                     .hasMessageContaining("not for a node of cluster 'default'");
         }

@@ -19,7 +19,6 @@ import dev.rumor.protocol.message.Message;
 import dev.rumor.wire.PeerCodec;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
-import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContext;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -183,7 +182,7 @@ abstract class SecuredNodes {
     }
 
     SSLSocket openTls(Rumor node, SslContext context) throws IOException {
-        SSLSocket socket = (SSLSocket) ((JdkSslContext) context)
+        SSLSocket socket = (SSLSocket) ((TlsContext) context)
                 .context()
                 .getSocketFactory()
                 .createSocket(
