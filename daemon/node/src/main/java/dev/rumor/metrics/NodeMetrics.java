@@ -30,7 +30,7 @@ import java.util.function.LongSupplier;
 /// Rumor rumor = Rumor.start(config, metrics);
 /// ```
 ///
-/// The event loop of the node updates the counters. The gauges are updated once per second. Reading a value
+/// The event loop of the node updates the counters. The gauges are updated every five seconds. Reading a value
 /// never blocks the event loop.
 public final class NodeMetrics implements NodeObserver, MeterBinder {
 

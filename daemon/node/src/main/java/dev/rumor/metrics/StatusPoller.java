@@ -1,17 +1,15 @@
 package dev.rumor.metrics;
 
+import dev.rumor.host.PeriodicChecks;
 import dev.rumor.host.RunningNode;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /// Queries the state of a node every five seconds and updates the [StatusMetrics]. Sends the next query only after
 /// the node has answered the last one.
 final class StatusPoller {
-
-    private static final Duration INTERVAL = Duration.ofSeconds(5);
 
     private final RunningNode node;
     private final StatusMetrics status;
@@ -29,7 +27,8 @@ final class StatusPoller {
 
     /// Polls until the node ends. The event loop has to wake up for each query anyway, so it also has the timer.
     void start() {
-        Future<?> timer = node.loop().scheduleWithFixedDelay(this::poll, 0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+        node.loop().execute(this::poll);
+        Future<?> timer = PeriodicChecks.start(node.loop(), this::poll);
         node.ended().whenComplete((result, failure) -> timer.cancel(false));
     }
 
