@@ -32,7 +32,7 @@ public final class LogReader implements AutoCloseable {
     private static final long REPAIR_RETRY_MILLIS = 50;
 
     /// Without pauses, a filter that rejects most records would block the event loop.
-    private static final long MAX_BYTES_WITHOUT_PAUSE = 1 << 20;
+    private static final int MAX_BATCHES_WITHOUT_PAUSE = 4;
 
     private final Subscriptions subscriptions;
     private final ReaderPosition position;
@@ -185,7 +185,7 @@ public final class LogReader implements AutoCloseable {
         }
         if (unread.isEmpty() || isHeartbeatDue()) {
             sendBatch();
-        } else if (readBytes > MAX_BYTES_WITHOUT_PAUSE) {
+        } else if (readBytes > MAX_BATCHES_WITHOUT_PAUSE * maxBatchBytes()) {
             pause(0);
         } else {
             read(unread.get());

@@ -119,11 +119,6 @@ public final class Subscriptions {
         logs.setAppended(run);
     }
 
-    /// See [ReadableLogs#appended].
-    public Run appended(Origin origin, long after, long upTo) {
-        return logs.appended(origin, after, upTo);
-    }
-
     /// Notifies readers that these records are available, or that they are lost.
     public void recordsDelivered(Effect.Deliver effect) {
         Origin origin = effect.origin();

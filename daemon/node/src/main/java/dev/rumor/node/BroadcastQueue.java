@@ -10,18 +10,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.IntConsumer;
 
 /// Combines the records that the application broadcasts during one iteration of the event loop, so that they share a
 /// request, a run and a packet. The first record does not wait. All methods can be called on any thread.
 final class BroadcastQueue {
-    private static final int MAX_BATCH_BYTES = 64 << 10;
+    /// Each batch costs a system call for each member. A full batch still fits into the send buffer of a
+    /// connection.
+    private static final int MAX_BATCH_BYTES = 192 << 10;
 
     private final TcpHost host;
-    private final Executor callbacks;
 
     /// The batch that accepts more records, or null.
     private Batch open;
@@ -29,10 +27,8 @@ final class BroadcastQueue {
     /// Whether the node has got a batch in this iteration of the event loop.
     private boolean isBusy;
 
-    /// @param callbacks runs each task on a new thread
-    BroadcastQueue(TcpHost host, Executor callbacks) {
+    BroadcastQueue(TcpHost host) {
         this.host = host;
-        this.callbacks = callbacks;
     }
 
     /// @param record an encoded record
@@ -87,7 +83,6 @@ final class BroadcastQueue {
     private final class Batch implements Callback<Acknowledgement> {
         private final List<byte[]> records = new ArrayList<>();
         private final List<CompletableFuture<RecordId>> futures = new ArrayList<>();
-        private final AtomicInteger nextFuture = new AtomicInteger();
         private int bytes;
         private boolean isSubmitted;
 
@@ -103,26 +98,16 @@ final class BroadcastQueue {
         @Override
         public void succeeded(Acknowledgement result) {
             Callbacks.of(host.loop())
-                    .execute(() -> completeFutures(k -> futures.get(k).complete(result.id(k))));
+                    .execute(() ->
+                            Callbacks.runAll(futures.size(), k -> futures.get(k).complete(result.id(k))));
         }
 
         @Override
         public void failed(String reason) {
             discard(this);
             Throwable failure = new CompletionException(RumorException.failed(reason));
-            callbacks.execute(() -> completeFutures(k -> futures.get(k).completeExceptionally(failure)));
-        }
-
-        /// A function that the application has added to a future can block. Each thread therefore starts another
-        /// one, which continues with the remaining futures as soon as a core is free.
-        private void completeFutures(IntConsumer complete) {
-            int next = nextFuture.getAndIncrement();
-            if (next + 1 < futures.size()) {
-                callbacks.execute(() -> completeFutures(complete));
-            }
-            for (; next < futures.size(); next = nextFuture.getAndIncrement()) {
-                complete.accept(next);
-            }
+            Callbacks.startThread(
+                    () -> Callbacks.runAll(futures.size(), k -> futures.get(k).completeExceptionally(failure)));
         }
     }
 }

@@ -5,6 +5,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntConsumer;
 
 /// Runs code of the application on virtual threads. A task that blocks does not delay the others.
 ///
@@ -40,6 +42,27 @@ final class Callbacks implements Executor {
         return OF_LOOP.get();
     }
 
+    /// Runs the task on a thread of its own. Any thread can call this method.
+    static void startThread(Runnable task) {
+        THREADS.newThread(task).start();
+    }
+
+    /// Calls the task for each index below `count`, without an object for each call. The calling thread begins,
+    /// and other threads continue if a call blocks.
+    static void runAll(int count, IntConsumer task) {
+        runRemaining(new AtomicInteger(), count, task);
+    }
+
+    private static void runRemaining(AtomicInteger next, int count, IntConsumer task) {
+        int index = next.getAndIncrement();
+        if (index + 1 < count) {
+            startThread(() -> runRemaining(next, count, task));
+        }
+        for (; index < count; index = next.getAndIncrement()) {
+            task.accept(index);
+        }
+    }
+
     @Override
     public void execute(Runnable task) {
         tasks.add(task);
@@ -54,7 +77,7 @@ final class Callbacks implements Executor {
 
     private void startSpareThread() {
         if (!tasks.isEmpty() && !hasSpareThread.getAndSet(true)) {
-            THREADS.newThread(this::runTasks).start();
+            startThread(this::runTasks);
         }
     }
 

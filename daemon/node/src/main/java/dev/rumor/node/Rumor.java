@@ -81,9 +81,6 @@ public final class Rumor implements AutoCloseable {
     /// How long the other members can take to store the last records of an ephemeral node when it is closed.
     private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(3);
 
-    private static final Executor CALLBACKS =
-            task -> Thread.ofVirtual().name("rumor-callback").start(task);
-
     static {
         LoggingBackend.initialize();
     }
@@ -99,7 +96,7 @@ public final class Rumor implements AutoCloseable {
         this.config = config;
         this.host = host;
         this.callbacks = task -> Callbacks.of(host.loop()).execute(task);
-        this.broadcasts = new BroadcastQueue(host, CALLBACKS);
+        this.broadcasts = new BroadcastQueue(host);
         this.log = LoggerFactory.getLogger("rumor." + config.name());
         HealthLog health = new HealthLog(log, InstantSource.system());
         health.start(host.loop(), host::state);
@@ -249,7 +246,9 @@ public final class Rumor implements AutoCloseable {
     /// runs the functions that the application has added. A function that blocks would stop all nodes if it ran
     /// on the event loop, and delay other futures if it ran on a shared thread.
     private static <T> CompletableFuture<T> completeOnVirtualThread(CompletableFuture<T> internal) {
-        return internal.isDone() ? internal.copy() : internal.whenCompleteAsync((value, failure) -> {}, CALLBACKS);
+        return internal.isDone()
+                ? internal.copy()
+                : internal.whenCompleteAsync((value, failure) -> {}, Callbacks::startThread);
     }
 
     /// Broadcasts one record. The future completes with the id of the record when this node has stored it, or

@@ -526,18 +526,12 @@ public final class TcpHost {
     /// Reports the runs as sent as soon as they are in the send buffers. If a buffer is full, the node gets
     /// [Event.SendBufferFull] first, and sends no more.
     private void sendRuns(Effect.SendRuns send) {
-        Run newest = subscriptions.appended(
-                send.origin(), send.after().number(), send.upTo().number());
-        if (newest != null) {
-            sendRuns(send, List.of(newest));
-        } else {
-            store.read(
-                    send.origin(),
-                    send.after().number(),
-                    send.upTo().number(),
-                    send.maxBytes(),
-                    runs -> sendRuns(send, runs));
-        }
+        store.read(
+                send.origin(),
+                send.after().number(),
+                send.upTo().number(),
+                send.maxBytes(),
+                runs -> sendRuns(send, runs));
     }
 
     private void sendRuns(Effect.SendRuns send, List<Run> runs) {
