@@ -25,16 +25,16 @@ final class BackgroundReader implements AutoCloseable {
 
     private static final long RETRY_MILLIS = 200;
 
-    /// After each read, the thread pauses for this multiple of the time that the read and its processing on the
-    /// event loop took. A large read therefore uses at most a quarter of the time of the event loop.
-    private static final int PAUSE_FACTOR = 3;
+    /// While clients write records, the thread pauses after each read for this multiple of the time that the read and
+    /// its processing on the event loop took. A large read then uses at most a tenth of the time of the event loop.
+    private static final int PAUSE_FACTOR = 9;
 
     /// The thread waits at most this long for the event loop to process a result.
     private static final long MAX_PROCESSING_MILLIS = 1_000;
 
     private final SegmentReader segments;
     private final Executor eventLoop;
-    private final BooleanSupplier hasBacklog;
+    private final BooleanSupplier isWriting;
     private final StoreObserver observer;
     private final Consumer<String> onFailure;
     private final Logger log;
@@ -43,19 +43,19 @@ final class BackgroundReader implements AutoCloseable {
     /// Whether the last read failed. Only the event loop uses it.
     private boolean failing;
 
-    /// @param hasBacklog whether records wait for the disk; called on the event loop
+    /// @param isWriting whether clients write records; called on the event loop
     /// @param onFailure receives the reason on the event loop if an internal error prevents a read
     BackgroundReader(
             String name,
             Disk disk,
             Executor eventLoop,
-            BooleanSupplier hasBacklog,
+            BooleanSupplier isWriting,
             StoreObserver observer,
             Consumer<String> onFailure,
             Logger log) {
         this.segments = new SegmentReader(disk);
         this.eventLoop = eventLoop;
-        this.hasBacklog = hasBacklog;
+        this.isWriting = isWriting;
         this.observer = observer;
         this.onFailure = onFailure;
         this.log = log;
@@ -99,17 +99,17 @@ final class BackgroundReader implements AutoCloseable {
         }
     }
 
-    /// Waits until the event loop has processed the result. While records wait for the disk, it then pauses, so
-    /// that the log is written first.
+    /// Waits until the event loop has processed the result. While clients write records, it then pauses, so
+    /// that they do not wait for the disk or the event loop.
     private void throttle(long start) {
         Semaphore processed = new Semaphore(0);
-        AtomicBoolean isWriting = new AtomicBoolean();
+        AtomicBoolean pauses = new AtomicBoolean();
         runOnEventLoop(() -> {
-            isWriting.set(hasBacklog.getAsBoolean());
+            pauses.set(isWriting.getAsBoolean());
             processed.release();
         });
         try {
-            if (processed.tryAcquire(MAX_PROCESSING_MILLIS, TimeUnit.MILLISECONDS) && isWriting.get()) {
+            if (processed.tryAcquire(MAX_PROCESSING_MILLIS, TimeUnit.MILLISECONDS) && pauses.get()) {
                 sleep(PAUSE_FACTOR * (System.nanoTime() - start));
             }
         } catch (InterruptedException e) {

@@ -45,6 +45,9 @@ public final class DurableStore implements Store {
     /// A larger backlog is written at once.
     private static final long MAX_DEFERRED_BYTES = 256 << 10;
 
+    /// For this time after a write of a client, the store expects further ones.
+    private static final long WRITING_NANOS = Duration.ofMillis(100).toNanos();
+
     /// The location of a run that is not durable yet. No segment has the number 0.
     private static final long PENDING = 0;
 
@@ -74,6 +77,7 @@ public final class DurableStore implements Store {
     private LogWriter writer;
     private long backlogBytes;
     private int urgentRuns;
+    private long lastUrgentWrite = System.nanoTime() - WRITING_NANOS;
 
     /// The newest durable runs that are still in memory, oldest first.
     private final Deque<Run> cache = new ArrayDeque<>();
@@ -122,7 +126,7 @@ public final class DurableStore implements Store {
         this.log = LoggerFactory.getLogger("rumor." + options.name());
         this.stateFile = new StateFile(options.disk());
         this.reader = new BackgroundReader(
-                options.name(), options.disk(), eventLoop, () -> urgentRuns > 0, observer, this::fail, log);
+                options.name(), options.disk(), eventLoop, this::isWriting, observer, this::fail, log);
     }
 
     @Override
@@ -294,7 +298,10 @@ public final class DurableStore implements Store {
     private void markDurable(WriteRequest.AppendRun append) {
         Run run = append.run;
         backlogBytes -= run.cost();
-        urgentRuns -= append.isUrgent ? 1 : 0;
+        if (append.isUrgent) {
+            urgentRuns--;
+            lastUrgentWrite = System.nanoTime();
+        }
         segments.add(append.segment);
         append.segment.addRun(run, !append.isRepair);
         OriginIndex current = find(run);
@@ -325,6 +332,10 @@ public final class DurableStore implements Store {
     }
 
     // --- reading
+
+    private boolean isWriting() {
+        return urgentRuns > 0 || System.nanoTime() - lastUrgentWrite < WRITING_NANOS;
+    }
 
     @Override
     public void read(Origin origin, long after, long upTo, int maxBytes, Consumer<List<Run>> callback) {

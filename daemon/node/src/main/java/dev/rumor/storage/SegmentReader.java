@@ -16,6 +16,9 @@ final class SegmentReader implements AutoCloseable {
     private static final int MAX_OPEN_FILES = 32;
     private static final int READ_AHEAD_BYTES = 128 << 10;
 
+    /// Enough for each run of small records. Larger runs get a buffer of their own.
+    private static final int BUFFER_BYTES = 320 << 10;
+
     /// Estimated length of the last run in a disk read, because the index contains only positions.
     private static final int EXPECTED_RUN_BYTES = 4 << 10;
 
@@ -51,7 +54,7 @@ final class SegmentReader implements AutoCloseable {
         List<Run> runs = new ArrayList<>();
         long cost = 0;
         Part part = null;
-        for (int k = 0; k < requested.size(); k++) {
+        for (int k = 0; k < requested.size() && (k == 0 || cost < maxBytes); k++) {
             StoredRun next = requested.get(k);
             if (part == null || part.number != Segment.numberAt(next.location())) {
                 part = open(requested.subList(k, requested.size()), isLastAttempt);
@@ -101,7 +104,7 @@ final class SegmentReader implements AutoCloseable {
             segment = open(number, isLastAttempt);
         }
         if (buffer == null) {
-            buffer = ByteBuffer.allocate(READ_AHEAD_BYTES + EXPECTED_RUN_BYTES);
+            buffer = ByteBuffer.allocate(BUFFER_BYTES);
         }
         return segment == null
                 ? null
