@@ -13,7 +13,7 @@ record PlantedBug(String description, long seed, String file, String original, S
             // The author of these bugs had not read the checks of the swarm.
             new PlantedBug(
                     "a comparison that excludes the newest records counts as a receipt for them",
-                    7,
+                    3,
                     "protocol/AntiEntropy.java",
                     "return digest.vector() == logs.vectorHash(Long.MAX_VALUE);",
                     "return isEqual;"),
@@ -37,7 +37,7 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "if (index < 0"),
             new PlantedBug(
                     "receipts for a replaced directory go to the new directory of the same node",
-                    6,
+                    3,
                     "protocol/Mesh.java",
                     "return link != null && link.isTo(origin) ? link : null;",
                     "return link;"),
@@ -146,13 +146,13 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "run.previous().number() >= gap.after().number()"),
             new PlantedBug(
                     "a removed node continues to write under its old origin",
-                    6,
+                    3,
                     "protocol/Presence.java",
                     "if (removal != null && !isLeaving) {",
                     "if (removal != null && isLeaving) {"),
             new PlantedBug(
                     "a node acknowledges new records when it has repaired old ones",
-                    77,
+                    52,
                     "protocol/Publisher.java",
                     "|| event.upTo().number() < first",
                     "|| event.upTo().number() < 0"),
