@@ -15,6 +15,9 @@ final class Retention {
 
     private static final long MIN_CHECK_NANOS = Duration.ofMillis(10).toNanos();
 
+    /// A flood can fill the rest of a small log within [#MIN_CHECK_NANOS], so this growth causes an earlier check.
+    private static final long MAX_UNCHECKED_BYTES = 512 << 10;
+
     private static final long CLOSE_NANOS = Duration.ofSeconds(10).toNanos();
 
     private static final long RETRY_NANOS = Duration.ofSeconds(1).toNanos();
@@ -25,6 +28,7 @@ final class Retention {
     private final Membership membership;
     private boolean isTrimming;
     private long nextCheck;
+    private long bytesAtCheck;
     private long nextAgeCheck;
     private long nextClose;
 
@@ -47,9 +51,10 @@ final class Retention {
             nextClose = context.now() + CLOSE_NANOS;
             List.copyOf(logs.all()).forEach(this::closeIfRemoved);
         }
-        if (isTrimming || context.now() < nextCheck) {
+        if (isTrimming || context.now() < nextCheck && logs.writtenBytes() - bytesAtCheck < MAX_UNCHECKED_BYTES) {
             return;
         }
+        bytesAtCheck = logs.writtenBytes();
         nextCheck = context.now() + MIN_CHECK_NANOS;
         boolean isAgeCheckDue = !limits.age().isZero() && context.now() >= nextAgeCheck && logs.bytes() > 0;
         if (logs.bytes() > limits.bytes() || isAgeCheckDue) {

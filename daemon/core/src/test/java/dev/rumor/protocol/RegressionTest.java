@@ -395,6 +395,21 @@ class RegressionTest {
     }
 
     @Test
+    void a_log_that_grows_fast_is_trimmed_without_a_pause() {
+        host = TestHost.started(TestHost.settings("victim")
+                .withRetention(new Settings.Retention(0, 4 << 20, Duration.ZERO, Settings.WhenFull.REFUSE)));
+        connect();
+        send(new Message.Entries(List.of(member(PEER)), false));
+        Run first = TestHost.run(PEER, Position.START, 10, 1, 600_000);
+        Run second = TestHost.run(PEER, first.end(), 20, 1, 600_000);
+        receive(first);
+        int members = (int) Hash.of(host.origin()) + (int) Hash.of(PEER);
+        send(new Message.Commits(List.of(new Message.Commit(PEER, first.end(), 2, members, true))));
+        receive(second);
+        assertThat(host.runs(PEER)).containsExactly(second);
+    }
+
+    @Test
     void damaged_records_are_repaired_although_the_log_is_full() {
         host = TestHost.started(TestHost.settings("victim")
                 .withRetention(new Settings.Retention(0, 100, Duration.ZERO, Settings.WhenFull.REFUSE)));
