@@ -229,12 +229,19 @@ final class LogWriter {
                         || request instanceof WriteRequest.StartSegment
                         || request instanceof WriteRequest.Close
                         || hasOrderedChange && next instanceof WriteRequest.AppendRun
-                        || cost >= MAX_GROUP_BYTES;
+                        || cost >= maxGroupCost();
                 request = isLast ? null : queue.poll();
             }
         } catch (InterruptedException e) {
             group.add(new WriteRequest.Close());
         }
+    }
+
+    /// A group ends where its segment is full. Only complete segments are deleted, so a larger segment would make
+    /// the node delete its newest records together with the old ones.
+    private long maxGroupCost() {
+        long used = isSegmentFull() ? 0 : segmentWriter.cost();
+        return Math.min(MAX_GROUP_BYTES, options.segmentBytes() - used);
     }
 
     private void awaitUrgentRequest() {
@@ -324,7 +331,7 @@ final class LogWriter {
         long cost = 0;
         int count = 0;
         boolean hasOrderedChange = false;
-        while (count < postponed.size() && cost < MAX_GROUP_BYTES) {
+        while (count < postponed.size() && cost < maxGroupCost()) {
             WriteRequest next = postponed.get(count);
             if (hasOrderedChange && next instanceof WriteRequest.AppendRun) {
                 break;

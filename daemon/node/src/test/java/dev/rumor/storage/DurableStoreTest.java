@@ -221,6 +221,20 @@ class DurableStoreTest {
     }
 
     @Test
+    void aBurstOfRecordsIsNotTrimmedAsAWhole() throws IOException {
+        try (TestStore store = TestStore.create(disk)) {
+            synchronized (disk) { // the runs wait in the queue of the writer, as during a catch-up on a slow disk
+                for (int k = 1; k <= 30; k++) {
+                    store.append(run(A, k, k, LARGE_RECORD_BYTES));
+                }
+            }
+            store.appendAndWait();
+            store.trim(3 * TestStore.SEGMENT_BYTES, 0, new Removable(A, 30));
+            assertThat(store.readable(A)).isEqualTo("19..30");
+        }
+    }
+
+    @Test
     void theNewestSegmentIsTrimmedWhenAllItsRecordsAreRemovable() throws IOException {
         try (TestStore store = TestStore.create(disk)) {
             store.appendAndWait(run(A, 1, 3), run(B, 1, 1));
