@@ -47,11 +47,11 @@ public final class ExpectedRecords {
         return acknowledged.size();
     }
 
-    /// Usually up to 200 bytes, and up to 16 KiB for every 64th record.
+    /// Usually up to 200 bytes, and up to 32 KiB for every 64th record, so that some writes use direct I/O.
     public static byte[] payload(int client, int number) {
         byte[] name = (client + " " + number + " ").getBytes(US_ASCII);
         int pseudoRandom = (number + 1) * 0x9E3779B9 >>> 8;
-        int length = number % 64 == 0 ? pseudoRandom % (16 << 10) : pseudoRandom % 200;
+        int length = number % 64 == 0 ? pseudoRandom % (32 << 10) : pseudoRandom % 200;
         byte[] payload = Arrays.copyOf(name, name.length + length);
         for (int k = name.length; k < payload.length; k++) {
             payload[k] = (byte) ('a' + (number + k) % 26);

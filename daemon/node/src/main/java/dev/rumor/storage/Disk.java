@@ -7,6 +7,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -17,6 +18,8 @@ import java.util.Set;
 /// The file operations that the log needs, in one directory. Tests replace them to simulate power failures, full
 /// disks and damaged files.
 interface Disk {
+
+    int PAGE_BYTES = 4 << 10;
 
     /// Uses a directory of the file system.
     static Disk of(Path directory) {
@@ -32,6 +35,10 @@ interface Disk {
 
     /// Opens an existing file for reading and writing.
     File open(String name) throws IOException;
+
+    /// Opens an existing file for writes that bypass the page cache. Their positions, lengths and memory addresses
+    /// must be multiples of [#PAGE_BYTES]. If the file system has no direct I/O, this method or a write fails.
+    File openDirect(String name) throws IOException;
 
     /// Renames a file. An existing file with the new name is replaced.
     void rename(String from, String to) throws IOException;
@@ -103,6 +110,20 @@ interface Disk {
                     StandardOpenOption.READ,
                     StandardOpenOption.WRITE,
                     LinkOption.NOFOLLOW_LINKS));
+        }
+
+        @Override
+        public File openDirect(String name) throws IOException {
+            try {
+                // Not every Java runtime contains this class.
+                OpenOption direct = (OpenOption) Class.forName("com.sun.nio.file.ExtendedOpenOption")
+                        .getField("DIRECT")
+                        .get(null);
+                return new OpenFile(FileChannel.open(
+                        directory.resolve(name), StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS, direct));
+            } catch (ReflectiveOperationException | UnsupportedOperationException e) {
+                throw new IOException("direct I/O is not available", e);
+            }
         }
 
         @Override

@@ -43,7 +43,7 @@ public final class DurableStore implements Store {
     private static final long CACHE_BYTES = 16 << 20;
 
     /// A larger backlog is written at once.
-    private static final long MAX_DEFERRED_BYTES = 256 << 10;
+    private static final long MAX_DEFERRED_BYTES = 2 << 20;
 
     /// For this time after a write of a client, the store expects further ones.
     private static final long WRITING_NANOS = Duration.ofMillis(100).toNanos();

@@ -15,7 +15,6 @@ import java.util.List;
 /// The header of each group contains the synced offset: all data before this offset in the log is durable. With
 /// it, [Recovery] can distinguish damaged data from an interrupted write.
 final class SegmentWriter implements Closeable {
-    private static final int BUFFER_BYTES = 256 << 10;
     private static final String TEMPORARY_SUFFIX = ".new";
 
     /// A sync is much faster if it does not have to save a new length of the file. After several small groups,
@@ -31,18 +30,14 @@ final class SegmentWriter implements Closeable {
     private final Disk disk;
     private final Segment segment;
     private final Disk.File file;
-    private final ByteBuffer buffer;
+    private final FileAppender output;
+    private final ByteBuffer blockHeader = ByteBuffer.allocate(Block.HEADER_BYTES);
 
     /// The index of the first block of the current group.
     private int groupFirstIndex;
 
     private int nextBlockIndex;
     private int syncedBlockIndex;
-
-    /// The end of the last block. The bytes from [#writtenPosition] on are still in the buffer.
-    private long position;
-
-    private long writtenPosition;
     private long syncedPosition;
     private long zerosEnd;
     private long consecutiveSmallGroups;
@@ -53,9 +48,7 @@ final class SegmentWriter implements Closeable {
         this.disk = disk;
         this.segment = segment;
         this.file = file;
-        this.buffer = buffer;
-        this.position = end;
-        this.writtenPosition = end;
+        this.output = new FileAppender(disk, segment.fileName(), file, end, buffer);
         this.syncedPosition = end;
         this.nextBlockIndex = nextBlockIndex;
         this.syncedBlockIndex = nextBlockIndex;
@@ -64,7 +57,7 @@ final class SegmentWriter implements Closeable {
     /// Creates a segment whose first group is a snapshot of `state`. The file gets its final name only when this
     /// group is durable. If the group is incomplete later, it is damaged, not interrupted.
     static SegmentWriter create(Disk disk, Segment segment, LogState state) throws IOException {
-        return create(disk, segment, state, ByteBuffer.allocateDirect(BUFFER_BYTES));
+        return create(disk, segment, state, FileAppender.newBuffer());
     }
 
     private static SegmentWriter create(Disk disk, Segment segment, LogState state, ByteBuffer buffer)
@@ -80,7 +73,6 @@ final class SegmentWriter implements Closeable {
             disk.sync();
             return writer;
         } catch (IOException | RuntimeException e) {
-            buffer.clear();
             writer.close();
             disk.delete(temporaryName);
             throw e;
@@ -92,7 +84,7 @@ final class SegmentWriter implements Closeable {
     /// @param end position after the last block
     /// @param nextBlockIndex index of the next block
     static SegmentWriter open(Disk disk, Segment segment, long end, int nextBlockIndex) throws IOException {
-        ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
+        ByteBuffer buffer = FileAppender.newBuffer();
         SegmentWriter writer =
                 new SegmentWriter(disk, segment, disk.open(segment.fileName()), buffer, end, nextBlockIndex);
         writer.cost = segment.cost();
@@ -108,7 +100,7 @@ final class SegmentWriter implements Closeable {
     /// Creates the next segment and closes this one.
     SegmentWriter createNext(long salt, LogState state) throws IOException {
         Segment nextSegment = new Segment(segment.number + 1, syncedOffset(), salt);
-        SegmentWriter next = create(disk, nextSegment, state, buffer);
+        SegmentWriter next = create(disk, nextSegment, state, output.shareBuffer());
         close();
         return next;
     }
@@ -117,8 +109,9 @@ final class SegmentWriter implements Closeable {
         return segment;
     }
 
+    /// The end of the last block.
     long position() {
-        return position;
+        return output.position();
     }
 
     /// The total [Run#cost] of the runs in the segment.
@@ -148,25 +141,26 @@ final class SegmentWriter implements Closeable {
         }
         for (WriteRequest.AppendRun append : appends) {
             append.segment = segment;
-            append.location = segment.location(position);
+            append.location = segment.location(position());
             writeBlock(Block.Kind.RUN, RunBlock.encode(append.run));
             cost += append.run.cost();
         }
         if (hasState) {
             writeBlock(Block.Kind.STATE, ByteBuffer.wrap(state));
         }
-        flush();
+        output.flush();
         if (!appends.isEmpty()) {
             appendZeros();
         }
         file.sync();
-        syncedPosition = position;
+        syncedPosition = position();
         syncedBlockIndex = nextBlockIndex;
         syncedCost = cost;
         return header;
     }
 
     private void appendZeros() throws IOException {
+        long position = position();
         consecutiveSmallGroups = position - syncedPosition <= SMALL_GROUP_BYTES ? consecutiveSmallGroups + 1 : 0;
         if (consecutiveSmallGroups >= MIN_SMALL_GROUPS && position >= zerosEnd && disk.hasSpace(MIN_SPACE_FOR_ZEROS)) {
             file.write(ByteBuffer.wrap(ZEROS), position);
@@ -192,7 +186,7 @@ final class SegmentWriter implements Closeable {
     /// previous group was durable.
     void writeSyncedOffset() throws IOException {
         writeBlock(Block.Kind.GROUP, new GroupHeader(syncedOffset(), 0, false, 0, List.of()).encode());
-        flush();
+        output.flush();
     }
 
     private long syncedOffset() {
@@ -201,52 +195,30 @@ final class SegmentWriter implements Closeable {
 
     /// Removes everything after the last sync.
     void discardUnsynced() throws IOException {
-        buffer.clear();
-        file.truncate(syncedPosition);
+        output.truncate(syncedPosition);
         zerosEnd = 0;
-        position = syncedPosition;
-        writtenPosition = syncedPosition;
         nextBlockIndex = syncedBlockIndex;
         cost = syncedCost;
     }
 
     private void writeBlock(Block.Kind kind, ByteBuffer... content) throws IOException {
-        if (buffer.remaining() < Block.HEADER_BYTES) {
-            flush();
-        }
+        long start = position();
         groupFirstIndex = kind == Block.Kind.GROUP ? nextBlockIndex : groupFirstIndex;
-        Block.writeHeader(buffer, segment.salt, kind, groupFirstIndex, nextBlockIndex, position, content);
+        Block.writeHeader(blockHeader.clear(), segment.salt, kind, groupFirstIndex, nextBlockIndex, start, content);
+        output.append(blockHeader.flip());
         long contentBytes = 0;
         for (ByteBuffer part : content) {
             contentBytes += part.remaining();
-            write(part);
+            output.append(part);
         }
-        position += Block.size(contentBytes);
-        write(ByteBuffer.wrap(ZEROS, 0, (int) (position - writtenPosition - buffer.position())));
+        output.append(ByteBuffer.wrap(ZEROS, 0, (int) (start + Block.size(contentBytes) - position())));
         nextBlockIndex++;
-    }
-
-    private void write(ByteBuffer bytes) throws IOException {
-        while (bytes.hasRemaining()) {
-            if (!buffer.hasRemaining()) {
-                flush();
-            }
-            int count = Math.min(buffer.remaining(), bytes.remaining());
-            buffer.put(bytes.slice(bytes.position(), count));
-            bytes.position(bytes.position() + count);
-        }
-    }
-
-    private void flush() throws IOException {
-        buffer.flip();
-        int count = buffer.remaining();
-        file.write(buffer, writtenPosition);
-        writtenPosition += count;
-        buffer.clear();
     }
 
     @Override
     public void close() throws IOException {
-        file.close();
+        try (file) {
+            output.close();
+        }
     }
 }

@@ -366,7 +366,7 @@ class DurableStoreTest {
     void anUncleanShutdownLogsAWarningOnlyIfDataWasLost() throws IOException {
         try (TestStore store = TestStore.create(disk);
                 LogLines log = new LogLines()) {
-            store.appendAndWait(run(A, 1, 1_204));
+            store.appendAndWait(run(A, 1, 1_204, 5)); // small enough for a write without padding
             FaultyDisk afterKill = disk.copy();
             TestStore.open(afterKill).close();
             String segment = disk.segmentNames().getFirst();

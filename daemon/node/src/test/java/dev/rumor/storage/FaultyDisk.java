@@ -1,5 +1,7 @@
 package dev.rumor.storage;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.FileSystemException;
@@ -34,6 +36,8 @@ final class FaultyDisk implements Disk {
     private int writesLeft = Integer.MAX_VALUE;
     private int syncsLeft = Integer.MAX_VALUE;
     private boolean readOnly;
+    private boolean rejectsDirectWrites;
+    private int directWrites;
     private long firstUnreadable = Long.MAX_VALUE;
     private int opensToFail;
     private int readsToFail;
@@ -51,6 +55,15 @@ final class FaultyDisk implements Disk {
     /// The next `count` syncs succeed. All later syncs fail.
     synchronized void failAfterSyncs(int count) {
         syncsLeft = count;
+    }
+
+    /// Some file systems open a file for direct I/O, but cannot write it.
+    synchronized void rejectDirectWrites() {
+        rejectsDirectWrites = true;
+    }
+
+    synchronized int directWrites() {
+        return directWrites;
     }
 
     synchronized void makeReadOnly() {
@@ -209,6 +222,27 @@ final class FaultyDisk implements Disk {
         return new OpenFile(inode);
     }
 
+    /// Checks the alignment of each write, as the operating system does.
+    @Override
+    public synchronized File openDirect(String name) throws IOException {
+        return new OpenFile(((OpenFile) open(name)).inode) {
+            @Override
+            public void write(ByteBuffer buffer, long position) throws IOException {
+                synchronized (FaultyDisk.this) {
+                    assertThat(position % PAGE_BYTES).isZero();
+                    assertThat(buffer.remaining() % PAGE_BYTES).isZero();
+                    assertThat(buffer.alignmentOffset(buffer.position(), PAGE_BYTES))
+                            .isZero();
+                    if (rejectsDirectWrites) {
+                        throw new IOException("Invalid argument");
+                    }
+                    directWrites++;
+                    super.write(buffer, position);
+                }
+            }
+        };
+    }
+
     @Override
     public synchronized void rename(String from, String to) throws IOException {
         checkWrite();
@@ -249,7 +283,7 @@ final class FaultyDisk implements Disk {
         }
     }
 
-    private final class OpenFile implements File {
+    private class OpenFile implements File {
         private final Inode inode;
 
         OpenFile(Inode inode) {

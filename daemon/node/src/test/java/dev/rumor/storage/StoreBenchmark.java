@@ -225,6 +225,11 @@ final class StoreBenchmark {
         }
 
         @Override
+        public File openDirect(String name) throws IOException {
+            return disk.openDirect(name);
+        }
+
+        @Override
         public void rename(String from, String to) throws IOException {
             disk.rename(from, to);
         }
