@@ -5,17 +5,13 @@ import dev.rumor.bench.MedianAndRange;
 import dev.rumor.client.Address;
 import dev.rumor.client.RumorClient;
 import dev.rumor.node.TestTimeout;
-import java.io.IOException;
+import dev.rumor.storage.SyncedWrites;
 import java.io.PrintWriter;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -94,7 +90,8 @@ final class ThroughputTrial implements Callable<Integer> {
         nettyRate();
         for (int round = 0; round < rounds; round++) {
             nettyRates[round] = nettyRate();
-            diskRates[round] = fdatasyncRate(directory.resolve("raw"));
+            diskRates[round] =
+                    (double) SyncedWrites.repeat(directory, RECORD_BYTES, Duration.ofSeconds(seconds)) / seconds;
             for (int k = 0; k < clients.size(); k++) {
                 samples.get(k).add(load(daemon, clients.get(k)));
             }
@@ -137,23 +134,6 @@ final class ThroughputTrial implements Callable<Integer> {
     }
 
     /// Measures the writes per second if each write is followed by an fdatasync.
-    private double fdatasyncRate(Path file) throws IOException {
-        try (FileChannel channel = FileChannel.open(
-                file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.APPEND)) {
-            ByteBuffer record = ByteBuffer.allocate(RECORD_BYTES);
-            long start = System.nanoTime();
-            long end = start + seconds * 1_000_000_000L;
-            int count = 0;
-            for (; System.nanoTime() < end; count++) {
-                channel.write(record.rewind());
-                channel.force(false);
-            }
-            return count / ((System.nanoTime() - start) / 1e9);
-        } finally {
-            Files.delete(file);
-        }
-    }
-
     private Sample load(DaemonProcess daemon, int count) throws Exception {
         List<WaitingClient> waitingClients = IntStream.range(0, count)
                 .mapToObj(

@@ -3,6 +3,7 @@ package dev.rumor.trial.peers;
 import dev.rumor.bench.BenchPlan;
 import dev.rumor.bench.LoadType;
 import dev.rumor.bench.Metric;
+import dev.rumor.storage.SyncedWrites;
 import dev.rumor.trial.ScratchDirectory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -22,7 +23,7 @@ import org.HdrHistogram.Histogram;
 /// Writes the payloads of a load to the disk, without a network and without a protocol.
 final class BareDisk {
 
-    private static final int GROUP_BYTES = 256 << 10;
+    private static final int GROUP_BYTES = 1 << 20;
 
     private BareDisk() {}
 
@@ -35,15 +36,7 @@ final class BareDisk {
     /// Each member appends large groups to its own file. The copy of the origin is not a delivery.
     private static Map<Metric, Double> flood(BenchPlan plan, Path directory) throws InterruptedException {
         long start = System.nanoTime();
-        Callable<Long> member = () -> {
-            try (FileChannel file = create(directory)) {
-                ByteBuffer group = ByteBuffer.allocateDirect(GROUP_BYTES);
-                while (System.nanoTime() - start < plan.duration().toNanos()) {
-                    append(file, group.putLong(0, System.nanoTime()));
-                }
-                return file.size();
-            }
-        };
+        Callable<Long> member = () -> SyncedWrites.repeat(directory, GROUP_BYTES, plan.duration()) * GROUP_BYTES;
         try (ExecutorService threads = Executors.newFixedThreadPool(plan.nodes())) {
             double bytes = threads.invokeAll(Collections.nCopies(plan.nodes(), member)).stream()
                     .mapToLong(Future::resultNow)
@@ -56,25 +49,18 @@ final class BareDisk {
     /// The time for one write and its fdatasync.
     private static Map<Metric, Double> paced(BenchPlan plan, Path directory) throws IOException {
         Histogram nanos = new Histogram(3);
-        try (FileChannel file = create(directory)) {
+        try (FileChannel file =
+                FileChannel.open(Files.createTempFile(directory, "paced", ""), StandardOpenOption.APPEND)) {
             ByteBuffer record = ByteBuffer.allocateDirect(plan.payload());
             while (nanos.getTotalCount() < plan.rate() * plan.duration().toSeconds()) {
                 LockSupport.parkNanos(1_000_000_000L / plan.rate());
                 long start = System.nanoTime();
-                append(file, record);
+                file.write(record.clear());
+                file.force(false);
                 nanos.recordValue(System.nanoTime() - start);
             }
         }
         return Map.of(
                 Metric.P50, nanos.getValueAtPercentile(50) / 1e6, Metric.P99, nanos.getValueAtPercentile(99) / 1e6);
-    }
-
-    private static FileChannel create(Path directory) throws IOException {
-        return FileChannel.open(Files.createTempFile(directory, "member", ""), StandardOpenOption.APPEND);
-    }
-
-    private static void append(FileChannel file, ByteBuffer bytes) throws IOException {
-        file.write(bytes.clear());
-        file.force(false);
     }
 }

@@ -16,10 +16,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -103,7 +105,7 @@ public final class PeersTrial implements Callable<Integer> {
                 spec.commandLine()
                         .getErr()
                         .printf("%d members: %s%n", nodes, round > 0 ? "round " + round + " of " + rounds : "warm-up");
-                for (Peer peer : peers) {
+                for (Peer peer : shuffledPeers(round)) {
                     if (peer != Peer.DISK) {
                         measure(peer, nodes, round <= 0);
                     } else if (round > 0) {
@@ -114,6 +116,13 @@ public final class PeersTrial implements Callable<Integer> {
             print(nodes, out);
         }
         return 0;
+    }
+
+    /// A measurement can disturb the next one, for example while the system deletes its files.
+    private List<Peer> shuffledPeers(int round) {
+        List<Peer> shuffled = new ArrayList<>(peers);
+        Collections.shuffle(shuffled, new SplittableRandom(round));
+        return shuffled;
     }
 
     private void measure(Peer peer, int nodes, boolean isWarmUp) throws IOException, InterruptedException {
