@@ -171,6 +171,7 @@ public final class FakeDaemon implements AutoCloseable {
         try {
             while (true) {
                 Socket socket = server.accept();
+                socket.setTcpNoDelay(true); // otherwise, each reply waits 40 ms after its length
                 sockets.add(socket);
                 connections.incrementAndGet();
                 startThread(() -> serve(socket));
