@@ -133,7 +133,6 @@ final class ThroughputTrial implements Callable<Integer> {
         return samples.stream().mapToDouble(Sample::recordsPerSecond).toArray();
     }
 
-    /// Measures the writes per second if each write is followed by an fdatasync.
     private Sample load(DaemonProcess daemon, int count) throws Exception {
         List<WaitingClient> waitingClients = IntStream.range(0, count)
                 .mapToObj(

@@ -5,6 +5,8 @@ import static dev.rumor.storage.Disk.PAGE_BYTES;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Appends to a file through a buffer. Large writes use direct I/O, because filling the page cache can take more CPU
 /// time than all other work of a busy node. Small writes use the page cache, and so do all writes if the file system
@@ -13,13 +15,13 @@ import java.nio.ByteBuffer;
 /// Direct I/O writes whole pages. A large write therefore repeats the earlier bytes of its first page, and fills its
 /// last page with zeros.
 final class FileAppender implements Closeable {
+    private static final Logger LOG = LoggerFactory.getLogger(FileAppender.class);
     private static final int MIN_DIRECT_BYTES = 16 << 10;
     private static final int MIN_BUFFER_BYTES = 64 << 10;
     private static final int MAX_BUFFER_BYTES = 1 << 20;
     private static final byte[] ZEROS = new byte[PAGE_BYTES];
 
     private final Disk disk;
-    private final String name;
     private final Disk.File file;
 
     /// Begins with the page that contains [#writtenPosition].
@@ -33,15 +35,14 @@ final class FileAppender implements Closeable {
     /// Null until a large write has opened it.
     private Disk.File direct;
 
-    private boolean hasDirectFailed;
+    /// Null while all writes use the page cache.
+    private String directName;
 
     /// @param file the open file; the caller syncs and closes it
-    /// @param name the name of the file; writes use the page cache until this name exists
     /// @param end the position of the next byte; only zeros may follow it in the file
     /// @param buffer from [#newBuffer] or [#shareBuffer]
-    FileAppender(Disk disk, String name, Disk.File file, long end, ByteBuffer buffer) {
+    FileAppender(Disk disk, Disk.File file, long end, ByteBuffer buffer) {
         this.disk = disk;
-        this.name = name;
         this.file = file;
         this.buffer = buffer;
         continueAt(end);
@@ -55,11 +56,16 @@ final class FileAppender implements Closeable {
         return ByteBuffer.allocateDirect(bytes + PAGE_BYTES - 1).alignedSlice(PAGE_BYTES);
     }
 
-    /// Returns the buffer for the appender of the next file. Call it after [#flush]. This appender can still be used,
-    /// but only if the other one is not used any more.
+    /// Returns the buffer for the appender of the next file. Call it after [#flush]. Only one of the two appenders
+    /// may continue.
     ByteBuffer shareBuffer() {
         hasFirstPage = false;
         return buffer.duplicate();
+    }
+
+    /// @param name the final name of the file, which it must have already
+    void enableDirectWrites(String name) {
+        directName = name;
     }
 
     /// The position after the last appended byte.
@@ -98,13 +104,13 @@ final class FileAppender implements Closeable {
         buffer.flip().position(end - end % PAGE_BYTES).compact();
     }
 
-    /// Returns false if direct I/O is not possible at the moment.
+    /// Opens the file for direct I/O, and reads the earlier bytes of the first page. Returns false if that fails.
     private boolean prepareDirectWrite(int start) {
-        if (hasDirectFailed) {
+        if (directName == null) {
             return false;
         }
         try {
-            direct = direct == null ? disk.openDirect(name) : direct;
+            direct = direct == null ? disk.openDirect(directName) : direct;
             if (!hasFirstPage) {
                 ByteBuffer earlier = buffer.slice(0, start);
                 file.read(earlier, firstPagePosition());
@@ -112,20 +118,27 @@ final class FileAppender implements Closeable {
             }
             return hasFirstPage;
         } catch (IOException e) {
+            disableDirectWrites(e);
             return false;
         }
     }
 
-    /// Java does not report whether the file system or the disk has caused an error. If it was the disk, the normal
-    /// write of the same pages, or its sync, fails too.
+    /// Java does not report whether the file system or the disk has caused an error. A normal write of the same pages
+    /// is safe in both cases, because the buffer still contains them completely.
     private boolean tryDirectWrite(int end) {
         int padding = Math.floorMod(-end, PAGE_BYTES);
         try {
             direct.write(buffer.put(end, ZEROS, 0, padding).slice(0, end + padding), firstPagePosition());
+            return true;
         } catch (IOException e) {
-            hasDirectFailed = true;
+            disableDirectWrites(e);
+            return false;
         }
-        return !hasDirectFailed;
+    }
+
+    private void disableDirectWrites(IOException error) {
+        LOG.debug("direct I/O failed for {} in {}, using normal writes: {}", directName, disk, error.toString());
+        directName = null;
     }
 
     /// Removes all bytes from this position on, from the buffer and from the file.

@@ -106,6 +106,9 @@ final class LogWriter {
     /// Runs that wait for space on a full disk, and changes that depend on their order.
     private final List<WriteRequest> postponed = new ArrayList<>();
 
+    /// Whether requests did not fit into the last group. They have waited with that group already.
+    private boolean hasBacklog;
+
     private SegmentWriter segmentWriter;
     private boolean syncedOffsetWritten = true;
     private boolean failed;
@@ -212,7 +215,7 @@ final class LogWriter {
             WriteRequest request = syncedOffsetWritten && !full
                     ? queue.take()
                     : queue.poll(full ? FULL_DISK_CHECK_MILLIS : IDLE_MILLIS, TimeUnit.MILLISECONDS);
-            if (request != null && !isUrgent(request)) {
+            if (request != null && !isUrgent(request) && !hasBacklog) {
                 awaitUrgentRequest();
             }
             long cost = 0;
@@ -230,6 +233,7 @@ final class LogWriter {
                         || request instanceof WriteRequest.Close
                         || hasOrderedChange && next instanceof WriteRequest.AppendRun
                         || cost >= maxGroupCost();
+                hasBacklog = next != null;
                 request = isLast ? null : queue.poll();
             }
         } catch (InterruptedException e) {
@@ -237,8 +241,8 @@ final class LogWriter {
         }
     }
 
-    /// A group ends where its segment is full. Only complete segments are deleted, so a larger segment would make
-    /// the node delete its newest records together with the old ones.
+    /// A group ends where its segment is full. The node deletes a segment as a whole, so it would delete the
+    /// newest records of a larger segment together with the old ones.
     private long maxGroupCost() {
         long used = isSegmentFull() ? 0 : segmentWriter.cost();
         return Math.min(MAX_GROUP_BYTES, options.segmentBytes() - used);
@@ -261,15 +265,11 @@ final class LogWriter {
 
     private void processGroup() throws IOException {
         if (full) {
-            postponeRuns();
-            resumeRuns();
-        }
-        if (!group.isEmpty()) {
-            if (isSegmentFull()) {
-                rollSegment();
-            }
+            postponed.addAll(removeRuns());
+            writePostponed();
+        } else if (!group.isEmpty()) {
             writeOrPostpone();
-        } else if (!syncedOffsetWritten && !full) {
+        } else if (!syncedOffsetWritten) {
             full = !tryWrite(this::writeSyncedOffset);
         }
         if (full && group.isEmpty() && postponed.isEmpty()) {
@@ -282,6 +282,18 @@ final class LogWriter {
         }
     }
 
+    /// Writes the group, and as many postponed requests as the disk has space for.
+    private void writePostponed() throws IOException {
+        int before;
+        do {
+            before = postponed.size();
+            resumeRuns();
+            if (!group.isEmpty()) {
+                writeOrPostpone();
+            }
+        } while (postponed.size() < before);
+    }
+
     private boolean isSegmentFull() {
         long cost = segmentWriter.cost();
         return cost >= options.segmentBytes() || segmentWriter.position() >= 2 * options.segmentBytes() && cost > 0;
@@ -291,9 +303,12 @@ final class LogWriter {
     /// disk becomes full during the write, a small group is written to the reserved space completely, because
     /// the node has already accepted its records.
     private void writeOrPostpone() throws IOException {
+        if (isSegmentFull()) {
+            rollSegment();
+        }
         while (!tryWrite(this::writeGroup)) {
             if (full || groupCost() > ReservedSpace.BYTES / 2) {
-                postponeRuns();
+                postponed.addAll(0, removeRuns()); // they are older than the other postponed runs
             }
             full = true;
             if (group.isEmpty() || !reservedSpace.release(groupCost())) {
@@ -321,9 +336,12 @@ final class LogWriter {
         return group.stream().mapToLong(LogWriter::cost).sum();
     }
 
-    private void postponeRuns() {
+    /// Removes the runs from the group, together with the changes that depend on their order.
+    private List<WriteRequest> removeRuns() {
+        List<WriteRequest> removed = new ArrayList<>();
         group.removeIf(request ->
-                (request instanceof WriteRequest.AppendRun || dependsOnOrder(request)) && postponed.add(request));
+                (request instanceof WriteRequest.AppendRun || dependsOnOrder(request)) && removed.add(request));
+        return removed;
     }
 
     /// Returns the oldest postponed requests to the group if the disk has space for them.

@@ -48,7 +48,7 @@ final class SegmentWriter implements Closeable {
         this.disk = disk;
         this.segment = segment;
         this.file = file;
-        this.output = new FileAppender(disk, segment.fileName(), file, end, buffer);
+        this.output = new FileAppender(disk, file, end, buffer);
         this.syncedPosition = end;
         this.nextBlockIndex = nextBlockIndex;
         this.syncedBlockIndex = nextBlockIndex;
@@ -71,6 +71,7 @@ final class SegmentWriter implements Closeable {
             writer.writeGroup(List.of(), state.snapshot());
             disk.rename(temporaryName, segment.fileName());
             disk.sync();
+            writer.output.enableDirectWrites(segment.fileName());
             return writer;
         } catch (IOException | RuntimeException e) {
             writer.close();
@@ -87,6 +88,7 @@ final class SegmentWriter implements Closeable {
         ByteBuffer buffer = FileAppender.newBuffer();
         SegmentWriter writer =
                 new SegmentWriter(disk, segment, disk.open(segment.fileName()), buffer, end, nextBlockIndex);
+        writer.output.enableDirectWrites(segment.fileName());
         writer.cost = segment.cost();
         writer.syncedCost = writer.cost;
         return writer;

@@ -188,6 +188,17 @@ class DurableStoreTest {
     // --- segments and trimming
 
     @Test
+    void largeGroupsUseDirectWritesInEachSegmentAndAfterARestart() throws IOException {
+        try (TestStore store = TestStore.create(disk)) {
+            appendLargeRuns(store);
+        }
+        try (TestStore reopened = TestStore.open(disk, 100 * TestStore.SEGMENT_BYTES)) {
+            reopened.appendAndWait(run(A, 31, 31, LARGE_RECORD_BYTES));
+        }
+        assertThat(disk.directWrites()).isEqualTo(31);
+    }
+
+    @Test
     void aLogConsistsOfSeveralSegments() throws IOException {
         try (TestStore store = TestStore.create(disk)) {
             appendLargeRuns(store);

@@ -37,6 +37,7 @@ final class FaultyDisk implements Disk {
     private int syncsLeft = Integer.MAX_VALUE;
     private boolean readOnly;
     private boolean rejectsDirectWrites;
+    private boolean reportsSpaceOnce;
     private int directWrites;
     private long firstUnreadable = Long.MAX_VALUE;
     private int opensToFail;
@@ -60,6 +61,11 @@ final class FaultyDisk implements Disk {
     /// Some file systems open a file for direct I/O, but cannot write it.
     synchronized void rejectDirectWrites() {
         rejectsDirectWrites = true;
+    }
+
+    /// The next check finds free space, but another program takes it before the write.
+    synchronized void reportSpaceOnce() {
+        reportsSpaceOnce = true;
     }
 
     synchronized int directWrites() {
@@ -265,7 +271,9 @@ final class FaultyDisk implements Disk {
 
     @Override
     public synchronized boolean hasSpace(long bytes) {
-        return freeBytes >= bytes;
+        boolean hasSpace = freeBytes >= bytes || reportsSpaceOnce;
+        reportsSpaceOnce = false;
+        return hasSpace;
     }
 
     private void checkWrite() throws IOException {

@@ -38,8 +38,9 @@ class FileAppenderTest {
     void anUnreadableFirstPageIsNotOverwritten() throws IOException {
         byte[] bytes = randomBytes(30_000);
         try (Disk.File file = disk.create(NAME);
-                FileAppender appender = new FileAppender(disk, NAME, file, 100, FileAppender.newBuffer())) {
+                FileAppender appender = new FileAppender(disk, file, 100, FileAppender.newBuffer())) {
             file.write(ByteBuffer.wrap(bytes, 0, 100), 0);
+            appender.enableDirectWrites(NAME);
             disk.failReadsFrom(0);
             appender.append(ByteBuffer.wrap(bytes, 100, bytes.length - 100));
             appender.flush();
@@ -52,7 +53,8 @@ class FileAppenderTest {
     private void appendAndCompare(Disk target) throws IOException {
         ByteBuffer expected = ByteBuffer.allocate(8 << 20);
         try (Disk.File file = target.create(NAME);
-                FileAppender appender = new FileAppender(target, NAME, file, 0, FileAppender.newBuffer())) {
+                FileAppender appender = new FileAppender(target, file, 0, FileAppender.newBuffer())) {
+            appender.enableDirectWrites(NAME);
             for (int step = 0; step < 80; step++) {
                 byte[] bytes = randomBytes(step == 0 ? 1_100_000 : SIZES[random.nextInt(SIZES.length)]);
                 expected.put(bytes);

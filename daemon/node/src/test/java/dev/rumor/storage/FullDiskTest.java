@@ -48,6 +48,24 @@ class FullDiskTest {
     }
 
     @Test
+    void waitingRecordsStayInOrderIfTheDiskBecomesFullAgain() throws IOException {
+        try (TestStore store = TestStore.create(disk)) {
+            disk.setFreeSpace(0);
+            for (int k = 1; k <= 30; k++) {
+                store.append(run(A, k, k, LARGE_RECORD_BYTES));
+            }
+            store.openOrigin(A); // returns after the writer has postponed the runs
+            disk.reportSpaceOnce();
+            store.openOrigin(A);
+            disk.clearFaults();
+        }
+        try (TestStore reopened = TestStore.open(disk)) {
+            assertThat(reopened.damaged(A)).isEmpty();
+            assertThat(reopened.readable(A)).isEqualTo("1..30");
+        }
+    }
+
+    @Test
     void theFirstSmallRecordOnAFullDiskIsStored() throws IOException {
         try (TestStore store = TestStore.create(disk)) {
             disk.setFreeSpace(0);

@@ -12,7 +12,7 @@ public final class SyncedWrites {
 
     private SyncedWrites() {}
 
-    /// Appends to a new file in this directory, and syncs after each write. The caller deletes the file.
+    /// Appends to a new file in this directory, and syncs after each write. The file remains there.
     ///
     /// @return the number of writes
     public static long repeat(Path directory, int bytesPerWrite, Duration duration) throws IOException {
@@ -21,7 +21,8 @@ public final class SyncedWrites {
         byte[] bytes = new byte[bytesPerWrite];
         ThreadLocalRandom.current().nextBytes(bytes);
         try (Disk.File file = disk.create(name);
-                FileAppender appender = new FileAppender(disk, name, file, 0, FileAppender.newBuffer())) {
+                FileAppender appender = new FileAppender(disk, file, 0, FileAppender.newBuffer())) {
+            appender.enableDirectWrites(name);
             long count = 0;
             for (long start = System.nanoTime(); System.nanoTime() - start < duration.toNanos(); count++) {
                 appender.append(ByteBuffer.wrap(bytes));
