@@ -25,8 +25,9 @@ final class BackgroundReader implements AutoCloseable {
 
     private static final long RETRY_MILLIS = 200;
 
-    /// While clients write records, the thread pauses after each read for this multiple of the time that the read and
-    /// its processing on the event loop took. A large read then uses at most a tenth of the time of the event loop.
+    /// While clients write records, the thread pauses after each read for this multiple of the time that its
+    /// processing on the event loop took, and for the time of the read itself. A large read then uses at most a
+    /// tenth of the time of the event loop, and half of the time of the disk.
     private static final int PAUSE_FACTOR = 9;
 
     /// The thread waits at most this long for the event loop to process a result.
@@ -74,11 +75,12 @@ final class BackgroundReader implements AutoCloseable {
         long start = System.nanoTime();
         try {
             ReadResult result = segments.read(origin, runs, maxBytes, attempt >= MAX_ATTEMPTS);
+            long end = System.nanoTime();
             runOnEventLoop(() -> {
                 failing = false;
                 callback.accept(result);
             });
-            throttle(start);
+            throttle(start, end);
         } catch (IOException e) {
             runOnEventLoop(() -> reportReadError(e));
             sleep(TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS));
@@ -101,7 +103,7 @@ final class BackgroundReader implements AutoCloseable {
 
     /// Waits until the event loop has processed the result. While clients write records, it then pauses, so
     /// that they do not wait for the disk or the event loop.
-    private void throttle(long start) {
+    private void throttle(long readStart, long readEnd) {
         Semaphore processed = new Semaphore(0);
         AtomicBoolean pauses = new AtomicBoolean();
         runOnEventLoop(() -> {
@@ -110,7 +112,7 @@ final class BackgroundReader implements AutoCloseable {
         });
         try {
             if (processed.tryAcquire(MAX_PROCESSING_MILLIS, TimeUnit.MILLISECONDS) && pauses.get()) {
-                sleep(PAUSE_FACTOR * (System.nanoTime() - start));
+                sleep(PAUSE_FACTOR * (System.nanoTime() - readEnd) + readEnd - readStart);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
