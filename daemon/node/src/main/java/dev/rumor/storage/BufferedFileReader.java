@@ -1,5 +1,7 @@
 package dev.rumor.storage;
 
+import static dev.rumor.storage.Disk.PAGE_BYTES;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
@@ -8,7 +10,6 @@ import java.nio.ByteBuffer;
 /// A page that the disk cannot read is replaced by zeros. Its checksums then fail like those of a damaged page,
 /// and all other pages remain readable.
 final class BufferedFileReader {
-    private static final int PAGE_BYTES = 4096;
 
     private final Disk.File file;
     private final long size;

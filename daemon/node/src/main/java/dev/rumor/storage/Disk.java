@@ -19,6 +19,7 @@ import java.util.Set;
 /// disks and damaged files.
 interface Disk {
 
+    /// The unit in which the operating system reads, writes and allocates files.
     int PAGE_BYTES = 4 << 10;
 
     /// Uses a directory of the file system.

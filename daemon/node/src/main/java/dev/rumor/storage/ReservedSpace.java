@@ -1,5 +1,7 @@
 package dev.rumor.storage;
 
+import static dev.rumor.storage.Disk.PAGE_BYTES;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
@@ -9,8 +11,6 @@ import java.nio.file.NoSuchFileException;
 final class ReservedSpace {
     static final String FILE_NAME = "reserve";
     static final int BYTES = 64 << 10;
-
-    private static final int PAGE_BYTES = 4 << 10;
 
     private final Disk disk;
     private int size;

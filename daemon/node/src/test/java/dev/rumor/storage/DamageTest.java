@@ -1,5 +1,6 @@
 package dev.rumor.storage;
 
+import static dev.rumor.storage.Disk.PAGE_BYTES;
 import static dev.rumor.storage.TestRuns.A;
 import static dev.rumor.storage.TestRuns.B;
 import static dev.rumor.storage.TestRuns.gap;
@@ -18,7 +19,6 @@ import org.junit.jupiter.api.Test;
 
 /// The store detects damaged, missing and unreadable records, and still returns all other records.
 class DamageTest {
-    private static final int PAGE_BYTES = 4096;
 
     private final FaultyDisk disk = new FaultyDisk();
 
