@@ -39,7 +39,7 @@ final class FileAppender implements Closeable {
     private String directName;
 
     /// @param file the open file; the caller syncs and closes it
-    /// @param end the position of the next byte; only zeros may follow it in the file
+    /// @param end the position of the next byte; the bytes that follow it in the file can be overwritten
     /// @param buffer from [#newBuffer] or [#shareBuffer]
     FileAppender(Disk disk, Disk.File file, long end, ByteBuffer buffer) {
         this.disk = disk;

@@ -96,6 +96,7 @@ final class LogWriter {
     private final StoreOptions options;
     private final Disk disk;
     private final ReservedSpace reservedSpace;
+    private final ReusableFiles reusableFiles;
     private final LogState state;
     private final Callbacks callbacks;
     private final Thread thread;
@@ -128,6 +129,7 @@ final class LogWriter {
         this.options = options;
         this.disk = options.disk();
         this.reservedSpace = reservedSpace;
+        this.reusableFiles = new ReusableFiles(disk, options.wallMillis());
         this.segmentWriter = segmentWriter;
         this.state = state;
         this.callbacks = callbacks;
@@ -181,6 +183,7 @@ final class LogWriter {
             runUnlessFailed(this::processGroup);
         }
         runUnlessFailed(this::writeCleanShutdown);
+        runUnlessFailed(this::stopReusingFiles);
         try {
             segmentWriter.close();
         } catch (IOException e) {
@@ -212,7 +215,7 @@ final class LogWriter {
     /// Waits for requests and moves them to the group.
     private void takeRequests() {
         try {
-            WriteRequest request = syncedOffsetWritten && !full
+            WriteRequest request = syncedOffsetWritten && !full && !reusableFiles.isEnabled()
                     ? queue.take()
                     : queue.poll(full ? FULL_DISK_CHECK_MILLIS : IDLE_MILLIS, TimeUnit.MILLISECONDS);
             if (request != null && !isUrgent(request) && !hasBacklog) {
@@ -272,6 +275,9 @@ final class LogWriter {
         } else if (!syncedOffsetWritten) {
             full = !tryWrite(this::writeSyncedOffset);
         }
+        if (reusableFiles.isEnabled() && (full || reusableFiles.isExpired())) {
+            stopReusingFiles();
+        }
         if (full && group.isEmpty() && postponed.isEmpty()) {
             full = !reservedSpace.fill();
         }
@@ -280,6 +286,11 @@ final class LogWriter {
             reportedFull = isFull;
             runOnEventLoop(() -> callbacks.onDiskFull.accept(isFull));
         }
+    }
+
+    private void stopReusingFiles() throws IOException {
+        reusableFiles.disable();
+        segmentWriter.removeOldBytes();
     }
 
     /// Writes the group, and as many postponed requests as the disk has space for.
@@ -304,6 +315,7 @@ final class LogWriter {
     /// the node has already accepted its records.
     private void writeOrPostpone() throws IOException {
         if (isSegmentFull()) {
+            reusableFiles.enable();
             rollSegment();
         }
         while (!tryWrite(this::writeGroup)) {
@@ -399,7 +411,7 @@ final class LogWriter {
 
     private void rollSegment() throws IOException {
         try {
-            segmentWriter = segmentWriter.createNext(options.saltSource().getAsLong(), state);
+            segmentWriter = segmentWriter.createNext(options.saltSource().getAsLong(), state, reusableFiles.take());
             syncedOffsetWritten = true;
         } catch (Disk.SyncFailedException e) {
             throw e;
@@ -413,7 +425,7 @@ final class LogWriter {
         for (WriteRequest request : group) {
             if (request instanceof WriteRequest.UpdateState update) {
                 for (Segment segment : update.obsoleteSegments()) {
-                    disk.delete(segment.fileName());
+                    reusableFiles.keepOrDelete(segment);
                     deleted = true;
                 }
             }

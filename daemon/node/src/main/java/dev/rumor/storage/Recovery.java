@@ -38,7 +38,7 @@ final class Recovery {
         Recovery recovery = new Recovery(disk);
         TreeSet<Long> numbers = new TreeSet<>();
         for (String name : disk.fileNames()) {
-            if (SegmentWriter.isTemporary(name)) {
+            if (SegmentWriter.isTemporary(name) || ReusableFiles.isKept(name)) {
                 disk.delete(name);
             } else if (Segment.number(name) > 0) {
                 numbers.add(Segment.number(name));
@@ -75,7 +75,8 @@ final class Recovery {
             endOffset = segment.logOffset + (readable ? scanner.end() : reader.size());
             if (isNewest && reader.size() > scanner.end()) {
                 if (readable) {
-                    discardedBytes = endWithoutZeros(reader, scanner.end()) - scanner.end();
+                    long written = segment.isReused ? scanner.lastBlockEnd() : endWithoutZeros(reader, scanner.end());
+                    discardedBytes = written - scanner.end();
                     file.truncate(scanner.end());
                     file.sync();
                 } else {
@@ -121,7 +122,8 @@ final class Recovery {
         return writableSegment != null
                 ? SegmentWriter.open(
                         disk, writableSegment.segment(), writableSegment.end(), writableSegment.nextBlockIndex())
-                : SegmentWriter.create(disk, new Segment(newestNumber + 1, endOffset, saltSource.getAsLong()), state);
+                : SegmentWriter.create(
+                        disk, new Segment(newestNumber + 1, endOffset, saltSource.getAsLong(), false), state);
     }
 
     LogState state() {

@@ -10,7 +10,7 @@ import java.nio.ByteBuffer;
 /// ```
 ///  0  8  "RUMORLOG"
 ///  8  4  format version
-/// 12  4  zero
+/// 12  4  1 if the file has belonged to an older segment, otherwise 0
 /// 16  8  number of the segment
 /// 24  8  offset of the segment in the log, including deleted segments
 /// 32  8  random salt
@@ -32,14 +32,19 @@ final class Segment {
     final long number;
     final long logOffset;
     final long salt;
+
+    /// Whether the bytes of an older segment can follow the last group, see [ReusableFiles]. They have another salt.
+    final boolean isReused;
+
     private long cost;
     private long oldestMillis = Long.MAX_VALUE;
     private long newestMillis;
 
-    Segment(long number, long logOffset, long salt) {
+    Segment(long number, long logOffset, long salt, boolean isReused) {
         this.number = number;
         this.logOffset = logOffset;
         this.salt = salt;
+        this.isReused = isReused;
     }
 
     static String fileName(long number) {
@@ -78,7 +83,7 @@ final class Segment {
     ByteBuffer encodeHeader() {
         ByteBuffer header = ByteBuffer.allocate(HEADER_BYTES);
         for (int start = 0; start < HEADER_BYTES; start += HEADER_COPY_BYTES) {
-            header.putLong(MAGIC).putInt(FORMAT_VERSION).putInt(0);
+            header.putLong(MAGIC).putInt(FORMAT_VERSION).putInt(isReused ? 1 : 0);
             header.putLong(number).putLong(logOffset).putLong(salt).putInt(0);
             header.putInt(Block.checksum(header.slice(start, HEADER_COPY_BYTES - Integer.BYTES)));
         }
@@ -101,7 +106,8 @@ final class Segment {
                             + " has format " + copy.getInt(8) + ", and this version supports only format "
                             + FORMAT_VERSION);
                 }
-                Segment segment = new Segment(copy.getLong(16), copy.getLong(24), copy.getLong(32));
+                Segment segment =
+                        new Segment(copy.getLong(16), copy.getLong(24), copy.getLong(32), copy.getInt(12) == 1);
                 return segment.number == number ? segment : null;
             }
         }

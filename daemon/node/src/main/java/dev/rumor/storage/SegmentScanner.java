@@ -17,6 +17,7 @@ final class SegmentScanner {
     private final LogState state;
     private final LogIndex index;
     private long end = Segment.HEADER_BYTES;
+    private long lastBlockEnd;
     private int nextBlockIndex;
     private boolean hasSnapshot;
     private boolean hasDamage;
@@ -60,6 +61,7 @@ final class SegmentScanner {
             nextBlockIndex = block.index() + 1;
             end = block.end();
         }
+        lastBlockEnd = end;
         if (isNewest && !isGroupComplete() && !file.hasReadErrors()) {
             nextBlockIndex = groupFirstIndex;
             end = groupStart;
@@ -75,6 +77,11 @@ final class SegmentScanner {
     /// The position after the last valid block.
     long end() {
         return end;
+    }
+
+    /// Like [#end], but includes the blocks of an interrupted write.
+    long lastBlockEnd() {
+        return lastBlockEnd;
     }
 
     /// The index of the next block that is appended to the segment.

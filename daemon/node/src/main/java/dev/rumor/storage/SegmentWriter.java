@@ -57,17 +57,24 @@ final class SegmentWriter implements Closeable {
     /// Creates a segment whose first group is a snapshot of `state`. The file gets its final name only when this
     /// group is durable. If the group is incomplete later, it is damaged, not interrupted.
     static SegmentWriter create(Disk disk, Segment segment, LogState state) throws IOException {
-        return create(disk, segment, state, FileAppender.newBuffer());
+        return create(disk, segment, state, FileAppender.newBuffer(), null);
     }
 
-    private static SegmentWriter create(Disk disk, Segment segment, LogState state, ByteBuffer buffer)
+    private static SegmentWriter create(Disk disk, Segment segment, LogState state, ByteBuffer buffer, String oldFile)
             throws IOException {
         String temporaryName = segment.fileName() + TEMPORARY_SUFFIX;
         disk.delete(temporaryName);
-        SegmentWriter writer =
-                new SegmentWriter(disk, segment, disk.create(temporaryName), buffer, Segment.HEADER_BYTES, 0);
+        if (oldFile != null) {
+            try {
+                disk.rename(oldFile, temporaryName);
+            } finally {
+                disk.delete(oldFile); // exists only if the rename has failed
+            }
+        }
+        Disk.File file = oldFile == null ? disk.create(temporaryName) : disk.open(temporaryName);
+        SegmentWriter writer = new SegmentWriter(disk, segment, file, buffer, Segment.HEADER_BYTES, 0);
         try {
-            writer.file.write(segment.encodeHeader(), 0);
+            file.write(segment.encodeHeader(), 0);
             writer.writeGroup(List.of(), state.snapshot());
             disk.rename(temporaryName, segment.fileName());
             disk.sync();
@@ -100,11 +107,22 @@ final class SegmentWriter implements Closeable {
     }
 
     /// Creates the next segment and closes this one.
-    SegmentWriter createNext(long salt, LogState state) throws IOException {
-        Segment nextSegment = new Segment(segment.number + 1, syncedOffset(), salt);
-        SegmentWriter next = create(disk, nextSegment, state, output.shareBuffer());
+    ///
+    /// @param oldFile the name of a file to overwrite, or null
+    SegmentWriter createNext(long salt, LogState state, String oldFile) throws IOException {
+        removeOldBytes();
+        Segment nextSegment = new Segment(segment.number + 1, syncedOffset(), salt, oldFile != null);
+        SegmentWriter next = create(disk, nextSegment, state, output.shareBuffer(), oldFile);
         close();
         return next;
+    }
+
+    /// Shortens a reused file, so that it contains no trimmed records.
+    void removeOldBytes() throws IOException {
+        if (segment.isReused) {
+            file.truncate(position());
+            zerosEnd = 0;
+        }
     }
 
     Segment segment() {

@@ -45,7 +45,7 @@ class SegmentFormatTest {
 
     @Test
     void theFormatOfASegmentHasNotChanged() throws IOException {
-        try (SegmentWriter writer = SegmentWriter.create(disk, new Segment(1, 0, SALT), new LogState())) {
+        try (SegmentWriter writer = SegmentWriter.create(disk, new Segment(1, 0, SALT, false), new LogState())) {
             List<StateChange> entries = new ArrayList<>();
             ENTRIES.forEach(entry -> entries.add(new StateChange.EntrySaved(entry)));
             writer.writeGroup(List.of(), entries);

@@ -26,20 +26,22 @@ final class TestStore implements AutoCloseable {
     static final long SEGMENT_BYTES = 1 << 20;
     static final long WALL_MILLIS = 1_000_000;
 
+    /// Shared by all stores, because a segment needs another salt than the earlier content of its file.
+    private static final Random SALTS = new Random(1);
+
     final List<Event> events = new ArrayList<>();
     final Event.Started started;
     final DurableStore durableStore;
     private final Deque<Run> pending = new ArrayDeque<>();
     private final LinkedBlockingQueue<Runnable> eventLoop = new LinkedBlockingQueue<>();
-    private long wallMillis = WALL_MILLIS;
+    private volatile long wallMillis = WALL_MILLIS;
 
     /// The message for the user while the disk is full, otherwise empty.
     String fullReason = "";
 
     private TestStore(Disk disk, long segmentBytes, AutoCloseable lock, Duration closeTimeout) throws IOException {
-        Random salts = new Random(disk.fileNames().size());
         durableStore = new DurableStore(
-                new StoreOptions("test", disk, lock, segmentBytes, () -> wallMillis, salts::nextLong, closeTimeout),
+                new StoreOptions("test", disk, lock, segmentBytes, () -> wallMillis, SALTS::nextLong, closeTimeout),
                 this::handleEvent,
                 eventLoop::add,
                 (records, nanos) -> {});

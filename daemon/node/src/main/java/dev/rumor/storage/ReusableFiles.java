@@ -1,0 +1,80 @@
+package dev.rumor.storage;
+
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.function.LongSupplier;
+
+/// Keeps the files of trimmed segments while the log grows fast, so that new segments can overwrite them. A sync is up
+/// to twice as fast if the file system does not have to allocate space. PostgreSQL reuses the files of its log for
+/// the same reason. Only the [LogWriter] uses this class.
+final class ReusableFiles {
+    private static final String SUFFIX = ".old";
+
+    /// A busy node trims several segments at a time.
+    private static final int MAX_FILES = 4;
+
+    /// The files contain trimmed records, so they are deleted if no segment has become full for this time.
+    static final long KEEP_MILLIS = 5_000;
+
+    private final Disk disk;
+    private final LongSupplier wallMillis;
+    private final Queue<String> names = new ArrayDeque<>();
+    private boolean isEnabled;
+    private long enabledMillis;
+
+    ReusableFiles(Disk disk, LongSupplier wallMillis) {
+        this.disk = disk;
+        this.wallMillis = wallMillis;
+    }
+
+    /// Whether this is a file that was kept, which a crash can leave behind.
+    static boolean isKept(String fileName) {
+        return fileName.endsWith(SUFFIX) && Segment.number(fileName.replace(SUFFIX, "")) > 0;
+    }
+
+    /// Call this method whenever a segment is full.
+    void enable() {
+        isEnabled = true;
+        enabledMillis = wallMillis.getAsLong();
+    }
+
+    boolean isEnabled() {
+        return isEnabled;
+    }
+
+    /// Whether it is time to call [#disable]. The clock can also jump back.
+    boolean isExpired() {
+        return Math.abs(wallMillis.getAsLong() - enabledMillis) >= KEEP_MILLIS;
+    }
+
+    /// Deletes the files, and keeps no further ones.
+    void disable() throws IOException {
+        isEnabled = false;
+        while (!names.isEmpty()) {
+            disk.delete(names.remove());
+        }
+    }
+
+    /// Removes the file of a segment from the log. Call [Disk#sync] before [#take], because a crash must not
+    /// restore the old name of a file that has new content.
+    void keepOrDelete(Segment trimmed) throws IOException {
+        if (!isEnabled || names.size() == MAX_FILES || !tryKeep(trimmed.fileName())) {
+            disk.delete(trimmed.fileName());
+        }
+    }
+
+    private boolean tryKeep(String name) {
+        try {
+            disk.rename(name, name + SUFFIX);
+            return names.add(name + SUFFIX);
+        } catch (IOException e) {
+            return false; // for example, the disk has no space for the new name
+        }
+    }
+
+    /// Returns the name of a file that now belongs to the caller, or null if there is none.
+    String take() {
+        return names.poll();
+    }
+}
