@@ -34,7 +34,9 @@ public record BenchPlan(
     /// Each record begins with its id and the time when it was sent.
     public static final int MIN_PAYLOAD = 16;
 
-    private static final int MAX_WINDOW = 4_096;
+    /// With fewer small records in transit, a flood on disk measures the time of a sync and leaves the cores idle.
+    private static final int MAX_WINDOW = 16_384;
+
     private static final int MAX_WINDOW_BYTES = 4 << 20;
     private static final long MAX_OVERHEAD_BYTES = 150;
     private static final long RETAINED_ON_DISK = 256 << 20;

@@ -43,10 +43,10 @@ public final class PeersTrial implements Callable<Integer> {
     /// At the normal rate, the JVM would need minutes to compile the code for single records.
     private static final int WARM_UP_RATE = 1_000;
 
-    private static final List<Load> LOADS = List.of(
-            new Load(LoadType.FLOOD, 64, List.of(Metric.DELIVERIES, Metric.CPU_PER_DELIVERY, Metric.ALLOCATED)),
-            new Load(LoadType.FLOOD, 1024, List.of(Metric.DELIVERIES)),
-            new Load(LoadType.PACED, 64, List.of(Metric.P50, Metric.P99, Metric.CPU)));
+    private static final Load SMALL_FLOOD =
+            new Load(LoadType.FLOOD, 64, List.of(Metric.DELIVERIES, Metric.CPU_PER_DELIVERY, Metric.ALLOCATED));
+    private static final Load LARGE_FLOOD = new Load(LoadType.FLOOD, 1024, List.of(Metric.DELIVERIES));
+    private static final Load PACED = new Load(LoadType.PACED, 64, List.of(Metric.P50, Metric.P99, Metric.CPU));
 
     private record Load(LoadType type, int payload, List<Metric> metrics) {}
 
@@ -57,6 +57,7 @@ public final class PeersTrial implements Callable<Integer> {
         NETTY,
         NATS,
         RUMOR_DISK,
+        RUMOR_FULL_LOG,
         DISK
     }
 
@@ -69,6 +70,9 @@ public final class PeersTrial implements Callable<Integer> {
             paramLabel = "NAME",
             description = "Any of ${COMPLETION-CANDIDATES} (all).")
     private List<Peer> peers = List.of(Peer.values());
+
+    @Option(names = "--load", split = ",", paramLabel = "NAME", description = "FLOOD, PACED, or both (both).")
+    private List<LoadType> loadTypes = List.of(LoadType.FLOOD, LoadType.PACED);
 
     @Option(names = "--rounds", paramLabel = "N", description = "Number of measured rounds (${DEFAULT-VALUE}).")
     private int rounds = 5;
@@ -95,27 +99,38 @@ public final class PeersTrial implements Callable<Integer> {
                     spec.commandLine(),
                     natsServer + " not found; install the package nats-server, or use --nats-server");
         }
+        if (!List.of(LoadType.FLOOD, LoadType.PACED).containsAll(loadTypes)) {
+            throw new ParameterException(spec.commandLine(), "--load must be FLOOD or PACED, not " + loadTypes);
+        }
         PrintWriter out = spec.commandLine().getOut();
         out.println(MachineDescription.of(Path.of(System.getProperty("java.io.tmpdir"))));
         out.printf(
                 "%d rounds after the warm-up; floods of %d s; median, and all rounds in brackets%n", rounds, seconds);
         for (int nodes : sizes) {
             rows.clear();
-            for (int round = nodes == sizes.getFirst() ? 1 - WARM_UP_ROUNDS : 0; round <= rounds; round++) {
-                spec.commandLine()
-                        .getErr()
-                        .printf("%d members: %s%n", nodes, round > 0 ? "round " + round + " of " + rounds : "warm-up");
-                for (Peer peer : shuffledPeers(round)) {
-                    if (peer != Peer.DISK) {
-                        measure(peer, nodes, round <= 0);
-                    } else if (round > 0) {
-                        measureDisk(nodes);
-                    }
-                }
+            // The paced load has its own rounds, because the JVM compiles the code again after a flood.
+            for (LoadType type : loadTypes) {
+                measureRounds(nodes, type == LoadType.FLOOD ? List.of(SMALL_FLOOD, LARGE_FLOOD) : List.of(PACED));
             }
             print(nodes, out);
         }
         return 0;
+    }
+
+    private void measureRounds(int nodes, List<Load> loads) throws IOException, InterruptedException {
+        for (int round = nodes == sizes.getFirst() ? 1 - WARM_UP_ROUNDS : 0; round <= rounds; round++) {
+            String step = round > 0 ? "round " + round + " of " + rounds : "warm-up";
+            spec.commandLine()
+                    .getErr()
+                    .printf("%d members, %s: %s%n", nodes, loads.getFirst().type.key(), step);
+            for (Peer peer : shuffledPeers(round)) {
+                if (peer == Peer.DISK && round > 0) {
+                    measureDisk(nodes, loads);
+                } else if (peer != Peer.DISK && !(peer == Peer.RUMOR_FULL_LOG && loads.contains(PACED))) {
+                    measure(peer, nodes, loads, round <= 0);
+                }
+            }
+        }
     }
 
     /// A measurement can disturb the next one, for example while the system deletes its files.
@@ -125,11 +140,15 @@ public final class PeersTrial implements Callable<Integer> {
         return shuffled;
     }
 
-    private void measure(Peer peer, int nodes, boolean isWarmUp) throws IOException, InterruptedException {
+    private void measure(Peer peer, int nodes, List<Load> loads, boolean isWarmUp)
+            throws IOException, InterruptedException {
         System.gc();
         DeliveryChecker deliveries = new DeliveryChecker(nodes);
-        try (BenchCluster cluster = start(peer, plan(peer, nodes, LOADS.getFirst(), isWarmUp), deliveries)) {
-            for (Load load : LOADS) {
+        try (BenchCluster cluster = start(peer, plan(peer, nodes, loads.getFirst(), isWarmUp), deliveries)) {
+            if (peer == Peer.RUMOR_FULL_LOG) {
+                fillLogs(plan(peer, nodes, LARGE_FLOOD, false), cluster, deliveries);
+            }
+            for (Load load : loads) {
                 Map<Metric, Double> figures =
                         new Measurement(plan(peer, nodes, load, isWarmUp), cluster, deliveries).run(load.type);
                 if (!isWarmUp) {
@@ -139,8 +158,16 @@ public final class PeersTrial implements Callable<Integer> {
         }
     }
 
-    private void measureDisk(int nodes) throws IOException, InterruptedException {
-        for (Load load : LOADS) {
+    /// Floods the cluster until its nodes trim old records, as they do in any long flood.
+    private static void fillLogs(BenchPlan plan, BenchCluster cluster, DeliveryChecker deliveries)
+            throws IOException, InterruptedException {
+        while (cluster.sentBytes() / (plan.nodes() - 1) < plan.retainBytes()) {
+            new Measurement(plan, cluster, deliveries).run(LoadType.FLOOD);
+        }
+    }
+
+    private void measureDisk(int nodes, List<Load> loads) throws IOException, InterruptedException {
+        for (Load load : loads) {
             BareDisk.measure(plan(Peer.DISK, nodes, load, false))
                     .forEach((metric, figure) -> add(Peer.DISK, load, metric, figure));
         }
@@ -156,7 +183,7 @@ public final class PeersTrial implements Callable<Integer> {
                 duration,
                 rounds,
                 List.of(load.type),
-                peer == Peer.RUMOR_DISK,
+                peer == Peer.RUMOR_DISK || peer == Peer.RUMOR_FULL_LOG,
                 false,
                 false,
                 0);
@@ -165,7 +192,7 @@ public final class PeersTrial implements Callable<Integer> {
     private BenchCluster start(Peer peer, BenchPlan plan, DeliveryChecker deliveries)
             throws IOException, InterruptedException {
         return switch (peer) {
-            case RUMOR, RUMOR_DISK -> RumorCluster.start(plan, deliveries);
+            case RUMOR, RUMOR_DISK, RUMOR_FULL_LOG -> RumorCluster.start(plan, deliveries);
             case RUMOR_COPY -> RumorCluster.startCopying(plan, deliveries);
             case DISK -> throw new IllegalArgumentException("the disk is not a cluster");
             case NETTY -> NettyCluster.start(plan, deliveries);
