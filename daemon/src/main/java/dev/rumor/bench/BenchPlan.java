@@ -34,7 +34,7 @@ public record BenchPlan(
     /// Each record begins with its id and the time when it was sent.
     public static final int MIN_PAYLOAD = 16;
 
-    /// With fewer small records in transit, a flood on disk measures the time of a sync and leaves the cores idle.
+    /// A smaller window limits a flood on disk to the speed of the syncs.
     private static final int MAX_WINDOW = 16_384;
 
     private static final int MAX_WINDOW_BYTES = 4 << 20;

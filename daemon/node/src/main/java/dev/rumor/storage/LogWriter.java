@@ -411,7 +411,7 @@ final class LogWriter {
 
     private void rollSegment() throws IOException {
         try {
-            segmentWriter = segmentWriter.createNext(options.saltSource().getAsLong(), state, reusableFiles.take());
+            segmentWriter = segmentWriter.createNext(options.saltSource().getAsLong(), state, reusableFiles);
             syncedOffsetWritten = true;
         } catch (Disk.SyncFailedException e) {
             throw e;

@@ -14,6 +14,9 @@ final class ReusableFiles {
     /// A busy node trims several segments at a time.
     private static final int MAX_FILES = 4;
 
+    /// On a fuller disk, the node may need the space for other files.
+    private static final long MIN_FREE_BYTES = 1 << 30;
+
     /// The files contain trimmed records, so they are deleted if no segment has become full for this time.
     static final long KEEP_MILLIS = 5_000;
 
@@ -28,7 +31,7 @@ final class ReusableFiles {
         this.wallMillis = wallMillis;
     }
 
-    /// Whether this is a file that was kept, which a crash can leave behind.
+    /// Whether this is the file of a trimmed segment. A crash can leave such files behind.
     static boolean isKept(String fileName) {
         return fileName.endsWith(SUFFIX) && Segment.number(fileName.replace(SUFFIX, "")) > 0;
     }
@@ -43,12 +46,12 @@ final class ReusableFiles {
         return isEnabled;
     }
 
-    /// Whether it is time to call [#disable]. The clock can also jump back.
+    /// Whether it is time to call [#disable]. A jump of the clock in either direction also counts.
     boolean isExpired() {
         return Math.abs(wallMillis.getAsLong() - enabledMillis) >= KEEP_MILLIS;
     }
 
-    /// Deletes the files, and keeps no further ones.
+    /// Deletes the files, and stops keeping files.
     void disable() throws IOException {
         isEnabled = false;
         while (!names.isEmpty()) {
@@ -56,10 +59,11 @@ final class ReusableFiles {
         }
     }
 
-    /// Removes the file of a segment from the log. Call [Disk#sync] before [#take], because a crash must not
+    /// Removes the file of a segment from the log. Call [Disk#sync] before [#takeAs], because a crash must not
     /// restore the old name of a file that has new content.
     void keepOrDelete(Segment trimmed) throws IOException {
-        if (!isEnabled || names.size() == MAX_FILES || !tryKeep(trimmed.fileName())) {
+        boolean isWanted = isEnabled && names.size() < MAX_FILES && disk.hasSpace(MIN_FREE_BYTES);
+        if (!isWanted || !tryKeep(trimmed.fileName())) {
             disk.delete(trimmed.fileName());
         }
     }
@@ -73,8 +77,13 @@ final class ReusableFiles {
         }
     }
 
-    /// Returns the name of a file that now belongs to the caller, or null if there is none.
-    String take() {
-        return names.poll();
+    /// Gives this name to one of the files, which then belongs to the caller. Returns false if there is none.
+    boolean takeAs(String name) throws IOException {
+        if (names.isEmpty()) {
+            return false;
+        }
+        disk.rename(names.peek(), name);
+        names.remove();
+        return true;
     }
 }

@@ -33,7 +33,7 @@ final class Segment {
     final long logOffset;
     final long salt;
 
-    /// Whether the bytes of an older segment can follow the last group, see [ReusableFiles]. They have another salt.
+    /// Whether the bytes of an older segment can follow the last group, see [ReusableFiles]. Their salt differs.
     final boolean isReused;
 
     private long cost;

@@ -57,21 +57,16 @@ final class SegmentWriter implements Closeable {
     /// Creates a segment whose first group is a snapshot of `state`. The file gets its final name only when this
     /// group is durable. If the group is incomplete later, it is damaged, not interrupted.
     static SegmentWriter create(Disk disk, Segment segment, LogState state) throws IOException {
-        return create(disk, segment, state, FileAppender.newBuffer(), null);
+        return create(disk, segment, state, FileAppender.newBuffer());
     }
 
-    private static SegmentWriter create(Disk disk, Segment segment, LogState state, ByteBuffer buffer, String oldFile)
+    private static SegmentWriter create(Disk disk, Segment segment, LogState state, ByteBuffer buffer)
             throws IOException {
-        String temporaryName = segment.fileName() + TEMPORARY_SUFFIX;
-        disk.delete(temporaryName);
-        if (oldFile != null) {
-            try {
-                disk.rename(oldFile, temporaryName);
-            } finally {
-                disk.delete(oldFile); // exists only if the rename has failed
-            }
+        String temporaryName = temporaryName(segment.number);
+        if (!segment.isReused) {
+            disk.delete(temporaryName);
         }
-        Disk.File file = oldFile == null ? disk.create(temporaryName) : disk.open(temporaryName);
+        Disk.File file = segment.isReused ? disk.open(temporaryName) : disk.create(temporaryName);
         SegmentWriter writer = new SegmentWriter(disk, segment, file, buffer, Segment.HEADER_BYTES, 0);
         try {
             file.write(segment.encodeHeader(), 0);
@@ -101,18 +96,21 @@ final class SegmentWriter implements Closeable {
         return writer;
     }
 
+    private static String temporaryName(long number) {
+        return Segment.fileName(number) + TEMPORARY_SUFFIX;
+    }
+
     /// Whether this is an unfinished segment, which a crash can leave behind.
     static boolean isTemporary(String fileName) {
         return fileName.endsWith(TEMPORARY_SUFFIX) && Segment.number(fileName.replace(TEMPORARY_SUFFIX, "")) > 0;
     }
 
     /// Creates the next segment and closes this one.
-    ///
-    /// @param oldFile the name of a file to overwrite, or null
-    SegmentWriter createNext(long salt, LogState state, String oldFile) throws IOException {
+    SegmentWriter createNext(long salt, LogState state, ReusableFiles files) throws IOException {
         removeOldBytes();
-        Segment nextSegment = new Segment(segment.number + 1, syncedOffset(), salt, oldFile != null);
-        SegmentWriter next = create(disk, nextSegment, state, output.shareBuffer(), oldFile);
+        long number = segment.number + 1;
+        Segment nextSegment = new Segment(number, syncedOffset(), salt, files.takeAs(temporaryName(number)));
+        SegmentWriter next = create(disk, nextSegment, state, output.shareBuffer());
         close();
         return next;
     }
@@ -121,6 +119,7 @@ final class SegmentWriter implements Closeable {
     void removeOldBytes() throws IOException {
         if (segment.isReused) {
             file.truncate(position());
+            file.sync();
             zerosEnd = 0;
         }
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.rumor.protocol.Effect.Removable;
+import dev.rumor.protocol.Event;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -84,37 +85,52 @@ class ReusableFilesTest {
     @Test
     void aPowerFailureAtAnyStepLosesNoAcknowledgedRecord() throws IOException {
         for (int seed = 0; seed < 200; seed++) {
-            ReusableFilesTest fresh = new ReusableFilesTest();
-            long acknowledged = fresh.writeUntilTheDiskFails(seed);
-            fresh.disk.clearFaults();
-            fresh.disk.crash(new Random(seed));
-            try (TestStore reopened = TestStore.open(fresh.disk, SEGMENT_BYTES)) {
+            FaultyDisk failing = new FaultyDisk();
+            int acknowledged = trimAndWriteUntilFailure(failing, seed % 2 == 0, seed / 2 % 20);
+            failing.clearFaults();
+            failing.crash(new Random(seed));
+            try (TestStore reopened = TestStore.open(failing, SEGMENT_BYTES)) {
                 assertThat(reopened.started.origin()).as("seed " + seed).contains(A);
                 assertThat(reopened.damaged(A)).as("seed " + seed).isEmpty();
-                assertThat(reopened.readable(A)).isIn("9.." + acknowledged, "9.." + (acknowledged + 1));
+                String readable = reopened.readable(A);
+                if (acknowledged > 11 || !readable.equals("1..11")) {
+                    assertThat(readable).isIn("9.." + acknowledged, "9.." + (acknowledged + 1));
+                    assertThat(failing.fileNames())
+                            .as("seed " + seed)
+                            .doesNotContain(Segment.fileName(1), Segment.fileName(2))
+                            .noneMatch(name -> name.contains(".seg."));
+                }
             }
         }
     }
 
+    /// @param steps the number of writes or syncs that succeed
     /// @return the last acknowledged run
-    private long writeUntilTheDiskFails(int seed) throws IOException {
-        try (TestStore store = openWithReusedFile()) {
-            if (seed % 2 == 0) {
-                disk.failAfterWrites(seed / 2 % 10);
+    private static int trimAndWriteUntilFailure(FaultyDisk failing, boolean failsWrite, int steps) throws IOException {
+        try (TestStore store = TestStore.open(failing, SEGMENT_BYTES)) {
+            store.openOrigin(A);
+            append(store, 1, 11);
+            if (failsWrite) {
+                failing.failAfterWrites(steps);
             } else {
-                disk.failAfterSyncs(seed / 2 % 10);
+                failing.failAfterSyncs(steps);
             }
-            int next = 13;
-            while (!store.hasFailed()) {
-                next++;
+            store.durableStore.trim(List.of(new Removable(A, 8)), 0, 0);
+            store.await(() -> store.hasFailed() || store.events.getLast() instanceof Event.Trimmed);
+            for (int next = 12; !store.hasFailed(); next++) {
                 append(store, next, next);
             }
-            return next - 1;
+            return store.events.stream()
+                    .mapToInt(event -> event instanceof Event.Stored stored
+                            ? (int) stored.upTo().number()
+                            : 0)
+                    .max()
+                    .orElseThrow();
         }
     }
 
     @Test
-    void aFullSegmentEndsWithItsOwnRecords() throws IOException {
+    void aFinishedSegmentContainsNoTrimmedRecords() throws IOException {
         try (TestStore store = openWithReusedFile()) {
             store.trim(Long.MAX_VALUE, 1); // starts a segment, because the records are old
             assertThat(filesWithRun(disk, 4)).isEmpty();
@@ -143,11 +159,23 @@ class ReusableFilesTest {
     }
 
     @Test
-    void aFullDiskGetsTheSpaceOfTheFiles() throws IOException {
+    void keptFilesAreDeletedWhenTheDiskIsFull() throws IOException {
         try (TestStore store = openWithReusedFile()) {
             disk.setFreeSpace(0);
             append(store, 14, 14);
             await().until(() -> !hasTrimmedRecords(disk));
+            store.await(() -> store.durableStore.backlogBytes() == 0);
+            assertThat(store.readable(A)).isEqualTo("9..14");
+        }
+    }
+
+    @Test
+    void noFilesAreKeptOnAnAlmostFullDisk() throws IOException {
+        disk.setFreeSpace(100 << 20);
+        try (TestStore store = TestStore.open(disk, SEGMENT_BYTES)) {
+            append(store, 1, 11);
+            store.trim(0, 0, new Removable(A, 8));
+            assertThat(hasTrimmedRecords(disk)).isFalse();
         }
     }
 }

@@ -26,7 +26,7 @@ final class TestStore implements AutoCloseable {
     static final long SEGMENT_BYTES = 1 << 20;
     static final long WALL_MILLIS = 1_000_000;
 
-    /// Shared by all stores, because a segment needs another salt than the earlier content of its file.
+    /// Shared by all stores, because the salts of a segment and of the old content of its file must differ.
     private static final Random SALTS = new Random(1);
 
     final List<Event> events = new ArrayList<>();
