@@ -5,8 +5,8 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.function.LongSupplier;
 
-/// Keeps the files of trimmed segments while the log grows fast, so that new segments can overwrite them. A sync is up
-/// to twice as fast if the file system does not have to allocate space. PostgreSQL reuses the files of its log for
+/// Keeps the files of trimmed segments while the log grows fast, so that new segments can overwrite them. A sync is
+/// faster if the file system does not have to allocate space. PostgreSQL reuses the files of its log for
 /// the same reason. Only the [LogWriter] uses this class.
 final class ReusableFiles {
     private static final String SUFFIX = ".old";
@@ -14,7 +14,7 @@ final class ReusableFiles {
     /// A busy node trims several segments at a time.
     private static final int MAX_FILES = 4;
 
-    /// On a fuller disk, the node may need the space for other files.
+    /// With less free space, no files are kept, because the node may need the space.
     private static final long MIN_FREE_BYTES = 1 << 30;
 
     /// The files contain trimmed records, so they are deleted if no segment has become full for this time.
@@ -33,7 +33,7 @@ final class ReusableFiles {
 
     /// Whether this is the file of a trimmed segment. A crash can leave such files behind.
     static boolean isKept(String fileName) {
-        return fileName.endsWith(SUFFIX) && Segment.number(fileName.replace(SUFFIX, "")) > 0;
+        return Segment.isNameWithSuffix(fileName, SUFFIX);
     }
 
     /// Call this method whenever a segment is full.
@@ -46,12 +46,12 @@ final class ReusableFiles {
         return isEnabled;
     }
 
-    /// Whether it is time to call [#disable]. A jump of the clock in either direction also counts.
+    /// Whether the clock has moved by [#KEEP_MILLIS] since the last [#enable], forwards or backwards.
     boolean isExpired() {
         return Math.abs(wallMillis.getAsLong() - enabledMillis) >= KEEP_MILLIS;
     }
 
-    /// Deletes the files, and stops keeping files.
+    /// Deletes the kept files. Until the next [#enable], trimmed segments are deleted at once.
     void disable() throws IOException {
         isEnabled = false;
         while (!names.isEmpty()) {
@@ -77,7 +77,7 @@ final class ReusableFiles {
         }
     }
 
-    /// Gives this name to one of the files, which then belongs to the caller. Returns false if there is none.
+    /// Renames the oldest kept file, so that a new segment can overwrite it. Returns false if no file is kept.
     boolean takeAs(String name) throws IOException {
         if (names.isEmpty()) {
             return false;

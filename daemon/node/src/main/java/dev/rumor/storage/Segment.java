@@ -80,6 +80,11 @@ final class Segment {
         }
     }
 
+    /// Whether this file name consists of the name of a segment and this suffix.
+    static boolean isNameWithSuffix(String fileName, String suffix) {
+        return fileName.endsWith(suffix) && number(fileName.replace(suffix, "")) > 0;
+    }
+
     ByteBuffer encodeHeader() {
         ByteBuffer header = ByteBuffer.allocate(HEADER_BYTES);
         for (int start = 0; start < HEADER_BYTES; start += HEADER_COPY_BYTES) {

@@ -102,7 +102,7 @@ final class SegmentWriter implements Closeable {
 
     /// Whether this is an unfinished segment, which a crash can leave behind.
     static boolean isTemporary(String fileName) {
-        return fileName.endsWith(TEMPORARY_SUFFIX) && Segment.number(fileName.replace(TEMPORARY_SUFFIX, "")) > 0;
+        return Segment.isNameWithSuffix(fileName, TEMPORARY_SUFFIX);
     }
 
     /// Creates the next segment and closes this one.

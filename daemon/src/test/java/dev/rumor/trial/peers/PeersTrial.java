@@ -124,10 +124,13 @@ public final class PeersTrial implements Callable<Integer> {
                     .getErr()
                     .printf("%d members, %s: %s%n", nodes, loads.getFirst().type.key(), step);
             for (Peer peer : shuffledPeers(round)) {
-                if (peer == Peer.DISK && round > 0) {
-                    measureDisk(nodes, loads);
-                } else if (peer != Peer.DISK && !(peer == Peer.RUMOR_FULL_LOG && loads.contains(PACED))) {
+                if (peer == Peer.RUMOR_FULL_LOG && loads.contains(PACED)) {
+                    continue; // only a flood reuses the files of the log
+                }
+                if (peer != Peer.DISK) {
                     measure(peer, nodes, loads, round <= 0);
+                } else if (round > 0) {
+                    measureDisk(nodes, loads);
                 }
             }
         }
