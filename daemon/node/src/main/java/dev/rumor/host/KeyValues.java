@@ -107,6 +107,7 @@ public final class KeyValues {
     private final CursorCodec cursorCodec;
     private final Replica replica;
     private final StateSaver saver;
+    private final Future<?> saveChecks;
 
     /// In the order of their timestamps.
     private final ArrayDeque<Write> unwritten = new ArrayDeque<>();
@@ -141,7 +142,8 @@ public final class KeyValues {
         Snapshot saved = store.savedState();
         StateMap map = saved == null ? new StateMap() : new StateMap(saved);
         this.replica = new Replica(new ReplicaHost(), map, options.limits(), options.hideAfter());
-        this.saver = new StateSaver(store, map);
+        this.saver = new StateSaver(store::saveState, logs, map, node::nanos);
+        this.saveChecks = PeriodicChecks.start(loop, saver::saveIfLogIsIncomplete);
     }
 
     public StateMap map() {
@@ -166,6 +168,9 @@ public final class KeyValues {
         isPerforming = false;
         if (isForReplica) {
             update();
+        }
+        if (effect instanceof Effect.ReceiveState && closeReason.isEmpty()) {
+            saver.saveIfLogIsIncomplete();
         }
     }
 
@@ -517,6 +522,7 @@ public final class KeyValues {
     /// Fails all requests that wait for the map.
     public void close(String reason) {
         closeReason = reason;
+        saveChecks.cancel(false);
         if (timer != null) {
             timer.cancel(false);
         }

@@ -62,6 +62,20 @@ final class ReadableLogs {
         return log == null ? number : log.availableAfter(number);
     }
 
+    /// Whether all records that follow `after`, up to and including `upTo`, are in the log.
+    boolean contains(Origin origin, long after, long upTo) {
+        if (upTo <= after) {
+            return true;
+        }
+        ReadableLog log = logs.get(origin);
+        return log != null
+                && log.begin <= after
+                && log.last >= upTo
+                && log.skipped.stream()
+                        .noneMatch(gap ->
+                                gap.upTo().number() > after && gap.after().number() < upTo);
+    }
+
     /// The number of the last record of each log.
     Map<Origin, Long> newest() {
         Map<Origin, Long> numbers = new TreeMap<>();

@@ -4,25 +4,43 @@ import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.state.LoggedRecord;
+import dev.rumor.state.Snapshot;
 import dev.rumor.state.StateMap;
-import dev.rumor.storage.Store;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /// Saves the map of keys and values, so that the node has them after a restart.
 ///
-/// At the start, the node loads the saved map and applies the later records of the log. The map is therefore saved
-/// before the log removes records that have changed it, and when many records have changed it. It is not saved for
-/// each small part of the log: a large map would be written again and again.
+/// At the start, the node loads the saved map and applies the later records of the log. If one of them is missing,
+/// the node cannot know whether it has changed a key, and has to wait for another member. The map is therefore saved
+/// before the log removes records, and after the node has copied values from another member. It is also saved when
+/// many records have changed it. It is not saved for each small part of the log: a large map would be written again
+/// and again.
 final class StateSaver {
 
     /// The map is saved when the records that have changed it have this size, or an eighth of the size of the map.
     private static final long MIN_CHANGED_BYTES = 8 << 20;
 
-    private final Store store;
+    /// After a save, those that can wait are postponed by this multiple of its duration.
+    private static final int PAUSE_FACTOR = 20;
+
+    private static final long PAUSE_AFTER_FAILURE_NANOS = Duration.ofMinutes(1).toNanos();
+
+    private final BiConsumer<Snapshot, Consumer<Boolean>> writer;
+    private final ReadableLogs logs;
     private final StateMap map;
+    private final LongSupplier nanos;
+
+    /// For each log, the last record that the saved map contains.
+    private Map<Origin, Long> saved;
+
+    private boolean isSaving;
+    private long pausedUntil;
 
     /// For each log, the first record that has changed the map since the last save began.
     private Map<Origin, Long> unsaved = new TreeMap<>();
@@ -39,9 +57,15 @@ final class StateSaver {
     /// The size of those that have changed the map.
     private long changedBytes;
 
-    StateSaver(Store store, StateMap map) {
-        this.store = store;
+    /// @param writer see [Store#saveState]
+    /// @param map the saved map, without any later records
+    StateSaver(BiConsumer<Snapshot, Consumer<Boolean>> writer, ReadableLogs logs, StateMap map, LongSupplier nanos) {
+        this.writer = writer;
+        this.logs = logs;
         this.map = map;
+        this.nanos = nanos;
+        this.saved = map.versionVector();
+        this.pausedUntil = nanos.getAsLong();
     }
 
     /// The map has applied these records of the run.
@@ -50,10 +74,26 @@ final class StateSaver {
         if (!records.isEmpty()) {
             unsaved.merge(run.origin(), records.getFirst().number(), Math::min);
             changedBytes += run.cost();
-            if (changedBytes > Math.max(MIN_CHANGED_BYTES, map.cost() / 8) && saving.isEmpty()) {
+            if (changedBytes > Math.max(MIN_CHANGED_BYTES, map.cost() / 8) && !isSaving) {
                 save();
             }
         }
+    }
+
+    /// Saves the map if it contains changes that the node could not read from its log after a restart.
+    void saveIfLogIsIncomplete() {
+        if (!isSaving && !isPaused() && !isRestorable()) {
+            save();
+        }
+    }
+
+    private boolean isPaused() {
+        return nanos.getAsLong() < pausedUntil;
+    }
+
+    private boolean isRestorable() {
+        return map.versionVector().entrySet().stream()
+                .allMatch(each -> logs.contains(each.getKey(), saved.getOrDefault(each.getKey(), 0L), each.getValue()));
     }
 
     /// Removes old records from the log, but only those whose changes are saved. If a save is in progress, this
@@ -61,21 +101,26 @@ final class StateSaver {
     ///
     /// @param performer performs the effect
     void trim(Effect.Trim trim, Consumer<Effect.Trim> performer) {
-        boolean isDue = trim.maxAgeMillis() > 0 || unsavedBytes > trim.maxBytes() / 4;
-        if (isDue && !unsaved.isEmpty() && saving.isEmpty()) {
+        if (!isSaving && isDueBefore(trim)) {
             save();
         }
-        if (saving.isEmpty()) {
-            perform(trim, performer);
-        } else {
+        if (isSaving) {
             afterSave = () -> perform(trim, performer);
+        } else {
+            perform(trim, performer);
         }
     }
 
+    private boolean isDueBefore(Effect.Trim trim) {
+        boolean hasNewRecords = !unsaved.isEmpty() || unsavedBytes > 0 && !isPaused();
+        return unsavedBytes > trim.maxBytes() / 4 || trim.maxAgeMillis() > 0 && hasNewRecords;
+    }
+
+    /// Broadcasts are removed even if the map could not be saved, because the disk may be full.
     private void perform(Effect.Trim trim, Consumer<Effect.Trim> performer) {
-        List<Effect.Removable> saved =
+        List<Effect.Removable> removable =
                 trim.removable().stream().map(this::limit).toList();
-        performer.accept(new Effect.Trim(saved, trim.maxBytes(), trim.maxAgeMillis()));
+        performer.accept(new Effect.Trim(removable, trim.maxBytes(), trim.maxAgeMillis()));
     }
 
     private Effect.Removable limit(Effect.Removable removable) {
@@ -86,15 +131,23 @@ final class StateSaver {
     }
 
     private void save() {
+        isSaving = true;
         saving = unsaved;
         unsaved = new TreeMap<>();
         unsavedBytes = 0;
         changedBytes = 0;
-        store.saveState(map.snapshot(), isSaved -> {
-            if (!isSaved) {
+        Map<Origin, Long> applied = map.versionVector();
+        long start = nanos.getAsLong();
+        writer.accept(map.snapshot(), isSaved -> {
+            long now = nanos.getAsLong();
+            pausedUntil = now + (isSaved ? PAUSE_FACTOR * (now - start) : PAUSE_AFTER_FAILURE_NANOS);
+            if (isSaved) {
+                saved = applied;
+            } else if (!saving.isEmpty()) {
                 saving.forEach((origin, number) -> unsaved.merge(origin, number, Math::min));
                 unsavedBytes = Long.MAX_VALUE / 2; // tries again at the next opportunity
             }
+            isSaving = false;
             saving = new TreeMap<>();
             Runnable next = afterSave;
             afterSave = () -> {};

@@ -13,6 +13,7 @@ import dev.rumor.client.RecordId;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.Wait;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -139,6 +140,45 @@ class KeysTest {
         assertThat(get(second, "old")).isEqualTo("value");
         set(second, "old", "changed");
         await().until(() -> get(first, "old").equals("changed"));
+    }
+
+    private Rumor startDurable(String name, String seeds) throws IOException {
+        String files = directory.resolve(name).toString();
+        return nodes.start(name, with(SMALL_LOG, Map.of("ephemeral", "false", "data-dir", files, "seeds", seeds)))
+                .ready()
+                .join();
+    }
+
+    private static void awaitActiveMembers(Rumor node, int count) {
+        await().until(() -> node.host().state().join().status().members().stream()
+                        .filter(each -> each.member().isActive())
+                        .count()
+                == count);
+    }
+
+    @Test
+    void aNewMemberHasTheCopiedValuesAfterARestartWithoutItsCluster() throws IOException {
+        try (Rumor first = startDurable("n1", "")) {
+            set(first, "old", "value");
+            fillLog(first);
+            try (Rumor second = startDurable("n2", TestNodes.address(first))) {
+                awaitActiveMembers(second, 2);
+                await().until(() -> Files.exists(directory.resolve("n2/state")));
+            }
+        }
+        assertThat(get(startDurable("n2", ""), "old")).isEqualTo("value");
+    }
+
+    @Test
+    void aValueThatFollowsTrimmedBroadcastsRemainsAfterARestartWithoutTheCluster() throws IOException {
+        try (Rumor first = startDurable("n1", "");
+                Rumor _ = startDurable("n2", TestNodes.address(first))) {
+            awaitActiveMembers(first, 2);
+            first.broadcast("", new byte[1]).join();
+            fillLog(first);
+            set(first, "new", "value");
+        }
+        assertThat(get(startDurable("n1", ""), "new")).isEqualTo("value");
     }
 
     // --- watching
