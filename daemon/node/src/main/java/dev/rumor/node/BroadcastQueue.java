@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 
 /// Combines the records that the application broadcasts during one iteration of the event loop, so that they share a
 /// request, a run and a packet. The first record does not wait. All methods can be called on any thread.
@@ -63,8 +62,7 @@ final class BroadcastQueue {
         open = open == batch ? null : open;
         if (!isBusy && !host.loop().isShutdown()) {
             isBusy = true;
-            // The event loop reads from its sockets before it runs a scheduled task.
-            host.loop().schedule(this::resume, 0, TimeUnit.NANOSECONDS);
+            host.runAfterNextRead(this::resume);
         }
         return new Run.Draft(batch.records);
     }
@@ -94,12 +92,13 @@ final class BroadcastQueue {
             return id;
         }
 
-        /// The event loop first sends the records, because waking another thread takes time.
+        /// Waking another thread takes time. The event loop therefore first sends the records, and receives them for
+        /// the other nodes on this loop. The subscribers of these nodes then share a thread with the futures.
         @Override
         public void succeeded(Acknowledgement result) {
-            Callbacks.of(host.loop())
-                    .execute(() ->
-                            Callbacks.runAll(futures.size(), k -> futures.get(k).complete(result.id(k))));
+            Runnable complete =
+                    () -> Callbacks.runAll(futures.size(), k -> futures.get(k).complete(result.id(k)));
+            Callbacks.of(host.loop()).execute(complete, host::runAfterNextRead);
         }
 
         @Override

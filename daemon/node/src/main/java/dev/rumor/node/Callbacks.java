@@ -65,10 +65,15 @@ final class Callbacks implements Executor {
 
     @Override
     public void execute(Runnable task) {
+        execute(task, loop);
+    }
+
+    /// @param later runs the start of the thread on the event loop, unless a start is already scheduled
+    void execute(Runnable task, Executor later) {
         tasks.add(task);
         if (!isStartScheduled) {
             isStartScheduled = true;
-            loop.execute(() -> {
+            later.execute(() -> {
                 isStartScheduled = false;
                 startSpareThread();
             });

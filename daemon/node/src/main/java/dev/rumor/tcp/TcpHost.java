@@ -414,6 +414,13 @@ public final class TcpHost {
         return result;
     }
 
+    /// Runs a task after the event loop has read from its sockets again, or when the loop ends. Call this method on
+    /// the event loop.
+    public void runAfterNextRead(Runnable task) {
+        // The loop cancels its scheduled tasks when it ends, but still calls their listeners.
+        loop.schedule(() -> {}, 0, TimeUnit.NANOSECONDS).addListener(done -> task.run());
+    }
+
     // --- events and effects
 
     /// Passes one event to the node and performs its effects in their order. Runs on the event loop.
