@@ -189,9 +189,12 @@ public final class KeyValues {
 
     /// Lets the store remove old records, but not those whose changes would be lost at a restart.
     public void trim(Effect.Trim trim) {
-        saver.trim(
-                replica.limit(trim),
-                limited -> store.trim(limited.removable(), limited.maxBytes(), limited.maxAgeMillis()));
+        saver.trim(replica.limit(trim), limited -> {
+            // Closing the store cancels the save for which this trim has waited.
+            if (closeReason.isEmpty()) {
+                store.trim(limited.removable(), limited.maxBytes(), limited.maxAgeMillis());
+            }
+        });
     }
 
     /// The connection of the replica to this node.

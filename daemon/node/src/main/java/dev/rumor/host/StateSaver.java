@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
 
 /// Saves the map of keys and values, so that the node has them after a restart.
 ///
@@ -26,7 +27,7 @@ final class StateSaver {
     /// The map is saved when the records that have changed it have this size, or an eighth of the size of the map.
     private static final long MIN_CHANGED_BYTES = 8 << 20;
 
-    /// After a save, those that can wait are postponed by this multiple of its duration.
+    /// Saves that are not urgent wait for this multiple of the duration of the last save.
     private static final int PAUSE_FACTOR = 20;
 
     private static final long PAUSE_AFTER_FAILURE_NANOS = Duration.ofMinutes(1).toNanos();
@@ -45,16 +46,19 @@ final class StateSaver {
     /// For each log, the first record that has changed the map since the last save began.
     private Map<Origin, Long> unsaved = new TreeMap<>();
 
-    /// The same for the records that the current save contains; empty if there is no current save.
+    /// The same for the records that the current save contains.
     private Map<Origin, Long> saving = new TreeMap<>();
 
     /// A request that waits for the current save.
     private Runnable afterSave = () -> {};
 
+    /// The size of the records between the last save and the current one.
+    private long savingBytes;
+
     /// The size of all records since the last save began.
     private long unsavedBytes;
 
-    /// The size of those that have changed the map.
+    /// The size of the records since then that have changed the map.
     private long changedBytes;
 
     /// @param writer see [Store#saveState]
@@ -97,17 +101,19 @@ final class StateSaver {
     }
 
     /// Removes old records from the log, but only those whose changes are saved. If a save is in progress, this
-    /// waits until it is complete.
+    /// waits until it is complete, unless the previous save covers the oldest records.
     ///
     /// @param performer performs the effect
     void trim(Effect.Trim trim, Consumer<Effect.Trim> performer) {
         if (!isSaving && isDueBefore(trim)) {
             save();
         }
-        if (isSaving) {
-            afterSave = () -> perform(trim, performer);
+        if (!isSaving) {
+            perform(trim, this::lastBeforeUnsavedChange, performer);
+        } else if (savingBytes > trim.maxBytes() / 4 && savingBytes + unsavedBytes < trim.maxBytes()) {
+            perform(trim, this::lastSavedRecord, performer);
         } else {
-            perform(trim, performer);
+            afterSave = () -> perform(trim, this::lastBeforeUnsavedChange, performer);
         }
     }
 
@@ -116,22 +122,30 @@ final class StateSaver {
         return unsavedBytes > trim.maxBytes() / 4 || trim.maxAgeMillis() > 0 && hasNewRecords;
     }
 
-    /// Broadcasts are removed even if the map could not be saved, because the disk may be full.
-    private void perform(Effect.Trim trim, Consumer<Effect.Trim> performer) {
-        List<Effect.Removable> removable =
-                trim.removable().stream().map(this::limit).toList();
+    /// @param limit the last record of each log that may be removed
+    private static void perform(Effect.Trim trim, ToLongFunction<Origin> limit, Consumer<Effect.Trim> performer) {
+        List<Effect.Removable> removable = trim.removable().stream()
+                .map(each ->
+                        new Effect.Removable(each.origin(), Math.min(each.upTo(), limit.applyAsLong(each.origin()))))
+                .toList();
         performer.accept(new Effect.Trim(removable, trim.maxBytes(), trim.maxAgeMillis()));
     }
 
-    private Effect.Removable limit(Effect.Removable removable) {
-        Origin origin = removable.origin();
+    /// Broadcasts are removed even if the map could not be saved, because the disk may be full.
+    private long lastBeforeUnsavedChange(Origin origin) {
         long first =
                 Math.min(unsaved.getOrDefault(origin, Long.MAX_VALUE), saving.getOrDefault(origin, Long.MAX_VALUE));
-        return new Effect.Removable(origin, Math.min(removable.upTo(), first - 1));
+        return first - 1;
+    }
+
+    /// The saved number can be too high if records were moved to a branch since then.
+    private long lastSavedRecord(Origin origin) {
+        return Math.min(saved.getOrDefault(origin, 0L), lastBeforeUnsavedChange(origin));
     }
 
     private void save() {
         isSaving = true;
+        savingBytes = unsavedBytes;
         saving = unsaved;
         unsaved = new TreeMap<>();
         unsavedBytes = 0;

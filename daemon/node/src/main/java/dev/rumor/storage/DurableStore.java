@@ -53,6 +53,9 @@ public final class DurableStore implements Store {
 
     static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
+    /// A node that stops cancels a save of the keys after this time.
+    private static final Duration SAVE_TIMEOUT_AT_CLOSE = Duration.ofSeconds(1);
+
     /// Receives measurements on the event loop.
     @FunctionalInterface
     public interface StoreObserver {
@@ -93,7 +96,7 @@ public final class DurableStore implements Store {
     /// The thread that saves the keys; null if they were never saved.
     private Thread stateWriter;
 
-    private volatile boolean isClosing;
+    private volatile boolean isSaveCancelled;
 
     /// @param directory is closed by this store
     /// @param retainBytes amount of data to retain, which determines the size of a segment
@@ -437,7 +440,7 @@ public final class DurableStore implements Store {
         stateWriter = Thread.ofVirtual().name("rumor-state-" + options.name()).start(() -> {
             boolean isSaved = false;
             try {
-                isSaved = stateFile.save(state, () -> isClosing);
+                isSaved = stateFile.save(state, () -> isSaveCancelled);
             } catch (IOException e) {
                 log.warn("the keys could not be saved, and will be saved later: {}", DataDirectory.reason(e));
             }
@@ -447,12 +450,13 @@ public final class DurableStore implements Store {
     }
 
     private void stopStateWriter() {
-        isClosing = true;
         try {
-            if (stateWriter != null) {
+            if (stateWriter != null && !stateWriter.join(SAVE_TIMEOUT_AT_CLOSE)) {
+                isSaveCancelled = true;
                 stateWriter.join(options.closeTimeout());
             }
         } catch (InterruptedException e) {
+            isSaveCancelled = true;
             Thread.currentThread().interrupt();
         }
     }

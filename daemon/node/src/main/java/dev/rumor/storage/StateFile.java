@@ -42,6 +42,9 @@ final class StateFile {
                 position += HEADER_BYTES + chunk.length;
             }
             file.sync();
+        } catch (IOException e) {
+            disk.delete(TEMPORARY_NAME); // the disk may be full
+            throw e;
         }
         disk.rename(TEMPORARY_NAME, NAME);
         disk.sync();

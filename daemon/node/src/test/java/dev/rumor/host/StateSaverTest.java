@@ -58,6 +58,17 @@ class StateSaverTest {
     }
 
     @Test
+    void recordsThatThePreviousSaveCoversAreTrimmedDuringASave() {
+        append(false);
+        trim(RECORD_BYTES, 0);
+        saves.remove().accept(true);
+        append(true);
+        trim(3 * RECORD_BYTES, 0);
+        assertThat(saves).hasSize(1);
+        assertThat(trimmed).containsExactly(1L, 1L);
+    }
+
+    @Test
     void aSmallPartOfTheLogCausesNoSave() {
         append(false);
         trim(100 * RECORD_BYTES, 0);
