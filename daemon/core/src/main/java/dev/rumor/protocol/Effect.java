@@ -7,6 +7,7 @@ import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
 import java.util.List;
+import java.util.function.ToLongFunction;
 
 /// Everything that a node can request from its host. The host performs the effects in this order, and reports
 /// their results as later events.
@@ -91,7 +92,16 @@ public sealed interface Effect {
     /// Remove the oldest runs until the remaining ones cost at most `maxBytes`, and those older than
     /// `maxAgeMillis` (if it is not 0). Remove only runs that `removable` allows. Then report [Event.Trimmed],
     /// even if nothing was removed.
-    record Trim(List<Removable> removable, long maxBytes, long maxAgeMillis) implements Effect {}
+    record Trim(List<Removable> removable, long maxBytes, long maxAgeMillis) implements Effect {
+
+        /// @param limit returns the last record of a log that may be removed
+        public Trim limitedTo(ToLongFunction<Origin> limit) {
+            List<Removable> limited = removable.stream()
+                    .map(each -> new Removable(each.origin(), Math.min(each.upTo(), limit.applyAsLong(each.origin()))))
+                    .toList();
+            return new Trim(limited, maxBytes, maxAgeMillis);
+        }
+    }
 
     /// @param upTo number of the last record that can be removed
     record Removable(Origin origin, long upTo) {}

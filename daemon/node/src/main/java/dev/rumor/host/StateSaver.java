@@ -13,7 +13,6 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.function.ToLongFunction;
 
 /// Saves the map of keys and values, so that the node has them after a restart.
 ///
@@ -61,7 +60,7 @@ final class StateSaver {
     /// The size of the records since then that have changed the map.
     private long changedBytes;
 
-    /// @param writer see [Store#saveState]
+    /// @param writer see [dev.rumor.storage.Store#saveState]
     /// @param map the saved map, without any later records
     StateSaver(BiConsumer<Snapshot, Consumer<Boolean>> writer, ReadableLogs logs, StateMap map, LongSupplier nanos) {
         this.writer = writer;
@@ -109,11 +108,11 @@ final class StateSaver {
             save();
         }
         if (!isSaving) {
-            perform(trim, this::lastBeforeUnsavedChange, performer);
-        } else if (savingBytes > trim.maxBytes() / 4 && savingBytes + unsavedBytes < trim.maxBytes()) {
-            perform(trim, this::lastSavedRecord, performer);
+            performer.accept(trim.limitedTo(this::lastBeforeUnsavedChange));
+        } else if (previousSaveCoversOldestRecords(trim)) {
+            performer.accept(trim.limitedTo(this::lastSavedRecord));
         } else {
-            afterSave = () -> perform(trim, this::lastBeforeUnsavedChange, performer);
+            afterSave = () -> performer.accept(trim.limitedTo(this::lastBeforeUnsavedChange));
         }
     }
 
@@ -122,13 +121,8 @@ final class StateSaver {
         return unsavedBytes > trim.maxBytes() / 4 || trim.maxAgeMillis() > 0 && hasNewRecords;
     }
 
-    /// @param limit the last record of each log that may be removed
-    private static void perform(Effect.Trim trim, ToLongFunction<Origin> limit, Consumer<Effect.Trim> performer) {
-        List<Effect.Removable> removable = trim.removable().stream()
-                .map(each ->
-                        new Effect.Removable(each.origin(), Math.min(each.upTo(), limit.applyAsLong(each.origin()))))
-                .toList();
-        performer.accept(new Effect.Trim(removable, trim.maxBytes(), trim.maxAgeMillis()));
+    private boolean previousSaveCoversOldestRecords(Effect.Trim trim) {
+        return savingBytes > trim.maxBytes() / 4 && savingBytes + unsavedBytes < trim.maxBytes();
     }
 
     /// Broadcasts are removed even if the map could not be saved, because the disk may be full.

@@ -140,22 +140,21 @@ public final class Subscriptions {
 
     /// Keeps the records that subscribers in this process have not read yet, until the log is almost full.
     public Effect.Trim limit(Effect.Trim trim, ProtocolNode node) {
-        List<Effect.Removable> read = trim.removable().stream().map(this::limit).toList();
-        if (read.equals(trim.removable())) {
+        Effect.Trim read = trim.limitedTo(this::lastReadInProcess);
+        if (read.equals(trim)) {
             return trim;
         }
         Settings.Retention limits = node.settings().retention();
         return node.status().bytes() <= limits.almostFullBytes()
-                ? new Effect.Trim(read, trim.maxBytes(), trim.maxAgeMillis())
+                ? read
                 : new Effect.Trim(trim.removable(), limits.almostFullBytes(), trim.maxAgeMillis());
     }
 
-    private Effect.Removable limit(Effect.Removable removable) {
-        long upTo = readers.stream()
+    private long lastReadInProcess(Origin origin) {
+        return readers.stream()
                 .filter(LogReader::isInProcess)
-                .mapToLong(reader -> reader.number(removable.origin()))
-                .reduce(removable.upTo(), Math::min);
-        return new Effect.Removable(removable.origin(), upTo);
+                .mapToLong(reader -> reader.number(origin))
+                .reduce(Long.MAX_VALUE, Math::min);
     }
 
     public void recordsSkipped(Effect.Skip effect) {

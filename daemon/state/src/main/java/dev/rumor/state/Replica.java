@@ -281,10 +281,7 @@ public final class Replica {
     /// Does not remove records that the map has not applied yet. The host must save the map before it removes the
     /// others.
     public Effect.Trim limit(Effect.Trim trim) {
-        List<Effect.Removable> applied = trim.removable().stream()
-                .map(each -> new Effect.Removable(each.origin(), Math.min(each.upTo(), map.applied(each.origin()))))
-                .toList();
-        return new Effect.Trim(applied, trim.maxBytes(), trim.maxAgeMillis());
+        return trim.limitedTo(map::applied);
     }
 
     private void publish(List<StateEvent> events) {
