@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.util.ReferenceCountUtil;
 import java.util.List;
 
 /// Splits the bytes of a connection into frames. Peers and clients use the same format. The side that opened the
@@ -48,6 +49,9 @@ public final class Framing {
         private boolean paused;
         private boolean waitsForBackpressure;
         private ChannelHandlerContext context;
+
+        /// The number of bytes that the buffered frame lacks; 0 if this is unknown.
+        private int missingBytes;
 
         /// @param maxFrameBytes the maximum size of a frame, 1 to [#MAX_FRAME_BYTES]
         /// @param backpressure pauses all connections that share it
@@ -116,6 +120,32 @@ public final class Framing {
             return internalBuffer().capacity();
         }
 
+        /// The superclass copies all new bytes to the end of an incomplete frame. This method first passes only the
+        /// missing bytes to the superclass, so that the following frames are not copied.
+        @Override
+        public void channelRead(ChannelHandlerContext ignored, Object message) throws Exception {
+            try {
+                if (missingBytes > 0 && message instanceof ByteBuf in) {
+                    discardDecodedBytes();
+                    if (in.readableBytes() > missingBytes) {
+                        super.channelRead(context, in.readRetainedSlice(missingBytes));
+                    }
+                }
+            } catch (Exception | Error e) {
+                ReferenceCountUtil.release(message);
+                throw e;
+            }
+            super.channelRead(context, message);
+        }
+
+        /// If the buffer has to grow for the missing bytes, it should not copy the frames that are already decoded.
+        private void discardDecodedBytes() {
+            ByteBuf buffer = internalBuffer();
+            if (buffer.writableBytes() < missingBytes && buffer.refCnt() == 1 && !buffer.isReadOnly()) {
+                buffer.discardReadBytes();
+            }
+        }
+
         /// Does not call the superclass while the decoder is paused, because the superclass reads until a frame
         /// is complete.
         @Override
@@ -134,6 +164,7 @@ public final class Framing {
 
         @Override
         protected void decode(ChannelHandlerContext ignored, ByteBuf in, List<Object> out) throws MalformedException {
+            missingBytes = 0;
             if (invalid) {
                 in.skipBytes(in.readableBytes());
                 return;
@@ -152,7 +183,8 @@ public final class Framing {
                 throw new MalformedException(
                         "the length of a frame must be 1 to " + maxFrameBytes + " bytes, not " + length);
             }
-            if (in.readableBytes() - LENGTH_BYTES >= length) {
+            missingBytes = Math.max(0, LENGTH_BYTES + (int) length - in.readableBytes());
+            if (missingBytes == 0) {
                 in.skipBytes(LENGTH_BYTES);
                 out.add(in.readRetainedSlice((int) length));
             }

@@ -44,6 +44,37 @@ class FramingTest {
     }
 
     @Test
+    void framesThatFollowASplitFrameAreNotCopied() {
+        ByteBuf second = Unpooled.copiedBuffer(new byte[] {3}, frame(4, 5));
+        channel.writeInbound(Unpooled.copiedBuffer(length(3), new byte[] {1, 2}), second);
+        second.setByte(second.writerIndex() - 1, 6);
+        assertThat(readFrame(channel)).containsExactly(1, 2, 3);
+        assertThat(readFrame(channel)).containsExactly(4, 6);
+        assertThat(second.refCnt()).isZero();
+    }
+
+    @Test
+    void aHandlerCanPauseAfterASplitFrame() {
+        channel.pipeline().addLast(new ChannelInboundHandlerAdapter() {
+            @Override
+            public void channelRead(ChannelHandlerContext context, Object frame) {
+                decoder.pause();
+                context.pipeline().remove(this);
+                context.fireChannelRead(frame);
+            }
+        });
+        channel.writeInbound(
+                Unpooled.copiedBuffer(length(3), new byte[] {1}),
+                Unpooled.copiedBuffer(new byte[] {2, 3}, frame(4), length(1)));
+        assertThat(readFrame(channel)).containsExactly(1, 2, 3);
+        assertThat(channel.inboundMessages()).isEmpty();
+        decoder.resume();
+        channel.writeInbound(Unpooled.wrappedBuffer(new byte[] {5}));
+        assertThat(readFrame(channel)).containsExactly(4);
+        assertThat(readFrame(channel)).containsExactly(5);
+    }
+
+    @Test
     void aFrameThatIsTooLargeIsRefusedByItsLength() {
         assertRefused(length(0x8000_0000), "the length of a frame must be 1 to 4096 bytes, not 2147483648");
     }
