@@ -29,7 +29,8 @@ final class WarmUpCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..*",
             paramLabel = "PROGRAM",
-            description = "The program and its arguments. RUMOR_NODE contains the address of the node.")
+            description = "The program and its arguments. RUMOR_NODE contains the address of the node."
+                    + " With --secured, RUMOR_TOKEN_FILE contains the path of a token.")
     private List<String> program = List.of();
 
     @Option(names = "--secured", description = "Use a secret and run 'rumor status', as a container does.")
@@ -41,10 +42,11 @@ final class WarmUpCommand implements Callable<Integer> {
         try (TemporaryDirectory data = new TemporaryDirectory();
                 DaemonNode node = start(data)) {
             node.rumor().ready().join();
+            Path token = data.path().resolve("n1").resolve(Token.LOCAL_FILE);
             if (isSecured) {
-                runStatus(node, data.path().resolve("n1").resolve(Token.LOCAL_FILE));
+                runStatus(node, token);
             }
-            return program.isEmpty() ? 0 : runProgram(node.rumor().address().toString());
+            return program.isEmpty() ? 0 : runProgram(node, token);
         }
     }
 
@@ -69,9 +71,14 @@ final class WarmUpCommand implements Callable<Integer> {
         return DaemonNode.start(ProgramSettings.config(settings), NodeObserver.NONE);
     }
 
-    private int runProgram(String node) throws IOException, InterruptedException {
+    private int runProgram(DaemonNode node, Path token) throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder(program).inheritIO();
-        builder.environment().put("RUMOR_NODE", node);
+        // A certificate of the user would conflict with the token.
+        builder.environment().keySet().removeIf(name -> name.startsWith("RUMOR_CLIENT_"));
+        builder.environment().put("RUMOR_NODE", node.rumor().address().toString());
+        if (isSecured) {
+            builder.environment().put("RUMOR_TOKEN_FILE", token.toString());
+        }
         return builder.start().waitFor();
     }
 }

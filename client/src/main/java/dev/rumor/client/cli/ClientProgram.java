@@ -1,6 +1,5 @@
 package dev.rumor.client.cli;
 
-import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -12,18 +11,26 @@ public final class ClientProgram {
     /// they load.
     private static final String WARM_UP = "client-warm-up";
 
-    private static final List<String> WARM_UP_COMMANDS =
-            List.of("broadcast hello", "read", "tail --from start --limit 1", "members", "status");
-
     private ClientProgram() {}
 
     /// @param arguments the name of a command in [ClientCommands], and the arguments of the command
     public static void main(String[] arguments) {
         if (arguments[0].equals(WARM_UP)) {
-            WARM_UP_COMMANDS.forEach(each -> run(each.split(" ")));
+            warmUp();
         } else {
             System.exit(run(arguments));
         }
+    }
+
+    /// Ignores failures, because a handshake can time out on a busy machine.
+    private static void warmUp() {
+        run("status");
+        run("members");
+        // Without a record, `tail` would wait forever.
+        if (run("broadcast", "hello") == 0) {
+            run("tail", "--from", "start", "--limit", "1");
+        }
+        run("read");
     }
 
     private static int run(String... arguments) {
