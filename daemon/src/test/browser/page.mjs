@@ -91,6 +91,17 @@ await open({ viewport: { width: 1280, height: 900 } }, async page => {
   await page.locator("#pause[aria-pressed=true]").waitFor();
   await page.keyboard.press("p");
   await page.locator("#pause[aria-pressed=false]").waitFor();
+
+  // While the cluster is idle, the rate falls to zero, and the page still shows the state of the cluster.
+  await shows(page, "#rate-now", /^0 now$/);
+  await shows(page, "#summary", "n5 is absent");
+
+  // An unchanged state does not clear the selected text.
+  assert.equal(await page.evaluate(() => {
+    getSelection().selectAllChildren(document.querySelector("#members td"));
+    onCluster(structuredClone(cluster));
+    return getSelection().toString();
+  }), "n1");
   await page.screenshot({ path: `${screenshots}/wide.png`, fullPage: true });
 });
 

@@ -25,12 +25,14 @@ final class DashboardStream {
     /// While records are broadcast, every member lacks the newest ones for a moment.
     private static final Duration MIN_LAG = Duration.ofSeconds(2);
 
+    /// The state of the cluster, and when it was read.
+    private record Sample(String json, long nanos) {}
+
     private final TcpHost host;
     private final SpreadTracker tracker;
     private final boolean readOnly;
     private final CommitLag commitLag = new CommitLag(System::nanoTime);
-    private String clusterJson = "";
-    private long updatedAt = System.nanoTime() - UPDATE_NANOS;
+    private Sample latest = new Sample("", System.nanoTime() - UPDATE_NANOS);
 
     DashboardStream(TcpHost host, SpreadTracker tracker, boolean readOnly) {
         this.host = host;
@@ -43,16 +45,18 @@ final class DashboardStream {
         return new ApiResponse.Streamed(ApiResponse.EVENT_STREAM, this::writeTo);
     }
 
+    /// Sends each sample, even if the state has not changed: the dashboard needs the samples to advance its plots
+    /// and to know that the node still responds.
     private void writeTo(ResponseStream stream) throws InterruptedException {
         tracker.addWatcher();
         try {
-            String sentCluster = "";
+            Sample sent = null;
             long sentVersion = 0;
             while (true) {
-                String cluster = clusterJson();
-                if (!cluster.equals(sentCluster)) {
-                    stream.write(event("cluster", cluster));
-                    sentCluster = cluster;
+                Sample sample = sample();
+                if (!sample.equals(sent)) {
+                    stream.write(event("cluster", sample.json()));
+                    sent = sample;
                 }
                 long newestVersion = sentVersion;
                 for (SpreadTracker.Spread each : tracker.spreads()) {
@@ -81,12 +85,11 @@ final class DashboardStream {
     }
 
     /// All dashboards share the result.
-    private synchronized String clusterJson() throws InterruptedException {
-        if (System.nanoTime() - updatedAt >= UPDATE_NANOS) {
-            clusterJson = json(NodeResponse.await(host.state())).toString();
-            updatedAt = System.nanoTime();
+    private synchronized Sample sample() throws InterruptedException {
+        if (System.nanoTime() - latest.nanos() >= UPDATE_NANOS) {
+            latest = new Sample(json(NodeResponse.await(host.state())).toString(), System.nanoTime());
         }
-        return clusterJson;
+        return latest;
     }
 
     private JsonObject json(NodeState state) {

@@ -377,8 +377,8 @@ paths:
       tags: [cluster]
       summary: Follow the state of the cluster as server-sent events.
       description: |
-        The source of the dashboard at `/`. An event `cluster` is sent up to twice per second. Events `spread` show
-        when members have stored a record that was broadcast on this node with `wait`.
+        The source of the dashboard at `/`. An event `cluster` is sent about twice per second, even if nothing has
+        changed. Events `spread` show when members have stored a record that was broadcast on this node with `wait`.
       responses:
         "200":
           description: An endless response. The schema describes the data of each event.

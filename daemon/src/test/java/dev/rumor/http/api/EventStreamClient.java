@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.rumor.client.Address;
+import dev.rumor.node.TestTimeout;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -24,6 +25,7 @@ final class EventStreamClient implements AutoCloseable {
     /// @param lastId the id of the last event that the client has received; may be empty
     EventStreamClient(Address address, String path, String lastId) throws IOException {
         socket = new Socket("127.0.0.1", address.port());
+        socket.setSoTimeout((int) TestTimeout.LIMIT.toMillis());
         String lastEvent = lastId.isEmpty() ? "" : "Last-Event-ID: " + lastId + "\r\n";
         socket.getOutputStream()
                 .write(("GET " + path + " HTTP/1.0\r\nHost: x\r\nAccept: text/event-stream\r\n" + lastEvent + "\r\n")

@@ -89,6 +89,20 @@ class HttpReadersIT {
                 http.get(node, "/metrics").body().contains("rumor_queue_entries{queue=\"http_streams\"} 0"));
     }
 
+    /// The dashboard needs these events to advance its plots and to know that the node still responds.
+    @Test
+    void anIdleNodeRepeatsTheStateOfTheCluster() throws Exception {
+        Rumor node = nodes.start("n1");
+        node.ready().join();
+        try (EventStreamClient stream = new EventStreamClient(http.address(node), "/v1/watch", "")) {
+            List<String> previous = List.of();
+            for (List<String> event = stream.event(); !event.equals(previous); event = stream.event()) {
+                assertThat(event).contains("event: cluster");
+                previous = event;
+            }
+        }
+    }
+
     /// `EventSource.onmessage` receives the events that have no name, and no others.
     @Test
     void recordEventsHaveNoName() throws Exception {
