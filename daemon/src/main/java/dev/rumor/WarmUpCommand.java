@@ -33,7 +33,9 @@ final class WarmUpCommand implements Callable<Integer> {
                     + " With --secured, RUMOR_TOKEN_FILE contains the path of a token.")
     private List<String> program = List.of();
 
-    @Option(names = "--secured", description = "Use a secret and run 'rumor status', as a container does.")
+    @Option(
+            names = "--secured",
+            description = "Use a secret. Without a program, run 'rumor status', as a container does.")
     private boolean isSecured;
 
     @Override
@@ -43,10 +45,13 @@ final class WarmUpCommand implements Callable<Integer> {
                 DaemonNode node = start(data)) {
             node.rumor().ready().join();
             Path token = data.path().resolve("n1").resolve(Token.LOCAL_FILE);
+            if (!program.isEmpty()) {
+                return runProgram(node, token);
+            }
             if (isSecured) {
                 runStatus(node, token);
             }
-            return program.isEmpty() ? 0 : runProgram(node, token);
+            return 0;
         }
     }
 
