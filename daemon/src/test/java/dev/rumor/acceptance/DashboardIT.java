@@ -48,6 +48,8 @@ class DashboardIT {
             start(name, Map.of("seeds", first.address().toString()));
         }
         await().until(() -> first.status().connected() == 4);
+        await().until(() ->
+                first.members().stream().allMatch(each -> each.state().equals("active")));
         nodes.getLast().close();
         first.broadcast("", "while n5 is absent".getBytes(UTF_8)).join();
         setKeys(first);
