@@ -12,6 +12,7 @@ import dev.rumor.client.security.Token;
 import dev.rumor.deploy.Checkout;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.node.Rumor;
+import dev.rumor.node.TestNodes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,9 +48,7 @@ class DashboardIT {
         for (String name : List.of("n2", "n3", "n4", "n5")) {
             start(name, Map.of("seeds", first.address().toString()));
         }
-        await().until(() -> first.status().connected() == 4);
-        await().until(() ->
-                first.members().stream().allMatch(each -> each.state().equals("active")));
+        await().until(() -> TestNodes.seesCompleteCluster(first, 5));
         nodes.getLast().close();
         first.broadcast("", "while n5 is absent".getBytes(UTF_8)).join();
         setKeys(first);

@@ -61,12 +61,13 @@ public final class TestNodes implements AutoCloseable {
         Rumor first = start("n1");
         start("n2", first);
         start("n3", first);
-        await().until(() -> all.stream().allMatch(TestNodes::isCompleteClusterOfThree));
+        await().until(() -> all.stream().allMatch(each -> seesCompleteCluster(each, 3)));
         return all;
     }
 
-    private static boolean isCompleteClusterOfThree(Rumor node) {
-        return node.status().connected() == 2
+    /// Whether the node is connected to all other members of a cluster of this size, and all members are active.
+    public static boolean seesCompleteCluster(Rumor node, int size) {
+        return node.status().connected() == size - 1
                 && node.members().stream().allMatch(each -> each.state().equals("active"));
     }
 
