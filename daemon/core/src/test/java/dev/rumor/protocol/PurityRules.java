@@ -28,7 +28,11 @@ public final class PurityRules {
     private static final String PACKAGES = "java\\.lang(\\.runtime)?|java\\.util(\\.(function|random|regex|stream))?";
 
     /// Allowed classes of other packages.
-    private static final Set<String> CLASSES = Set.of("java.time.Duration", "java.lang.invoke.MethodHandles");
+    private static final Set<String> CLASSES = Set.of(
+            "java.time.Duration",
+            "java.lang.invoke.MethodHandles",
+            "org.jspecify.annotations.NullMarked",
+            "org.jspecify.annotations.Nullable");
 
     /// Forbidden classes of the allowed packages.
     private static final Pattern IMPURE =
