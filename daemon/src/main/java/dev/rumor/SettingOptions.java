@@ -1,5 +1,6 @@
 package dev.rumor;
 
+import dev.rumor.compat.program.Release01Program;
 import dev.rumor.settings.ConfigSources;
 import dev.rumor.settings.Setting;
 import java.nio.file.Path;
@@ -34,6 +35,7 @@ final class SettingOptions {
                     : each.help();
             spec.addOption(option(each, help));
         }
+        Release01Program.addOptions(spec);
         return new CommandLine(spec);
     }
 

@@ -44,6 +44,7 @@ class ArchitectureTest {
             "node",
             "simulate",
             "bench",
+            "compat",
             "client");
 
     @Test
@@ -67,13 +68,14 @@ class ArchitectureTest {
         tcp        | tcp security host wire storage protocol client
         host       | host wire storage state protocol client
         maelstrom  | maelstrom host wire storage state protocol client
-        metrics    | metrics host wire protocol
-        settings   | settings client
+        metrics    | metrics host wire protocol compat.node
+        settings   | settings client compat.node
         node       | node security settings tcp host wire storage state protocol client
-        http       | http security node settings tcp host metrics wire storage protocol client
-        simulate   | simulate simulation client
+        http       | http security node settings tcp host metrics wire storage protocol client compat.program
+        simulate   | simulate simulation client compat.program
         bench      | bench tcp client
         client     | client proto
+        compat     | compat client
         """)
     void aPackageDependsOnlyOnTheListedOnes(String name, String dependencies) {
         String[] packages = Stream.of(dependencies.strip().split(" "))
@@ -104,7 +106,9 @@ class ArchitectureTest {
 
     @Test
     void onlyTheMetricsUseMicrometer() {
-        onlyIn("io.micrometer..", resideInAnyPackage("dev.rumor.metrics..", "dev.rumor.http.api"))
+        onlyIn(
+                        "io.micrometer..",
+                        resideInAnyPackage("dev.rumor.metrics..", "dev.rumor.http.api", "dev.rumor.compat.program"))
                 .check(CLASSES);
     }
 

@@ -19,4 +19,5 @@ public record Member(
         boolean ephemeral,
         Instant joined,
         List<String> addresses,
-        String version) {}
+        String version)
+        implements Release01Client.MemberMethods {}

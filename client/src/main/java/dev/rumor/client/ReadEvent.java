@@ -1,15 +1,16 @@
 package dev.rumor.client;
 
 /// An event that a reader receives: a record, or a gap.
-public sealed interface ReadEvent {
+@SuppressWarnings("deprecation")
+public sealed interface ReadEvent permits ReadEvent.Received, ReadEvent.Gap, Told {
 
     /// The reader's position after this event. To continue at this position, on any node of the cluster, use
     /// [ReadOptions#after]. A cursor usually has a few hundred characters and needs no quoting in URLs and
     /// shells.
     String cursor();
 
-    record Received(ReceivedRecord record, String cursor) implements ReadEvent {}
+    record Received(ReceivedRecord record, String cursor) implements ReadEvent, Told {}
 
     /// Records that were deleted before the reader received them.
-    record Gap(RecordRange records, String cursor) implements ReadEvent {}
+    record Gap(RecordRange records, String cursor) implements ReadEvent, Told, Release01Client.GapMethods {}
 }

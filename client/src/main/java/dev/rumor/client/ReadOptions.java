@@ -11,7 +11,8 @@ import java.util.Optional;
 /// @param from where to start: a cursor, `start` or `now`
 /// @param topic if present, read only records of this topic
 /// @param limit the maximum number of records; 0 for no limit
-public record ReadOptions(String from, Optional<String> topic, long limit) {
+@SuppressWarnings("deprecation")
+public record ReadOptions(String from, Optional<String> topic, long limit) implements Selection {
 
     public ReadOptions {
         if (limit < 0) {

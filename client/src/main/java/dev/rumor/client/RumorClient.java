@@ -43,7 +43,7 @@ import java.util.stream.StreamSupport;
 /// You can call all methods from any thread. They wait for the answer of the daemon, except [#broadcastAsync],
 /// and throw a [RumorException] if the request fails. The client never repeats a request. If its connection is
 /// lost, create a new client.
-public final class RumorClient implements AutoCloseable {
+public final class RumorClient implements AutoCloseable, Release01Client.ClientMethods {
 
     /// The protocol does not permit larger payloads. The limit of a daemon can be lower, see [Status.Limits].
     public static final int MAX_PAYLOAD_BYTES = 8 << 20;

@@ -24,7 +24,8 @@ public record Status(
         int connected,
         Limits limits,
         String version,
-        boolean ephemeral) {
+        boolean ephemeral)
+        implements Release01Client.StatusMethods {
 
     /// The stored records of one origin, as record numbers.
     ///

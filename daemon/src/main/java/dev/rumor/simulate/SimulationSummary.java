@@ -4,6 +4,7 @@ import dev.rumor.client.cli.Output;
 import dev.rumor.client.cli.Table;
 import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.text.Quantity;
+import dev.rumor.compat.program.Release01Program;
 import dev.rumor.simulation.experiment.ExperimentPlan;
 import dev.rumor.simulation.experiment.ExperimentResult;
 import java.time.Duration;
@@ -112,7 +113,7 @@ public final class SimulationSummary {
     // --- JSON
 
     public JsonObject json() {
-        return new JsonObject()
+        JsonObject json = new JsonObject()
                 .put("nodes", plan.nodes())
                 .put("seed", plan.seed())
                 .put("duration_ms", plan.duration().toMillis())
@@ -143,6 +144,7 @@ public final class SimulationSummary {
                 .put("events", result.events())
                 .put("wall_seconds", realTime.toMillis() / 1000.0)
                 .put("wall_times_real_time", plan.duration().toNanos() / (double) Math.max(1, realTime.toNanos()));
+        return Release01Program.addSimulationFields(json, timeToReach(result.timeToReach()), result.requests());
     }
 
     private static JsonObject timeToReach(ExperimentResult.TimeToReach times) {

@@ -45,8 +45,11 @@ final class UsageError {
                 .collect(Collectors.joining(" and one "));
         boolean takesText = parameters.equals("TEXT");
         if (word.startsWith("-")) {
-            String suggestion =
-                    Suggestion.of(word, command.getCommandSpec().optionsMap().keySet());
+            List<String> options = command.getCommandSpec().optionsMap().entrySet().stream()
+                    .filter(each -> !each.getValue().hidden())
+                    .map(Map.Entry::getKey)
+                    .toList();
+            String suggestion = Suggestion.of(word, options);
             String hint = takesText ? ": put -- before a text that starts with a dash" : "";
             return name + " has no option " + word + (suggestion.isEmpty() ? hint : suggestion);
         } else if (!command.getSubcommands().isEmpty()) {

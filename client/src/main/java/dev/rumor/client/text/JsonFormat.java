@@ -9,6 +9,7 @@ import dev.rumor.client.Receipts;
 import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RecordRange;
+import dev.rumor.client.Release01Client;
 import dev.rumor.client.Status;
 import java.util.Base64;
 import java.util.List;
@@ -31,18 +32,17 @@ public final class JsonFormat {
                 .put("node", record.id().node())
                 .put("topic", record.topic())
                 .put("time", Timestamps.format(record.time()));
+        Release01Client.addFields(json, record.id());
         return record.text()
                 .map(text -> json.put("payload", text))
                 .orElseGet(() -> json.put("payload_base64", Base64.getEncoder().encodeToString(record.payload())));
     }
 
     private static JsonObject gap(RecordRange records) {
-        return new JsonObject()
-                .put(
-                        "gap",
-                        new JsonObject()
-                                .put("from", records.first().toString())
-                                .put("to", new RecordId(records.first().origin(), records.last()).toString()));
+        JsonObject range = new JsonObject()
+                .put("from", records.first().toString())
+                .put("to", new RecordId(records.first().origin(), records.last()).toString());
+        return new JsonObject().put("gap", Release01Client.addFields(range, records.first()));
     }
 
     /// A key with its value, or with `"deleted": true`.
@@ -88,7 +88,7 @@ public final class JsonFormat {
     }
 
     private static JsonObject member(Member member) {
-        return new JsonObject()
+        JsonObject json = new JsonObject()
                 .put("name", member.name())
                 .put("state", member.state())
                 .put("reachability", member.reachability())
@@ -96,18 +96,20 @@ public final class JsonFormat {
                 .put("joined", Timestamps.format(member.joined()))
                 .put("addresses", member.addresses())
                 .put("version", member.version());
+        return Release01Client.addFields(json, member);
     }
 
     public static JsonObject receipts(RecordId record, Receipts receipts) {
-        return new JsonObject()
+        JsonObject json = new JsonObject()
                 .put("id", record.toString())
                 .put("stored", receipts.stored())
                 .put("active", receipts.active())
                 .put("missing", receipts.missing());
+        return Release01Client.addFields(json, receipts);
     }
 
     public static JsonObject status(Status status) {
-        return new JsonObject()
+        JsonObject json = new JsonObject()
                 .put("name", status.name())
                 .put("cluster", status.cluster())
                 .put("origin", status.origin())
@@ -119,6 +121,7 @@ public final class JsonFormat {
                 .put("limits", limits(status.limits()))
                 .put("version", status.version())
                 .put("ephemeral", status.ephemeral());
+        return Release01Client.addFields(json, status);
     }
 
     /// The numbers have the same format as in record ids, because JavaScript cannot represent them exactly.

@@ -49,7 +49,8 @@ class QueryCommandsTest {
                 .isEqualTo(new Result(
                         0,
                         "{\"id\":\"n1~00000a/000000000001\",\"node\":\"n1\",\"topic\":\"a\\\"b\","
-                                + "\"time\":\"2023-11-14T22:13:20.007Z\",\"payload\":\"grüße\\t\\\"\\\\\u007f\","
+                                + "\"time\":\"2023-11-14T22:13:20.007Z\",\"origin\":\"n1\","
+                                + "\"payload\":\"grüße\\t\\\"\\\\\u007f\","
                                 + "\"cursor\":\"rumor/n1~00000a/000000000001/03moqti\"}\n",
                         ""));
     }
@@ -93,8 +94,8 @@ class QueryCommandsTest {
                 .isEqualTo(new Result(0, "four\n", "rumor: gap: no longer available: " + id(1) + "..000000000003\n"));
         assertThat(Cli.run(daemon, "", "read", "--after", "rumor/1234567", "--json")
                         .out())
-                .startsWith("{\"gap\":{\"from\":\"n1~00000a/000000000001\",\"to\":\"n1~00000a/000000000003\"},"
-                        + "\"cursor\":\"rumor/n1~00000a/000000000003/");
+                .startsWith("{\"gap\":{\"from\":\"n1~00000a/000000000001\",\"to\":\"n1~00000a/000000000003\","
+                        + "\"origin\":\"n1\"},\"cursor\":\"rumor/n1~00000a/000000000003/");
     }
 
     @Test
@@ -140,10 +141,11 @@ class QueryCommandsTest {
                         0,
                         "[{\"name\":\"n1\",\"state\":\"active\",\"reachability\":\"self\",\"ephemeral\":false,"
                                 + "\"joined\":\"2023-11-14T22:13:20.007Z\","
-                                + "\"addresses\":[\"127.0.0.1:7400\",\"[::1]:7400\"],\"version\":\"0.1.0\"},"
+                                + "\"addresses\":[\"127.0.0.1:7400\",\"[::1]:7400\"],\"version\":\"0.1.0\","
+                                + "\"liveness\":\"self\"},"
                                 + "{\"name\":\"node-2\",\"state\":\"joining\",\"reachability\":\"absent\","
                                 + "\"ephemeral\":true,\"joined\":\"2023-11-14T21:46:28.007Z\","
-                                + "\"addresses\":[],\"version\":\"\"}]\n",
+                                + "\"addresses\":[],\"version\":\"\",\"liveness\":\"unreachable\"}]\n",
                         ""));
     }
 
@@ -191,7 +193,7 @@ class QueryCommandsTest {
                                 + "\"stored\":\"00000000001e\",\"committed\":\"000000000014\"}],"
                                 + "\"members\":3,\"connected\":1,"
                                 + "\"limits\":{\"max_payload\":1048576,\"retain_bytes\":268435456,"
-                                + "\"retain_hard\":536870912},\"version\":\"0.1.0\",\"ephemeral\":true}\n",
+                                + "\"retain_hard\":536870912},\"version\":\"0.1.0\",\"ephemeral\":true,\"linked\":1}\n",
                         ""));
     }
 
@@ -245,7 +247,8 @@ class QueryCommandsTest {
                         connection.reply(request, ClientReply.newBuilder().setReceipts(receipts(2, 4, "n2"))));
         assertThat(Cli.run(daemon, "", "status", "--json", "n1~00000a/000000000016")
                         .out())
-                .isEqualTo("{\"id\":\"n1~00000a/000000000016\",\"stored\":2,\"active\":4," + "\"missing\":[\"n2\"]}\n");
+                .isEqualTo("{\"id\":\"n1~00000a/000000000016\",\"stored\":2,\"active\":4,"
+                        + "\"missing\":[\"n2\"],\"committed\":false}\n");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.rumor.settings;
 
 import dev.rumor.client.text.Suggestion;
+import dev.rumor.compat.node.Release01Node;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.charset.CharacterCodingException;
@@ -82,6 +83,7 @@ public final class ConfigSources {
                 values.put(byVariable.get(name), value);
             } else if (name.startsWith(Setting.PREFIX)
                     && !OTHER_VARIABLES.contains(name)
+                    && !Release01Node.ignoresVariable(name)
                     && !SERVICE_LINK.matcher(name + "=" + value).matches()) {
                 throw new IllegalArgumentException("unknown environment variable " + name + suggestVariable(name));
             }
@@ -131,11 +133,12 @@ public final class ConfigSources {
         Map<String, Setting<?>> byName = byName(Setting::name);
         Map<Setting<?>, String> values = new HashMap<>();
         given.forEach((name, value) -> {
-            if (!byName.containsKey(name)) {
+            if (byName.containsKey(name)) {
+                values.put(byName.get(name), value);
+            } else if (!Release01Node.ignoresSetting(name)) {
                 throw new IllegalArgumentException(
                         "unknown setting " + name + location + Suggestion.of(name, new TreeSet<>(byName.keySet())));
             }
-            values.put(byName.get(name), value);
         });
         sources.add(new Source(values, setting -> setting.name() + location));
         return this;

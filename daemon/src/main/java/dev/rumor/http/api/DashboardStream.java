@@ -3,6 +3,7 @@ package dev.rumor.http.api;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rumor.client.text.JsonObject;
+import dev.rumor.compat.program.Release01Program;
 import dev.rumor.host.CommitLag;
 import dev.rumor.host.NodeState;
 import dev.rumor.http.ApiRequest;
@@ -11,6 +12,7 @@ import dev.rumor.http.ResponseStream;
 import dev.rumor.protocol.Status.MemberStatus;
 import dev.rumor.protocol.Status.Reachability;
 import dev.rumor.tcp.TcpHost;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -30,13 +32,15 @@ final class DashboardStream {
 
     private final TcpHost host;
     private final SpreadTracker tracker;
+    private final MeterRegistry metrics;
     private final boolean readOnly;
     private final CommitLag commitLag = new CommitLag(System::nanoTime);
     private Sample latest = new Sample("", System.nanoTime() - UPDATE_NANOS);
 
-    DashboardStream(TcpHost host, SpreadTracker tracker, boolean readOnly) {
+    DashboardStream(TcpHost host, SpreadTracker tracker, MeterRegistry metrics, boolean readOnly) {
         this.host = host;
         this.tracker = tracker;
+        this.metrics = metrics;
         this.readOnly = readOnly;
     }
 
@@ -81,7 +85,8 @@ final class DashboardStream {
     private static JsonObject json(SpreadTracker.Spread spread) {
         JsonObject storedAfterMillis = new JsonObject();
         spread.storedAfterNanos().forEach((name, nanos) -> storedAfterMillis.put(name, nanos / 1_000 / 1e3));
-        return new JsonObject().put("id", spread.id().toString()).put("stored_after_ms", storedAfterMillis);
+        JsonObject json = new JsonObject().put("id", spread.id().toString()).put("stored_after_ms", storedAfterMillis);
+        return Release01Program.addSpreadFields(json, spread.id(), storedAfterMillis);
     }
 
     /// All dashboards share the result.
@@ -95,14 +100,15 @@ final class DashboardStream {
     private JsonObject json(NodeState state) {
         boolean isLagging = commitLag.update(state).compareTo(MIN_LAG) >= 0;
         List<MemberStatus> members = state.status().members();
-        return new JsonObject()
+        long stored = tracker.storedCount();
+        JsonObject json = new JsonObject()
                 .put("name", state.settings().name())
                 .put("cluster", state.settings().cluster())
                 .put("version", state.settings().software())
                 .put("writes", !readOnly)
                 .put("records", state.records())
                 .put("bytes", state.status().bytes())
-                .put("stored", tracker.storedCount())
+                .put("stored", stored)
                 .put("receipts", members.stream().noneMatch(each -> each.reachability() == Reachability.INDIRECT))
                 .put(
                         "members",
@@ -113,13 +119,16 @@ final class DashboardStream {
                                                 && state.laggingMembers()
                                                         .contains(each.member().name())))
                                 .toList());
+        return Release01Program.addClusterFields(json, stored, metrics);
     }
 
     private static JsonObject member(MemberStatus status, boolean isLagging) {
-        return new JsonObject()
+        String reachability = status.reachability().name().toLowerCase(Locale.ROOT);
+        JsonObject json = new JsonObject()
                 .put("name", status.member().name())
                 .put("state", status.member().isActive() ? "active" : "joining")
-                .put("reachability", status.reachability().name().toLowerCase(Locale.ROOT))
+                .put("reachability", reachability)
                 .put("lagging", isLagging);
+        return Release01Program.addMemberFields(json, reachability);
     }
 }

@@ -8,6 +8,7 @@ import dev.rumor.http.ApiResponse;
 import dev.rumor.http.HttpDropReason;
 import dev.rumor.http.HttpServer;
 import dev.rumor.metrics.NodeMetrics;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Duration;
@@ -36,6 +37,10 @@ final class MetricsEndpoint implements AutoCloseable {
 
     NodeObserver observer() {
         return metrics;
+    }
+
+    MeterRegistry registry() {
+        return registry;
     }
 
     Duration loopSilence() {

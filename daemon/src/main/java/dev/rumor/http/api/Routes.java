@@ -20,7 +20,8 @@ final class Routes {
         KeyListEndpoint keyList = new KeyListEndpoint(host);
         RecordEndpoint records = new RecordEndpoint(host);
         StatusEndpoint status = new StatusEndpoint(host);
-        DashboardStream dashboard = new DashboardStream(host, spreads, config.get(HttpSettings.READ_ONLY));
+        DashboardStream dashboard =
+                new DashboardStream(host, spreads, metrics.registry(), config.get(HttpSettings.READ_ONLY));
         HealthEndpoint health = new HealthEndpoint(config, host, metrics::loopSilence);
         StaticPages pages = new StaticPages();
         return List.of(

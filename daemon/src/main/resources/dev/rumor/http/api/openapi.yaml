@@ -680,6 +680,7 @@ components:
           type: string
           contentEncoding: base64
         cursor: { $ref: "#/components/schemas/Cursor" }
+        origin: { deprecated: true, description: "Use `node`.", $ref: "#/components/schemas/Name" }
       oneOf:
         - required: [payload]
         - required: [payload_base64]
@@ -695,6 +696,7 @@ components:
           properties:
             from: { $ref: "#/components/schemas/Id" }
             to: { $ref: "#/components/schemas/Id" }
+            origin: { deprecated: true, description: "Use `from`.", $ref: "#/components/schemas/Name" }
           additionalProperties: false
         cursor: { $ref: "#/components/schemas/Cursor" }
       additionalProperties: false
@@ -705,6 +707,7 @@ components:
         name: { $ref: "#/components/schemas/Name" }
         state: { $ref: "#/components/schemas/MemberState" }
         reachability: { $ref: "#/components/schemas/Reachability" }
+        liveness: { deprecated: true, description: "Use `reachability`.", $ref: "#/components/schemas/Liveness" }
         ephemeral:
           description: Whether the member loses its records when it stops.
           type: boolean
@@ -722,6 +725,7 @@ components:
         `connected` to this node, `indirect` if the member is connected to other members, or `absent` if no member can
         reach it.
       enum: [self, connected, indirect, absent]
+    Liveness: { deprecated: true, enum: [self, linked, distant, unreachable] }
     Receipts:
       type: object
       required: [id, stored, active, missing]
@@ -739,6 +743,7 @@ components:
           description: The active members that have not stored the record, at most 1,000.
           type: array
           items: { $ref: "#/components/schemas/Name" }
+        committed: { deprecated: true, description: "Compare `stored` with `active`.", type: boolean }
       additionalProperties: false
     Status:
       type: object
@@ -774,6 +779,7 @@ components:
           description: The number of members that this node is connected to.
           type: integer
           minimum: 0
+        linked: { deprecated: true, description: "Use `connected`.", $ref: "#/components/schemas/Count" }
         limits:
           type: object
           required: [max_payload, retain_bytes, retain_hard]
@@ -802,6 +808,8 @@ components:
           description: The number of records of all members that this node has stored since it was started.
           type: integer
           minimum: 0
+        shown: { deprecated: true, description: "Use `stored`.", $ref: "#/components/schemas/Count" }
+        broadcast: { deprecated: true, description: "Use `rumor_records_broadcast_total`.", $ref: "#/components/schemas/Count" }
         receipts:
           description: |
             Whether all members are connected to this node and send it their receipts. In a large cluster, events `spread`
@@ -816,6 +824,7 @@ components:
               name: { $ref: "#/components/schemas/Name" }
               state: { $ref: "#/components/schemas/MemberState" }
               reachability: { $ref: "#/components/schemas/Reachability" }
+              liveness: { deprecated: true, description: "Use `reachability`.", $ref: "#/components/schemas/Liveness" }
               lagging:
                 description: Whether the member has lacked records of this node for at least two seconds.
                 type: boolean
@@ -831,6 +840,12 @@ components:
           description: |
             For each member that has stored the record, the time in ms from the broadcast to the arrival of the member's
             receipt.
+          type: object
+          additionalProperties: { type: number, minimum: 0 }
+        origin: { deprecated: true, description: "Use `id`.", $ref: "#/components/schemas/Name" }
+        at_ms:
+          deprecated: true
+          description: Use `stored_after_ms`.
           type: object
           additionalProperties: { type: number, minimum: 0 }
       additionalProperties: false

@@ -1,0 +1,5 @@
+/// The deprecated names of release 0.1 in a node, see `docs/release-0.1.md`.
+@NullMarked
+package dev.rumor.compat.node;
+
+import org.jspecify.annotations.NullMarked;

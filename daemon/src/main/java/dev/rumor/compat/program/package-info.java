@@ -1,0 +1,5 @@
+/// The deprecated names of release 0.1 in the program `rumor`, see `docs/release-0.1.md`.
+@NullMarked
+package dev.rumor.compat.program;
+
+import org.jspecify.annotations.NullMarked;
