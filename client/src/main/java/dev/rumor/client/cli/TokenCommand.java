@@ -6,6 +6,7 @@ import dev.rumor.client.security.ClusterSecrets;
 import dev.rumor.client.security.CredentialFiles;
 import dev.rumor.client.security.Rights;
 import dev.rumor.client.security.Token;
+import dev.rumor.client.text.TerminalText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -130,10 +131,14 @@ final class TokenCommand implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(), "use either --secret-file or --tls-ca, as for the daemons");
         }
-        return secretFile != null
-                ? Token.Trust.ofKeys(ClusterSecrets.read(Path.of(secretFile)).publicKeys())
-                : new Token.Trust(
-                        List.of(), Certificates.read(Path.of(authorities)), cluster == null ? defaultCluster : cluster);
+        if (secretFile == null) {
+            return new Token.Trust(
+                    List.of(), Certificates.read(Path.of(authorities)), cluster == null ? defaultCluster : cluster);
+        }
+        ClusterSecrets secrets = ClusterSecrets.read(Path.of(secretFile));
+        // Users copy standard error to the access file, so a warning has the form of a comment.
+        secrets.warnings().forEach(each -> stdio.writeError("# warning: " + TerminalText.escape(each) + "\n"));
+        return Token.Trust.ofKeys(secrets.publicKeys());
     }
 
     private void create() throws IOException {

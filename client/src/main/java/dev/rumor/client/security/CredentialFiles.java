@@ -1,5 +1,6 @@
 package dev.rumor.client.security;
 
+import dev.rumor.client.text.Utf8;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -7,6 +8,8 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 
 /// Reads small text files with credentials.
 public final class CredentialFiles {
@@ -21,10 +24,25 @@ public final class CredentialFiles {
             if (bytes.length > MAX_BYTES) {
                 throw new IOException("it is larger than " + MAX_BYTES + " bytes");
             }
+            if (Utf8.hasUtf16Mark(bytes)) {
+                throw new IOException("its encoding is UTF-16; save it as UTF-8");
+            }
             return new String(bytes, StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new IOException("cannot read the " + kind + " file " + file + ": " + reason(e), e);
         }
+    }
+
+    /// Returns the words of each line, without comments. A word that starts with `#` starts a comment.
+    ///
+    /// @throws IOException with a sentence for the user
+    public static List<List<String>> readWords(Path file, String kind) throws IOException {
+        return read(file, kind)
+                .lines()
+                .map(line -> Stream.of(Utf8.withoutMark(line).strip().split("\\s+"))
+                        .takeWhile(word -> !word.isEmpty() && !word.startsWith("#"))
+                        .toList())
+                .toList();
     }
 
     public static String reason(IOException e) {

@@ -41,7 +41,7 @@ public final class Token {
                     .noneMatch(
                             each -> keys.contains(Encoding.text(each.key())) && SigningKey.verify(each, statement))) {
                 throw new CertificateException("the token is for another cluster or node; if the secret was replaced,"
-                        + " use 'rumor token --renew'");
+                        + " or if Rumor 0.2 used a comment as the secret, use 'rumor token --renew'");
             }
         }
     }
@@ -64,7 +64,7 @@ public final class Token {
 
     /// @throws IOException with a sentence for the user
     public static Token read(Path file) throws IOException {
-        List<String> lines = CredentialFiles.read(file, "token").lines().toList();
+        List<List<String>> lines = CredentialFiles.readWords(file, "token");
         try {
             List<X509Certificate> authorities = new ArrayList<>();
             for (String each : values(lines, "authority").toList()) {
@@ -80,13 +80,13 @@ public final class Token {
         }
     }
 
-    private static Stream<String> values(List<String> lines, String field) {
+    private static Stream<String> values(List<List<String>> lines, String field) {
         return lines.stream()
-                .filter(line -> line.startsWith(field + " "))
-                .map(line -> line.substring(field.length()).strip());
+                .filter(words -> words.size() > 1 && words.get(0).equals(field))
+                .map(words -> String.join(" ", words.subList(1, words.size())));
     }
 
-    private static String value(List<String> lines, String field) {
+    private static String value(List<List<String>> lines, String field) {
         return values(lines, field).findFirst().orElse("");
     }
 

@@ -9,7 +9,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// The content of an access file. Each line has the name of a client, followed by rights or by the id of a token.
 ///
@@ -30,11 +29,9 @@ final class AccessRules {
     /// @throws IOException with a sentence for the user
     static AccessRules read(Path file) throws IOException {
         AccessRules access = new AccessRules();
-        List<String> lines = CredentialFiles.read(file, "access").lines().toList();
+        List<List<String>> lines = CredentialFiles.readWords(file, "access");
         for (int k = 0; k < lines.size(); k++) {
-            List<String> words = Stream.of(lines.get(k).strip().split("\\s+"))
-                    .takeWhile(word -> !word.isEmpty() && !word.startsWith("#"))
-                    .toList();
+            List<String> words = lines.get(k);
             try {
                 if (!words.isEmpty()) {
                     access.add(Rights.parseName(words.getFirst()), words.subList(1, words.size()));

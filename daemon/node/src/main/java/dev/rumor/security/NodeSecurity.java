@@ -62,6 +62,7 @@ public final class NodeSecurity {
     private final String localBearerHash;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private Instant nextWarning = Instant.MIN;
+    private boolean isFirstRefresh = true;
 
     private NodeSecurity(Options options) throws IOException {
         this.options = options;
@@ -204,8 +205,11 @@ public final class NodeSecurity {
                 verifyClient(other);
             } else if (hasAuthority()) {
                 verifyCertificate(other, Certificates.NODE);
-            } else if (other.keys().stream().skip(1).noneMatch(this::isKeyOfSecret)) {
-                return Optional.of("it has another secret");
+            } else if (!provesAny(other, tls.get().secrets())) {
+                return Optional.of("it has another secret"
+                        + (provesAny(other, tls.get().comments())
+                                ? ": the secret files share only a comment, which Rumor 0.2 accepted as a secret"
+                                : ""));
             }
             return Optional.empty();
         } catch (GeneralSecurityException refused) {
@@ -213,8 +217,11 @@ public final class NodeSecurity {
         }
     }
 
-    private boolean isKeyOfSecret(byte[] publicKey) {
-        return tls.get().secrets().stream().anyMatch(each -> Arrays.equals(each.publicKey(), publicKey));
+    /// The first key of a peer is its identity key, and the others belong to its secrets.
+    private static boolean provesAny(Identity peer, List<NodeKey> keys) {
+        return peer.keys().stream()
+                .skip(1)
+                .anyMatch(proven -> keys.stream().anyMatch(each -> Arrays.equals(each.publicKey(), proven)));
     }
 
     private String verifyCertificate(Identity other, String role) throws CertificateException {
@@ -271,9 +278,14 @@ public final class NodeSecurity {
         listeners.add(listener);
     }
 
-    /// Reads all files again, and warns if the certificate expires soon. Must not run on an event loop.
+    /// Reads all files again, and warns about doubtful lines and about a certificate that expires soon. Must not
+    /// run on an event loop.
     public synchronized void refresh(Logger log) {
         boolean hasNewTls = tls.refresh(log);
+        if (isFirstRefresh || hasNewTls) {
+            isFirstRefresh = false;
+            tls.get().warnings().forEach(log::warn);
+        }
         if (access.refresh(log) || hasNewTls) {
             listeners.forEach(Runnable::run);
         }

@@ -21,10 +21,14 @@ import javax.net.ssl.TrustManagerFactory;
 /// Everything that a node derives from its secret file, or from its certificate files.
 ///
 /// @param secrets the keys of the secrets; empty with an authority
+/// @param comments the keys that release 0.2 derives from comments in the secret file; they admit no peer
+/// @param warnings sentences for the user about the secret file
 /// @param authorities empty with a secret
 /// @param httpsChain the certificates that the HTTPS server presents
 record TlsMaterial(
         List<NodeKey> secrets,
+        List<NodeKey> comments,
+        List<String> warnings,
         List<X509Certificate> authorities,
         byte[] admission,
         SslContext accepting,
@@ -33,13 +37,13 @@ record TlsMaterial(
         List<X509Certificate> httpsChain) {
 
     static TlsMaterial ofSecret(Path file, CertifiedKey https) throws IOException {
-        List<NodeKey> secrets = ClusterSecrets.read(file).privateKeys().stream()
-                .map(NodeKey::new)
-                .toList();
+        ClusterSecrets secrets = ClusterSecrets.read(file);
         // Every host that connects receives this certificate, so it contains no name.
         CertifiedKey own = SelfSigned.generate(List.of());
         return new TlsMaterial(
-                secrets,
+                secrets.privateKeys().stream().map(NodeKey::new).toList(),
+                secrets.privateKeysOfComments().stream().map(NodeKey::new).toList(),
+                secrets.warnings(),
                 List.of(),
                 new byte[0],
                 accepting(own),
@@ -60,7 +64,15 @@ record TlsMaterial(
             byte[] admission = Admission.create(own, cluster, name, key.publicKey());
             SslContext https = new TlsContext(Role.SERVER_WITH_CLIENT_CERTIFICATES, own, trustManagers(authorities));
             return new TlsMaterial(
-                    List.of(), authorities, admission, accepting(own), connecting(own), https, own.chain());
+                    List.of(),
+                    List.of(),
+                    List.of(),
+                    authorities,
+                    admission,
+                    accepting(own),
+                    connecting(own),
+                    https,
+                    own.chain());
         } catch (GeneralSecurityException | SSLException e) {
             throw new IOException("cannot use " + files.certificate() + ": " + e.getMessage(), e);
         }
