@@ -2,6 +2,7 @@ package dev.rumor.client.cli;
 
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.RumorClient;
+import dev.rumor.client.RumorException;
 import dev.rumor.client.Wait;
 import dev.rumor.client.text.Quantity;
 import java.io.File;
@@ -21,11 +22,12 @@ public final class ImportCommand implements Callable<Integer> {
         "Existing values are replaced, and all other keys remain. Values that have expired in the meantime are "
                 + "skipped. "
                 + "Of each object, the command uses the keys key, value or value_base64, expires and while_up. With "
-                + "\"deleted\": true instead of a value, it deletes the key.",
+                + "\"deleted\": true instead of a value, it deletes the key. A value that is not a string is "
+                + "stored as its JSON text. The keys id, node and time are allowed, and all others are errors.",
         "",
         "The command skips values with while_up that another node has written. Only that node can tie them to itself.",
         "",
-        "If the command fails, it names the first line that was not imported.",
+        "If the command fails after it has imported some keys, it names the line from which to continue.",
         ""
     };
 
@@ -35,7 +37,12 @@ public final class ImportCommand implements Callable<Integer> {
     private static final int MAX_BATCH_CHANGES = 1_000;
 
     private File file;
+    private long imported;
     private long skipped;
+
+    /// All lines before this one have been imported or skipped.
+    private int firstPendingLine;
+
     private final NodeOptions node = new NodeOptions();
     private final Stdio stdio;
 
@@ -59,12 +66,17 @@ public final class ImportCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         try (InputStream opened = file == null ? null : KeyLines.open(file);
                 RumorClient client = node.connect()) {
-            long imported = importLines(new KeyLines(opened == null ? stdio.in() : opened), client);
+            importLines(new KeyLines(opened == null ? stdio.in() : opened), client);
             stdio.printError("imported " + keys(imported)
                     + (skipped == 0
                             ? ""
                             : ", skipped " + keys(skipped) + " that other nodes have set with --while-up"));
             return ExitCode.DONE.number();
+        } catch (IOException | RumorException e) {
+            if (imported > 0) {
+                stdio.printError("imported " + keys(imported) + ", and stopped before line " + firstPendingLine);
+            }
+            throw e;
         }
     }
 
@@ -72,9 +84,8 @@ public final class ImportCommand implements Callable<Integer> {
         return Quantity.number(count) + (count == 1 ? " key" : " keys");
     }
 
-    private long importLines(KeyLines lines, RumorClient client) throws IOException {
+    private void importLines(KeyLines lines, RumorClient client) throws IOException {
         String node = client.status().name();
-        long imported = 0;
         List<KeyChange> batch = new ArrayList<>();
         long bytes = 0;
         for (KeyChange next = lines.next(); next != null; next = lines.next()) {
@@ -86,6 +97,7 @@ public final class ImportCommand implements Callable<Integer> {
             if (!batch.isEmpty() && (bytes + size > MAX_BATCH_BYTES || batch.size() == MAX_BATCH_CHANGES)) {
                 client.write(batch, Wait.local());
                 imported += batch.size();
+                firstPendingLine = lines.line();
                 batch = new ArrayList<>();
                 bytes = 0;
             }
@@ -95,6 +107,6 @@ public final class ImportCommand implements Callable<Integer> {
         if (!batch.isEmpty()) {
             client.write(batch, Wait.local());
         }
-        return imported + batch.size();
+        imported += batch.size();
     }
 }

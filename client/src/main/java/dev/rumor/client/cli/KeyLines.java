@@ -1,12 +1,9 @@
 package dev.rumor.client.cli;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
+import dev.rumor.client.text.Utf8;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.FileInputStream;
@@ -14,32 +11,33 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
-import java.time.DateTimeException;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 
 /// Reads keys as lines of JSON, in the format of `rumor export`.
 final class KeyLines {
 
-    private static final JsonFactory JSON = new JsonFactory();
-
+    /// Returns one character for each byte. Each line is decoded separately, so that an error names the right line.
     private final BufferedReader reader;
+
     private int line;
 
     /// The node that wrote the value of the current line, or null if the line does not contain it.
     private String writer;
 
     KeyLines(InputStream input) {
-        this.reader = new BufferedReader(new InputStreamReader(input, StandardCharsets.UTF_8));
+        this.reader = new BufferedReader(new InputStreamReader(input, StandardCharsets.ISO_8859_1));
     }
 
     /// The node that wrote the value that [#next] has returned, or null if the line does not contain it.
     String writer() {
         return writer;
+    }
+
+    /// The number of the line that [#next] has returned.
+    int line() {
+        return line;
     }
 
     /// @throws RumorException with a sentence for the user if the file is invalid
@@ -72,58 +70,31 @@ final class KeyLines {
     ///
     /// @throws RumorException with a sentence for the user if the line is invalid
     KeyChange next() throws IOException {
-        for (String text = reader.readLine(); text != null; text = reader.readLine()) {
+        for (String bytes = reader.readLine(); bytes != null; bytes = reader.readLine()) {
             line++;
-            if (!text.isBlank()) {
-                KeyChange change = parse(text);
-                if (!change.ttl().isNegative()) {
-                    return change;
+            try {
+                Optional<KeyChange> change = parse(bytes.getBytes(StandardCharsets.ISO_8859_1));
+                if (change.isPresent()) {
+                    return change.get();
                 }
+            } catch (IllegalArgumentException invalid) {
+                throw RumorException.failed("line " + line + ": " + invalid.getMessage());
             }
         }
         return null;
     }
 
-    private KeyChange parse(String text) throws IOException {
-        writer = null;
-        String key = null;
-        byte[] value = null;
-        boolean isDeleted = false;
-        boolean whileUp = false;
-        Duration ttl = Duration.ZERO;
-        try (JsonParser json = JSON.createParser(text)) {
-            if (json.nextToken() != JsonToken.START_OBJECT) {
-                throw invalid("a JSON object is missing");
-            }
-            while (json.nextToken() == JsonToken.FIELD_NAME) {
-                String name = json.currentName();
-                json.nextToken();
-                switch (name) {
-                    case "key" -> key = json.getText();
-                    case "value" -> value = json.getText().getBytes(StandardCharsets.UTF_8);
-                    case "value_base64" -> value = Base64.getDecoder().decode(json.getText());
-                    case "deleted" -> isDeleted = json.getBooleanValue();
-                    case "node" -> writer = json.getText();
-                    case "while_up" -> whileUp = json.getBooleanValue();
-                    case "expires" -> ttl = Duration.between(Instant.now(), Instant.parse(json.getText()));
-                    default -> json.skipChildren();
-                }
-            }
-        } catch (JsonProcessingException e) {
-            throw invalid("invalid JSON at column " + e.getLocation().getColumnNr());
-        } catch (IllegalArgumentException | DateTimeException e) {
-            throw invalid(e.getMessage());
+    private Optional<KeyChange> parse(byte[] bytes) throws IOException {
+        String text = Utf8.decode(bytes)
+                .map(Utf8::withoutMark)
+                .orElseThrow(
+                        () -> new IllegalArgumentException("the text is not valid UTF-8: convert it with 'iconv -f "
+                                + (Utf8.hasUtf16Mark(bytes) ? "UTF-16" : "ENCODING") + " -t UTF-8'"));
+        if (text.isBlank()) {
+            return Optional.empty();
         }
-        if (key == null) {
-            throw invalid("'key' is missing");
-        }
-        if (value == null && !isDeleted) {
-            throw invalid("'value' is missing");
-        }
-        return new KeyChange(key, isDeleted ? null : value, ttl, whileUp, Optional.empty());
-    }
-
-    private RumorException invalid(String reason) {
-        return RumorException.failed("line " + line + ": " + reason);
+        KeyLine parsed = KeyLine.parse(text);
+        writer = parsed.writer();
+        return parsed.change();
     }
 }
