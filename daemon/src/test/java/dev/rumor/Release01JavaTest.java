@@ -108,6 +108,9 @@ class Release01JavaTest {
                 case ReadEvent.Received(ReceivedRecord record, String cursor) -> "record";
                 case ReadEvent.Gap gap -> "gap";
             };
+            for (var event : List.of(new ReadEvent.Received(null, ""), new ReadEvent.Gap(null, ""))) {
+                event.cursor();
+            }
             """, "-Xlint:deprecation", "-Werror");
     }
 

@@ -1,7 +1,6 @@
 package dev.rumor.client;
 
 /// An event that a reader receives: a record, or a gap.
-@SuppressWarnings("deprecation")
 public sealed interface ReadEvent permits ReadEvent.Received, ReadEvent.Gap, Told {
 
     /// The reader's position after this event. To continue at this position, on any node of the cluster, use
