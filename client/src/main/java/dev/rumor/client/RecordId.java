@@ -1,5 +1,7 @@
 package dev.rumor.client;
 
+import dev.rumor.client.protocol.Format1Id;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -18,7 +20,7 @@ public record RecordId(String origin, long number) {
     private static final Pattern FORMAT =
             Pattern.compile("([A-Za-z0-9._-]{1,64}~[0-9a-z]{6})/([0-9a-z]{" + NUMBER_DIGITS + "})");
 
-    /// Parses the result of [#toString].
+    /// Parses the result of [#toString]. For an id of release 0.1, returns the id of the migrated record.
     ///
     /// @throws IllegalArgumentException if the text is not a record id; the message is for users
     public static RecordId parse(String text) {
@@ -29,6 +31,10 @@ public record RecordId(String origin, long number) {
             if (number >= 1 && number <= MAX_NUMBER) {
                 return new RecordId(parts.group(1), number);
             }
+        }
+        Optional<Format1Id> old = Format1Id.parse(text);
+        if (old.isPresent()) {
+            return old.get().toRecordId();
         }
         throw new IllegalArgumentException("'" + text
                 + "' is not a record id: use an id that broadcast or set has printed, as in web-1~0k3f9x/e3k9x0a1b2c4");

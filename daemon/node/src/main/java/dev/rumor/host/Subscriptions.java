@@ -7,10 +7,12 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.storage.Store;
 import dev.rumor.wire.CursorCodec;
+import dev.rumor.wire.Format1Cursor;
 import dev.rumor.wire.MalformedException;
 import dev.rumor.wire.RecordCodec;
 import dev.rumor.wire.StoredRecord;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -42,6 +44,10 @@ public final class Subscriptions {
     private final Executor runOnLoop;
     private final ReadableLogs logs = new ReadableLogs();
     private final List<LogReader> readers = new CopyOnWriteArrayList<>();
+
+    /// The names in the member list at the start. A [Format1Cursor] contains only hashes of them.
+    private List<String> knownNames = List.of();
+
     private boolean notificationScheduled;
     private boolean heartbeatScheduled;
     private boolean closed;
@@ -71,7 +77,7 @@ public final class Subscriptions {
         ReaderPosition position = switch (from) {
             case "", FROM_START -> new ReaderPosition(logs.begins(), false);
             case FROM_NOW -> new ReaderPosition(logs.newest(), false);
-            default -> new ReaderPosition(cursorCodec.decode(from), true);
+            default -> new ReaderPosition(decode(from), true);
         };
         logs.newest().forEach(position::extend);
         LogReader reader = new LogReader(
@@ -82,6 +88,12 @@ public final class Subscriptions {
             scheduleHeartbeat();
         }
         return reader;
+    }
+
+    private Map<Origin, Long> decode(String cursor) throws MalformedException {
+        return Format1Cursor.matches(cursor)
+                ? Format1Cursor.decode(cursor, cursorCodec.cluster(), logs.newest(), knownNames)
+                : cursorCodec.decode(cursor);
     }
 
     /// Reads a single record. The result is empty if the record is not stored, or not available to readers yet.
@@ -109,7 +121,13 @@ public final class Subscriptions {
     /// Called before the node handles the event.
     public void eventOccurred(Event event) {
         switch (event) {
-            case Event.Started started -> logs.started(started);
+            case Event.Started started -> {
+                logs.started(started);
+                knownNames = started.entries().stream()
+                        .map(each -> each.origin().name())
+                        .distinct()
+                        .toList();
+            }
             case Event.Trimmed trimmed -> logs.trimmed(trimmed);
             default -> {}
         }

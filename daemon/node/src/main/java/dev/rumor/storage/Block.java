@@ -109,7 +109,7 @@ record Block(Kind kind, int group, int index, long position, int size, ByteBuffe
         return (int) checksum.getValue();
     }
 
-    private static long magic(long salt, long position) {
+    static long magic(long salt, long position) {
         long a = (salt + position ^ salt >>> 30) * 0xbf58476d1ce4e5b9L;
         long b = (a ^ a >>> 27) * 0x94d049bb133111ebL;
         return b ^ b >>> 31;

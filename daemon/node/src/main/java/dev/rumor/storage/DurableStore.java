@@ -135,6 +135,7 @@ public final class DurableStore implements Store {
     @Override
     public Event.Started open(long wallMillis) throws IOException {
         try {
+            Format1Migration.runIfNeeded(options, Runtime.getRuntime().maxMemory(), log);
             Recovery recovery = Recovery.run(options.disk());
             Event.Started event = recovery.describe(wallMillis);
             index = recovery.index();
@@ -306,7 +307,7 @@ public final class DurableStore implements Store {
             lastUrgentWrite = System.nanoTime();
         }
         segments.add(append.segment);
-        append.segment.addRun(run, !append.isRepair);
+        append.segment.addRun(run, append.isRepair ? 0 : run.cost());
         OriginIndex current = find(run);
         if (current != null) {
             current.relocate(run.end(), PENDING, append.location);

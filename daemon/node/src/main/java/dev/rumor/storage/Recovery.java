@@ -147,7 +147,7 @@ final class Recovery {
     /// Describes the result for the node.
     Event.Started describe(long wallMillis) {
         List<Event.StoredLog> logs = new ArrayList<>();
-        index.logs().forEach((origin, log) -> logs.add(log.describe(origin)));
+        index.logs().forEach((origin, log) -> logs.add(Format1Migration.withMissingRunEnds(log.describe(origin))));
         long bytes = 0;
         for (Segment segment : segments) {
             bytes += segment.cost();

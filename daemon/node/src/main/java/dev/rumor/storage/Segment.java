@@ -100,20 +100,36 @@ final class Segment {
     /// @return null if both copies are damaged
     /// @throws IOException with a message for the user if another version wrote the segment
     static Segment readHeader(BufferedFileReader file, long number) throws IOException {
+        int version = formatVersion(file);
+        if (version != 0 && version != FORMAT_VERSION) {
+            throw new IOException("it was written by another version of Rumor: " + fileName(number) + " has format "
+                    + version + ", and this version supports only format " + FORMAT_VERSION);
+        }
+        return decodeHeader(file, number);
+    }
+
+    /// Like [#readHeader], but ignores the format version.
+    static Segment decodeHeader(BufferedFileReader file, long number) {
+        ByteBuffer copy = intactHeader(file);
+        return copy == null || copy.getLong(16) != number
+                ? null
+                : new Segment(number, copy.getLong(24), copy.getLong(32), copy.getInt(12) == 1);
+    }
+
+    /// Returns 0 if both copies of the header are damaged.
+    static int formatVersion(BufferedFileReader file) {
+        ByteBuffer copy = intactHeader(file);
+        return copy == null ? 0 : copy.getInt(8);
+    }
+
+    private static ByteBuffer intactHeader(BufferedFileReader file) {
         int checkedBytes = HEADER_COPY_BYTES - Integer.BYTES;
         for (int start = 0;
                 start < HEADER_BYTES && start + HEADER_COPY_BYTES <= file.size();
                 start += HEADER_COPY_BYTES) {
             ByteBuffer copy = file.read(start, HEADER_COPY_BYTES, HEADER_COPY_BYTES);
             if (copy.getLong(0) == MAGIC && copy.getInt(checkedBytes) == Block.checksum(copy.slice(0, checkedBytes))) {
-                if (copy.getInt(8) != FORMAT_VERSION) {
-                    throw new IOException("it was written by another version of Rumor: " + fileName(number)
-                            + " has format " + copy.getInt(8) + ", and this version supports only format "
-                            + FORMAT_VERSION);
-                }
-                Segment segment =
-                        new Segment(copy.getLong(16), copy.getLong(24), copy.getLong(32), copy.getInt(12) == 1);
-                return segment.number == number ? segment : null;
+                return copy;
             }
         }
         return null;
@@ -121,11 +137,10 @@ final class Segment {
 
     /// Updates size and age for a run that is durable in this segment.
     ///
-    /// @param countsCost false if the run replaces a damaged one, whose cost is still included in another
-    ///     segment
-    void addRun(Run run, boolean countsCost) {
+    /// @param countedCost 0 if the run replaces a damaged one, whose cost is still included in another segment
+    void addRun(Run run, long countedCost) {
         long millis = run.clock() >>> Run.CLOCK_COUNTER_BITS;
-        cost += countsCost ? run.cost() : 0;
+        cost += countedCost;
         oldestMillis = Math.min(oldestMillis, millis);
         newestMillis = Math.max(newestMillis, millis);
     }

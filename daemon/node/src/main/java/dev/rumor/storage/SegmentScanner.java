@@ -192,7 +192,7 @@ final class SegmentScanner {
             state.addRuns(List.of(new Event.Stored(run.origin(), run.previous(), run.end())), run.clock());
         }
         index.getOrCreate(run.origin()).add(run, segment.location(found.position));
-        segment.addRun(run, true);
+        segment.addRun(run, run.cost() - Format1Migration.uncountedBytes(run));
     }
 
     private void applyChange(StateChange change) {

@@ -22,6 +22,8 @@
 /// are damaged, and the node fetches them from other members. If too much is damaged, the lost records can be
 /// unknown. The node then uses a new origin, because it cannot keep the promises that it made under the old one.
 ///
+/// **Format 1.** [Format1Migration] converts a log of release 0.1 before the recovery.
+///
 /// **Errors.** After a failed sync, the writer stops, because a second sync could succeed without writing the
 /// data. A full disk is not an error: records wait in memory until there is space.
 ///

@@ -4,9 +4,11 @@ import dev.rumor.host.DropCounter;
 import dev.rumor.host.DropReason;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.wire.Format1Stream;
 import dev.rumor.wire.Framing;
 import dev.rumor.wire.MalformedException;
 import dev.rumor.wire.PeerCodec;
+import dev.rumor.wire.RecordCodec;
 import dev.rumor.wire.RunCodec;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
@@ -57,10 +59,13 @@ final class PeerHandler extends SimpleChannelInboundHandler<ByteBuf> {
     }
 
     /// Runs from the time before the cluster used security have a checksum. The decoder has verified only the
-    /// checksum, which a compromised member can compute for a wrong hash.
+    /// checksum, which a compromised member can compute for a wrong hash. The hash of a migrated run does not
+    /// depend on its content, so such a run must not change keys.
     private static void verifyHashes(Message.Runs message) throws MalformedException {
         for (Run run : message.runs()) {
-            if (RunCodec.hasChecksum(run) && !RunCodec.verify(run)) {
+            boolean isMigrated = Format1Stream.isMigrated(run)
+                    && RecordCodec.readableRecords(run).size() == 1;
+            if (RunCodec.hasChecksum(run) && !isMigrated && !RunCodec.verify(run)) {
                 throw new MalformedException("the run " + run + " has a wrong hash");
             }
         }

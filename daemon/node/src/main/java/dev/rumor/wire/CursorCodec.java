@@ -44,6 +44,10 @@ public final class CursorCodec {
         this.cluster = cluster;
     }
 
+    public String cluster() {
+        return cluster;
+    }
+
     /// @param numbers for each origin, the number of the last record that the reader has received
     public String encode(Map<Origin, Long> numbers) {
         if (lastParts.length != numbers.size()) {

@@ -34,9 +34,11 @@ final class Routes {
                 Route.write("DELETE", "/v1/keys/**", 0, keys::delete, "wait", "within"),
                 Route.get("/v1/records", records::records, "after", "topic", "limit"),
                 Route.get("/v1/records/*/*", records::record),
+                Route.get("/v1/records/*/*/*", records::record), // an id of release 0.1
                 Route.get("/v1/stream", records::stream, "from", "topic"),
                 Route.get("/v1/status", status::status),
                 Route.get("/v1/status/*/*", status::receipts),
+                Route.get("/v1/status/*/*/*", status::receipts), // an id of release 0.1
                 Route.get("/v1/members", status::members),
                 Route.get("/v1/watch", dashboard::watch),
                 Route.get("/", pages::dashboard).with(Route.Access.ENCRYPTED),

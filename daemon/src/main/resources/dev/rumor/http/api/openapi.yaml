@@ -287,6 +287,28 @@ paths:
         "404": { $ref: "#/components/responses/Problem" }
         "421": { $ref: "#/components/responses/Problem" }
         "503": { $ref: "#/components/responses/Problem" }
+  /v1/records/{origin}/{epoch}/{sequence}:
+    get:
+      operationId: recordByOldId
+      deprecated: true
+      tags: [records]
+      summary: Like `record`, for the id that Rumor 0.1 has given to the record.
+      parameters:
+        - { $ref: "#/components/parameters/node" }
+        - { $ref: "#/components/parameters/epoch" }
+        - { $ref: "#/components/parameters/sequence" }
+      responses:
+        "200":
+          description: The record.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Record" }
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "404": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
   /v1/stream:
     get:
       operationId: stream
@@ -342,6 +364,28 @@ paths:
       parameters:
         - { $ref: "#/components/parameters/origin" }
         - { $ref: "#/components/parameters/number" }
+      responses:
+        "200":
+          description: The number of active members that have stored the record, and the names of the others.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Receipts" }
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "404": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
+  /v1/status/{origin}/{epoch}/{sequence}:
+    get:
+      operationId: holders
+      deprecated: true
+      tags: [cluster]
+      summary: Like `receipts`, for the id that Rumor 0.1 has given to the record.
+      parameters:
+        - { $ref: "#/components/parameters/node" }
+        - { $ref: "#/components/parameters/epoch" }
+        - { $ref: "#/components/parameters/sequence" }
       responses:
         "200":
           description: The number of active members that have stored the record, and the names of the others.
@@ -505,6 +549,24 @@ components:
       in: query
       description: How long to wait for other members, 1ms to 24h. Only valid with `wait`.
       schema: { type: string, pattern: "^[0-9]{1,9}(ms|s|m|h)$", default: 5s }
+    node:
+      name: origin
+      in: path
+      required: true
+      description: The name of the node in an id of Rumor 0.1.
+      schema: { type: string, pattern: "^[A-Za-z0-9._-]{1,64}$" }
+    epoch:
+      name: epoch
+      in: path
+      required: true
+      description: The second part of an id of Rumor 0.1, in base 36.
+      schema: { type: string, pattern: "^[1-9a-z][0-9a-z]{0,12}$" }
+    sequence:
+      name: sequence
+      in: path
+      required: true
+      description: The third part of an id of Rumor 0.1.
+      schema: { type: integer, format: int64, minimum: 1 }
     key:
       name: key
       in: path
