@@ -69,6 +69,7 @@
     <commonmark.version>0.33.0</commonmark.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <fabric8.version>7.7.0</fabric8.version>
+    <japicmp.version>0.27.0</japicmp.version>
     <checkstyle.version>12.3.1</checkstyle.version>
     <palantir.version>2.103.0</palantir.version>
     <jspecify.version>1.0.1</jspecify.version>
@@ -257,6 +258,11 @@
         <groupId>com.networknt</groupId>
         <artifactId>json-schema-validator</artifactId>
         <version>${schema.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.github.siom79.japicmp</groupId>
+        <artifactId>japicmp</artifactId>
+        <version>${japicmp.version}</version>
       </dependency>
       <dependency>
         <groupId>org.commonmark</groupId>
@@ -633,6 +639,13 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- Adds the tests that need the builds of earlier releases. See docs/testing.md. -->
+      <id>compatibility</id>
+      <modules>
+        <module>compatibility</module>
+      </modules>
     </profile>
     <profile>
       <!-- With JAZZER_FUZZ=1 in the environment, fuzz tests search for new inputs, guided by code coverage. -->

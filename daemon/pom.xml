@@ -105,6 +105,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>com.github.siom79.japicmp</groupId>
+      <artifactId>japicmp</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.commonmark</groupId>
       <artifactId>commonmark</artifactId>
       <scope>test</scope>
@@ -230,6 +235,8 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
+          <!-- The module compatibility builds the earlier releases, and then runs these tests. -->
+          <excludedGroups>earlier-releases</excludedGroups>
           <environmentVariables>
             <XDG_STATE_HOME>/dev/null</XDG_STATE_HOME>
             <!-- Without a UTF-8 locale, Java cannot pass other characters than ASCII to the programs that it starts. -->

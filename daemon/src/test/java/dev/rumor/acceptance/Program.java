@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /// A process that a test starts, usually the built program. Its output is written to files. It ends at [#close],
 /// or at the latest with the JVM of the tests.
-final class Program implements AutoCloseable {
+public final class Program implements AutoCloseable {
 
     /// The module `daemon`, where `mvn package` writes the program.
     static final Path HOME = Path.of(System.getProperty("basedir", "daemon")).toAbsolutePath();
@@ -91,7 +91,7 @@ final class Program implements AutoCloseable {
     }
 
     /// Starts an executable file. Its output is written to the same directory.
-    static Program start(Path directory, String file, String... arguments) {
+    public static Program start(Path directory, String file, String... arguments) {
         List<String> command = new ArrayList<>(List.of(file));
         command.addAll(List.of(arguments));
         return new Program(new ProcessBuilder(command).directory(directory.toFile()), directory);
@@ -103,7 +103,7 @@ final class Program implements AutoCloseable {
     }
 
     /// Waits until the program ends.
-    int exitCode() {
+    public int exitCode() {
         try {
             if (!process.waitFor(TestTimeout.LIMIT.toMillis(), TimeUnit.MILLISECONDS)) {
                 throw new AssertionError(this + " still runs after " + TestTimeout.LIMIT);
@@ -115,7 +115,7 @@ final class Program implements AutoCloseable {
         }
     }
 
-    boolean isAlive() {
+    public boolean isAlive() {
         return process.isAlive();
     }
 
@@ -123,11 +123,11 @@ final class Program implements AutoCloseable {
         return output;
     }
 
-    List<String> outputLines() {
+    public List<String> outputLines() {
         return lines(output);
     }
 
-    List<String> errorLines() {
+    public List<String> errorLines() {
         return lines(errors);
     }
 
@@ -159,7 +159,7 @@ final class Program implements AutoCloseable {
     }
 
     /// Stops the program with SIGTERM and waits for its end.
-    void stop() {
+    public void stop() {
         process.destroy();
         exitCode();
     }

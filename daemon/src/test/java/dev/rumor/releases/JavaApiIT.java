@@ -1,0 +1,88 @@
+package dev.rumor.releases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import japicmp.cmp.JApiCmpArchive;
+import japicmp.cmp.JarArchiveComparator;
+import japicmp.cmp.JarArchiveComparatorOptions;
+import japicmp.config.Options;
+import japicmp.filter.BehaviorFilter;
+import japicmp.filter.ClassFilter;
+import japicmp.model.AccessModifier;
+import japicmp.model.JApiClass;
+import japicmp.output.stdout.StdoutOutputGenerator;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import javassist.CtBehavior;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// A program that uses the public Java API of an earlier release still links and compiles.
+@Tag(Release.NEEDS_EARLIER)
+class JavaApiIT {
+
+    /// The types that `docs/java.md` and `docs/monitoring.md` describe, the types in their signatures, and the
+    /// classes for programs of 0.1. Nested types belong to their outer type.
+    private static final Pattern PUBLIC_TYPE = Pattern.compile("dev\\.rumor\\.("
+            + "client\\.\\w+"
+            + "|node\\.(Rumor|Config|ListenerSubscription)"
+            + "|metrics\\.NodeMetrics|host\\.NodeObserver"
+            + "|Rumor|Config"
+            + ")(\\$.+)?");
+
+    /// Public types also have undocumented methods for the daemon, such as `Rumor.host` and the callbacks of
+    /// `NodeObserver`. A method is internal if its signature contains one of these types.
+    private static final Pattern INTERNAL_TYPE =
+            Pattern.compile("Ldev/rumor/(tcp/|protocol/|wire/|settings/|host/(RunningNode|QueueLevel))");
+
+    @ParameterizedTest
+    @MethodSource("dev.rumor.releases.Release#earlier")
+    void thePublicApiIsCompatibleWith(Release release) {
+        List<JApiClass> types = compare(release, Release.CURRENT);
+
+        assertThat(types)
+                .filteredOn(each -> each.getOldClass().isPresent())
+                .extracting(JApiClass::getFullyQualifiedName)
+                .contains("dev.rumor.client.RumorClient", "dev.rumor.node.Rumor", "dev.rumor.metrics.NodeMetrics");
+        List<JApiClass> broken = types.stream()
+                .filter(each -> !each.isBinaryCompatible() || !each.isSourceCompatible())
+                .toList();
+        assertThat(broken)
+                .withFailMessage(() -> "incompatible with " + release + ":\n" + describe(broken))
+                .isEmpty();
+    }
+
+    private static List<JApiClass> compare(Release older, Release newer) {
+        JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
+        options.setAccessModifier(AccessModifier.PROTECTED);
+        options.setClassPathMode(JarArchiveComparatorOptions.ClassPathMode.TWO_SEPARATE_CLASSPATHS);
+        options.setOldClassPath(older.jars().stream().map(Path::toString).toList());
+        options.setNewClassPath(newer.jars().stream().map(Path::toString).toList());
+        ClassFilter isPublic = type -> PUBLIC_TYPE.matcher(type.getName()).matches();
+        BehaviorFilter isInternal = JavaApiIT::isInternal;
+        options.getFilters().getIncludes().add(isPublic);
+        options.getFilters().getExcludes().add(isInternal);
+        return new JarArchiveComparator(options).compare(archives(older), archives(newer));
+    }
+
+    private static boolean isInternal(CtBehavior method) {
+        return INTERNAL_TYPE.matcher(method.getSignature()).find();
+    }
+
+    private static List<JApiCmpArchive> archives(Release release) {
+        return release.jars().stream()
+                .filter(jar -> jar.getFileName().toString().startsWith("rumor"))
+                .map(jar -> new JApiCmpArchive(jar.toFile(), release.version()))
+                .toList();
+    }
+
+    /// The report of japicmp, which marks incompatible changes with `!` (binary) or `*` (source).
+    private static String describe(List<JApiClass> types) {
+        Options options = Options.newDefault();
+        options.setOutputOnlyModifications(true);
+        return new StdoutOutputGenerator(options, new ArrayList<>(types)).generate();
+    }
+}

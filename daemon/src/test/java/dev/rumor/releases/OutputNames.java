@@ -1,0 +1,260 @@
+package dev.rumor.releases;
+
+import static org.awaitility.Awaitility.await;
+
+import dev.rumor.acceptance.Program;
+import dev.rumor.node.TestTimeout;
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Uses the commands and the HTTP interface of a small cluster, and collects the exit codes, status codes, events,
+/// JSON fields and metrics that appear. Each run of the same program must find the same names.
+final class OutputNames {
+
+    private static final String WAIT_FOR_ALL = "wait=all&within=" + TestTimeout.OPTION;
+    private static final byte[] NOT_TEXT = {(byte) 0xff};
+
+    private final Release release;
+    private final Path directory;
+    private final Set<String> names = new ConcurrentSkipListSet<>();
+    private final Host n1;
+    private final Host n2;
+
+    /// Deletes its records at once, so that its readers get gaps.
+    private final Host n3;
+
+    OutputNames(Release release, Path directory) {
+        this.release = release;
+        this.directory = directory;
+        n1 = new Host(directory, "n1", "--data-dir=n1");
+        n2 = new Host(directory, "n2", "--data-dir=n2", "--seeds", n1.address(), "--log-format=json");
+        n3 = new Host(
+                directory, "n3", "--ephemeral", "--seeds", n1.address(), "--retain-bytes=1KiB", "--retain-hard=1MiB");
+    }
+
+    Set<String> collect() throws IOException {
+        Files.write(directory.resolve("binary"), NOT_TEXT);
+        try (n1;
+                n2;
+                n3) {
+            List<Host> all = List.of(n1, n2, n3);
+            all.forEach(each -> each.start(release));
+            all.forEach(Host::awaitReady);
+            await("three active members").until(() -> all.stream().allMatch(each -> activeMembers(each) == all.size()));
+            useRecords();
+            useGaps();
+            // Release 0.1 has no keys.
+            if (n1.get("/v1/keys").statusCode() != 404) {
+                useKeys();
+                useKeysOverHttp();
+            }
+            useStatus();
+            removeMembers();
+        }
+        return names;
+    }
+
+    private void useTools() {
+        run("simulate", "simulate", "--json", "--nodes=5", "--duration=5s");
+        run("bench", "bench --json --nodes=2 --load=paced --duration=100ms --warm-up=100ms --rounds=1".split(" "));
+        // A ratio is null if its divisor is 0.
+        names.removeIf(name -> name.contains(".ratio."));
+    }
+
+    private static long activeMembers(Host host) {
+        return parse(host.get("/v1/members").body()).findValuesAsString("state").stream()
+                .filter("active"::equals)
+                .count();
+    }
+
+    private void useRecords() {
+        String id = command(n1, "broadcast", "text").get("id").asString();
+        command(n1, "broadcast --wait=all", "--within=" + TestTimeout.OPTION, "text");
+        command(n1, "broadcast", "--file=binary");
+        command(n1, "read");
+        command(n1, "tail", "--from=start", "--limit=3");
+        command(n1, "status ID", id);
+        request("GET /v1/records", "");
+        request("GET /v1/records/ID", "", id);
+        request("GET /v1/status/ID", "", id);
+        events(n1, "/v1/stream", "?from=start", "payload_base64", () -> {});
+        request("POST /v1/broadcast", "?topic=news");
+        request("PUT /gossip", "");
+        events(n1, "/v1/watch", "", "\"id\"", () -> request("POST /v1/broadcast", "?" + WAIT_FOR_ALL));
+    }
+
+    private void useGaps() {
+        String cursor = command(n1, "read", "--limit=1").get("cursor").asString();
+        command(n1, "broadcast", "x".repeat(4096));
+        await("a gap").until(() -> n3.get("/v1/records?after=" + cursor).body().startsWith("{\"gap\""));
+        // The records after the gap are deleted at an unknown time, but they have the same fields as on n1.
+        command(n3, "read", "--after=" + cursor);
+        events(n3, "/v1/stream", "?from=" + cursor, "\"gap\"", () -> {});
+        addResponse("GET /v1/records", n3.get("/v1/records?after=" + cursor));
+    }
+
+    private void useKeys() {
+        command(n1, "set", "text", "1", "--ttl=1h");
+        command(n1, "set", "binary", "--file=binary", "--while-up");
+        command(n1, "set --wait=all", "--within=" + TestTimeout.OPTION, "deleted", "1");
+        command(n1, "delete --wait=all", "--within=" + TestTimeout.OPTION, "deleted");
+        command(n1, "get", "text");
+        command(n1, "get", "binary");
+        command(n1, "get --history", "deleted");
+        command(n1, "get --history", "text");
+        command(n1, "list");
+        run("export", "export", "--node=" + n1.address());
+        run("get of a missing key", "get", "missing", "--node=" + n1.address());
+        run("set with a failed condition", "set", "text", "2", "--if-absent", "--node=" + n1.address());
+        // Also shows that the commands read this variable.
+        try (Program watch = release.start(directory, Map.of("RUMOR_NODE", n1.address()), List.of("watch", "--json"))) {
+            await("the cursor of watch").until(() -> hasLine(watch, "\"cursor\""));
+            command(n1, "delete", "text");
+            await("the deletion in watch").until(() -> hasLine(watch, "\"deleted\":true"));
+            watch.stop();
+            watch.outputLines().forEach(line -> addFields("json watch ", parse(line)));
+        }
+    }
+
+    private static boolean hasLine(Program program, String text) {
+        return program.outputLines().stream().anyMatch(line -> line.contains(text));
+    }
+
+    private void useKeysOverHttp() {
+        request("PUT /v1/keys/KEY", "?ttl=1h");
+        request("PUT /v1/keys/KEY", "?ttl=1h&" + WAIT_FOR_ALL);
+        addResponse("GET /v1/keys/KEY", n1.get("/v1/keys/KEY", "Accept", "application/json"));
+        request("GET /v1/keys", "");
+        events(n1, "/v1/keys", "", "\"cursor\"", () -> {});
+        request("DELETE /v1/keys/KEY", "");
+        request("GET /v1/keys/KEY", "");
+        request("GET /v1/keys/KEY", "?history");
+    }
+
+    private void useStatus() {
+        command(n1, "status");
+        command(n1, "members");
+        Stream.of("/v1/status", "/v1/members", "/live", "/ready", "/", "/metrics", "/openapi.yaml", "/unknown")
+                .forEach(path -> request("GET " + path, ""));
+        names.addAll(DeclaredNames.ofOpenApi(n1.get("/openapi.yaml").body()));
+        run("unknown option", "status", "--no-such-option");
+        run("evict of an unknown member", "evict", "unknown", "--yes", "--node=" + n1.address());
+    }
+
+    private void removeMembers() {
+        command(n3, "leave", "--within=" + TestTimeout.OPTION);
+        n2.close();
+        n2.log().stream().filter(line -> line.startsWith("{")).forEach(line -> addFields("json log ", parse(line)));
+        run("unreachable node", "status", "--node=" + n2.address());
+        run("wait that times out", "broadcast", "text", "--wait=all", "--within=1ms", "--node=" + n1.address());
+        // This metric exists only when a member has lacked records for some seconds. The tools run in the meantime.
+        useTools();
+        String metrics = await("the metric rumor_committed_blocker")
+                .until(() -> n1.get("/metrics").body(), text -> text.contains("\nrumor_committed_blocker{"));
+        names.addAll(DeclaredNames.ofMetrics(metrics));
+        command(n1, "evict", "n2", "--yes", "--force");
+    }
+
+    /// Runs a command with `--json`.
+    ///
+    /// @param title the command, with the options that change its fields; `ID` stands for an argument
+    /// @return the first line of the output
+    private JsonNode command(Host host, String title, String... arguments) {
+        List<String> all = new ArrayList<>(List.of(title.replace(" ID", "").split(" ")));
+        all.addAll(List.of("--json", "--node=" + host.address(), "--timeout=" + TestTimeout.OPTION));
+        all.addAll(List.of(arguments));
+        List<JsonNode> lines = release.run(directory, all.toArray(String[]::new)).stream()
+                .map(OutputNames::parse)
+                .toList();
+        lines.forEach(line -> addFields("json " + title + " ", line));
+        return lines.getFirst();
+    }
+
+    /// Runs a command that may fail, and adds its exit code.
+    private void run(String title, String... arguments) {
+        try (Program program = release.start(directory, Map.of(), List.of(arguments))) {
+            names.add("exit " + program.exitCode() + " " + title);
+            program.outputLines().stream()
+                    .filter(line -> line.startsWith("{"))
+                    .forEach(line -> addFields("json " + title + " ", parse(line)));
+        }
+    }
+
+    private void request(String route, String query) {
+        request(route, query, "");
+    }
+
+    /// @param route the method and the path, in which `ID` stands for the id
+    private void request(String route, String query, String id) {
+        String[] parts = route.replace("ID", id).split(" ");
+        String body = parts[0].startsWith("P") ? "1" : "";
+        addResponse(route, n1.send(parts[0], parts[1] + query, body, BodyHandlers.ofString()));
+    }
+
+    private void addResponse(String route, HttpResponse<String> response) {
+        String name = "http " + route + " " + response.statusCode();
+        names.add(name);
+        if (response.headers().firstValue("Content-Type").orElse("").contains("json")) {
+            response.body().lines().forEach(line -> addFields(name + " ", parse(line)));
+        }
+    }
+
+    /// Reads server-sent events up to the first one that contains a text.
+    ///
+    /// @param action runs after the first event
+    private void events(Host host, String path, String query, String last, Runnable action) {
+        try (Stream<String> stream = host.send(
+                        "GET", path + query, "", BodyHandlers.ofLines(), "Accept", "text/event-stream")
+                .body()) {
+            Iterator<String> lines = stream.iterator();
+            String data = addEvent(path, lines);
+            action.run();
+            while (!data.contains(last)) {
+                data = addEvent(path, lines);
+            }
+        }
+    }
+
+    /// Returns the data of the next event.
+    private String addEvent(String path, Iterator<String> lines) {
+        String type = "message";
+        String line = lines.next();
+        for (; !line.startsWith("data: "); line = lines.next()) {
+            type = line.startsWith("event: ") ? line.substring("event: ".length()) : type;
+        }
+        names.add("event " + path + " " + type);
+        addFields("event " + path + " " + type + " ", parse(line.substring("data: ".length())));
+        return line;
+    }
+
+    /// Adds the path and the type of each field. The lengths of lists and the names of members depend on timing, so
+    /// they add nothing.
+    private void addFields(String path, JsonNode json) {
+        if (json.isArray()) {
+            json.forEach(element -> addFields(path + "[]", element));
+        }
+        json.forEachEntry((field, value) -> {
+            if (!field.matches("n\\d") && !value.isNull()) {
+                names.add(path + "." + field + " " + value.getNodeType().name().toLowerCase(Locale.ROOT));
+                addFields(path + "." + field, value);
+            }
+        });
+    }
+
+    private static JsonNode parse(String json) {
+        return JsonMapper.shared().readTree(json);
+    }
+}

@@ -1,0 +1,101 @@
+package dev.rumor.releases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rumor.acceptance.Program;
+import dev.rumor.deploy.Checkout;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.MalformedURLException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/// A build of Rumor. The tests use it only as a user does: through its launcher and its jars.
+///
+/// @param home the directory of `rumor.jar` and `lib`
+record Release(String version, Path launcher, Path home) {
+
+    /// The tag of the tests that only the module `compatibility` runs.
+    static final String NEEDS_EARLIER = "earlier-releases";
+
+    static final Release CURRENT = inCheckout(Checkout.ROOT, "current");
+
+    /// The daemons live for seconds. The optimizing compiler would use most of their CPU time.
+    private static final String JVM_OPTIONS = "-Xmx320m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC";
+
+    static Release inCheckout(Path checkout, String version) {
+        return new Release(version, checkout.resolve("rumor"), checkout.resolve("daemon/target"));
+    }
+
+    /// A release that `compatibility/build-releases` has built.
+    static Release of(String version) {
+        Path home = Checkout.ROOT.resolve("compatibility/target/releases").resolve(version);
+        assertThat(home.resolve("commit"))
+                .withFailMessage("release %s is not built; run compatibility/build-releases", version)
+                .exists();
+        return new Release(version, home.resolve("rumor"), home);
+    }
+
+    /// The releases in the file `compatibility/releases`.
+    static List<Release> earlier() {
+        return Checkout.read("compatibility/releases")
+                .lines()
+                .map(String::strip)
+                .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+                .map(line -> of(line.split("\\s")[0]))
+                .toList();
+    }
+
+    /// @param directory the working directory, which also receives the output
+    Program start(Path directory, Map<String, String> variables, List<String> arguments) {
+        List<String> command = new ArrayList<>();
+        command.add("JAVA_HOME=" + System.getProperty("java.home"));
+        command.add("RUMOR_JAVA_OPTS=" + JVM_OPTIONS);
+        variables.forEach((name, value) -> command.add(name + "=" + value));
+        command.add(launcher.toString());
+        command.addAll(arguments);
+        return Program.start(directory, "env", command.toArray(String[]::new));
+    }
+
+    /// Runs a command that must succeed, and returns its output.
+    List<String> run(Path directory, String... arguments) {
+        try (Program program = start(directory, Map.of(), List.of(arguments))) {
+            assertThat(program.exitCode())
+                    .as(() -> "exit code of " + List.of(arguments) + " of " + this + ": " + program.errorLines())
+                    .isZero();
+            return program.outputLines();
+        }
+    }
+
+    /// The program and all its libraries.
+    List<Path> jars() {
+        try (Stream<Path> libraries = Files.list(home.resolve("lib"))) {
+            return Stream.concat(Stream.of(home.resolve("rumor.jar")), libraries.sorted())
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// Loads the classes of this release instead of those of the tests.
+    URLClassLoader newClassLoader() {
+        try {
+            // The manifest names the libraries.
+            URL program = home.resolve("rumor.jar").toUri().toURL();
+            return new URLClassLoader(version, new URL[] {program}, ClassLoader.getPlatformClassLoader());
+        } catch (MalformedURLException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public String toString() {
+        return version;
+    }
+}
