@@ -36,7 +36,9 @@ public enum DropReason {
     /// Incomplete frames and unsent data of all connections reached the memory limit.
     MEMORY_LIMIT,
     /// The operating system returned no connection, for example because the process has too many open files.
-    ACCEPT_FAILED;
+    ACCEPT_FAILED,
+    /// The node cannot decode changes of keys, and probably needs an upgrade.
+    UNDECODABLE_KEYS;
 
     /// The value of the label `reason` of the metric `rumor_drops_total`.
     public String label() {

@@ -1,5 +1,6 @@
 package dev.rumor.host;
 
+import dev.rumor.client.protocol.ProtobufMapper;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
@@ -17,7 +18,9 @@ import java.util.Optional;
 public final class KeyMapper {
 
     /// @param nowMillis milliseconds since 1970
+    /// @throws IllegalArgumentException with a sentence for the user if the lifetime is out of range
     static Draft draft(KeyChange change, long nowMillis) {
+        ProtobufMapper.checkTtl(change.ttl());
         long expires = change.ttl().isZero()
                 ? Lifetime.NEVER
                 : nowMillis + change.ttl().toMillis();

@@ -69,7 +69,7 @@ public final class KeyValues {
         /// Whether the names of members are authenticated.
         boolean isSecure();
 
-        void copyRefused(String text);
+        void dropped(DropReason reason, String text);
 
         Status status();
 
@@ -266,7 +266,12 @@ public final class KeyValues {
 
         @Override
         public void copyRefused(String text) {
-            node.copyRefused(text);
+            node.dropped(DropReason.UNCONFIRMED_KEYS, text);
+        }
+
+        @Override
+        public void undecodable(String text) {
+            node.dropped(DropReason.UNDECODABLE_KEYS, text);
         }
 
         @Override
@@ -347,11 +352,7 @@ public final class KeyValues {
         CompletableFuture<Runnable> cancel = new CompletableFuture<>();
         whenReady(
                 () -> {
-                    long now = System.currentTimeMillis();
-                    List<Draft> drafts = changes.stream()
-                            .map(change -> KeyMapper.draft(change, now))
-                            .toList();
-                    switch (replica.prepare(drafts)) {
+                    switch (prepare(changes)) {
                         case Preparation.Ready(StateRecord record) -> append(new Write(record, wait, callback, cancel));
                         case Preparation.ConditionFailed(String key, String current) ->
                             callback.conditionFailed(key, current);
@@ -360,6 +361,17 @@ public final class KeyValues {
                 },
                 callback::failed);
         return () -> cancel.thenAccept(Runnable::run);
+    }
+
+    private Preparation prepare(List<KeyChange> changes) {
+        long now = System.currentTimeMillis();
+        List<Draft> drafts;
+        try {
+            drafts = changes.stream().map(change -> KeyMapper.draft(change, now)).toList();
+        } catch (IllegalArgumentException invalid) {
+            return new Preparation.Rejected(invalid.getMessage());
+        }
+        return replica.prepare(drafts);
     }
 
     /// Passes the records to the node in the order in which they were prepared, and not while the node handles an
@@ -431,17 +443,22 @@ public final class KeyValues {
                 ? List.of()
                 : entry.writes().newest().stream().map(Version::id).toList();
         List<KeyValue> found = new ArrayList<>();
+        List<String> problems = new ArrayList<>();
         int[] remaining = {ids.size()};
         Runnable finish = () -> {
             found.sort(Comparator.comparing(KeyValue::time).reversed());
-            callback.succeeded(found);
+            if (problems.isEmpty()) {
+                callback.succeeded(found);
+            } else {
+                callback.failed(problems.getFirst());
+            }
         };
         if (ids.isEmpty()) {
             finish.run();
         }
         for (RecordId id : ids) {
             store.read(id.origin(), id.number() - 1, logs.last(id.origin()), 1, runs -> {
-                runs.forEach(run -> addWrite(key, id, run, found));
+                runs.forEach(run -> addWrite(key, id, run, found, problems));
                 if (--remaining[0] == 0) {
                     finish.run();
                 }
@@ -449,17 +466,17 @@ public final class KeyValues {
         }
     }
 
-    private static void addWrite(String key, RecordId id, Run run, List<KeyValue> found) {
+    private static void addWrite(String key, RecordId id, Run run, List<KeyValue> found, List<String> problems) {
         for (LoggedRecord record : RecordCodec.stateRecords(run)) {
             if (record.number() == id.number()) {
                 try {
-                    for (Change change : StateRecord.decode(record.content()).changes()) {
+                    for (Change change : record.decode().changes()) {
                         if (change.key().equals(key)) {
                             found.add(KeyMapper.value(id, record.clock(), change));
                         }
                     }
                 } catch (InvalidStateException e) {
-                    // The map has ignored this record too.
+                    problems.add("this node cannot decode the write " + id + ": " + e.getMessage());
                 }
             }
         }

@@ -214,8 +214,8 @@ public final class TcpHost {
             }
 
             @Override
-            public void copyRefused(String text) {
-                drops.add(DropReason.UNCONFIRMED_KEYS, text);
+            public void dropped(DropReason reason, String text) {
+                drops.add(reason, text);
             }
 
             @Override

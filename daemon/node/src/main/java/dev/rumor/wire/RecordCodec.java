@@ -108,7 +108,7 @@ public final class RecordCodec {
         return records;
     }
 
-    /// Returns the records that change keys.
+    /// Returns the records that change keys, including invalid ones.
     public static List<LoggedRecord> stateRecords(Run run) {
         List<LoggedRecord> records = List.of();
         int offset = 0;
@@ -129,7 +129,9 @@ public final class RecordCodec {
                 records.add(new LoggedRecord(record.number(), record.clock(), record.payload()));
             }
         } catch (MalformedException invalid) {
-            // All nodes ignore this record.
+            if (run.length(k) > 1 && run.bytes()[offset + 1] == StoredRecord.STATE) {
+                records.add(new LoggedRecord(run.first() + k, 0, new byte[0], invalid.getMessage()));
+            }
         }
     }
 
@@ -143,8 +145,9 @@ public final class RecordCodec {
                     record.getTopicBytes().size() <= MAX_TOPIC_BYTES,
                     "a topic must have at most " + MAX_TOPIC_BYTES + " bytes of UTF-8",
                     record.getTopic());
+            // A change of keys contains more than the value, so only the size of its record is limited.
             MalformedException.check(
-                    record.getPayload().size() <= Settings.MAX_PAYLOAD,
+                    record.getKind() == StoredRecord.STATE || record.getPayload().size() <= Settings.MAX_PAYLOAD,
                     "a payload must have at most " + Settings.MAX_PAYLOAD + " bytes",
                     record.getPayload().size());
             return new StoredRecord(

@@ -1,5 +1,7 @@
 package dev.rumor.wire;
 
+import org.slf4j.LoggerFactory;
+import java.util.concurrent.atomic.AtomicLong;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import com.google.protobuf.WireFormat;
@@ -17,6 +19,11 @@ import java.util.Arrays;
 public final class RecordScanner {
     static final byte TOPIC_TAG = Record.TOPIC_FIELD_NUMBER << 3 | WireFormat.WIRETYPE_LENGTH_DELIMITED;
     static final byte PAYLOAD_TAG = Record.PAYLOAD_FIELD_NUMBER << 3 | WireFormat.WIRETYPE_LENGTH_DELIMITED;
+
+    /// Every reader meets the same invalid records, on any thread, so the process limits the rate of its warnings.
+    private static final AtomicLong NEXT_WARNING = new AtomicLong(System.nanoTime());
+
+    private static final long WARNING_INTERVAL_NANOS = 60_000_000_000L;
 
     private final Run run;
     private final byte[] bytes;
@@ -102,7 +109,17 @@ public final class RecordScanner {
             decoded = RecordCodec.decode(run, index, start);
             return decoded.kind() == StoredRecord.DATA;
         } catch (MalformedException invalid) {
+            warn(invalid);
             return false;
+        }
+    }
+
+    private void warn(MalformedException invalid) {
+        long now = System.nanoTime();
+        long due = NEXT_WARNING.get();
+        if (now - due >= 0 && NEXT_WARNING.compareAndSet(due, now + WARNING_INTERVAL_NANOS)) {
+            LoggerFactory.getLogger("rumor")
+                    .warn("readers skip the record {}: {}", run.origin().recordId(number()), invalid.getMessage());
         }
     }
 

@@ -95,6 +95,27 @@ class KeysTest {
                 .hasMessageContaining("a key needs at least one character");
     }
 
+    @Test
+    void aValueOfTheLargestSizeCanBeReadOnAllNodes() throws IOException {
+        Rumor first = nodes.start("n1", Map.of("max-payload", "8MiB"));
+        Rumor second = nodes.start("n2", first);
+        await().until(() -> TestNodes.seesCompleteCluster(first, 2));
+        first.set("large", new byte[8 << 20]).join();
+        assertThat(first.get("large").map(each -> each.value().length)).contains(8 << 20);
+        await().until(() -> second.get("large").isPresent());
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {-1, -100_000_000_000L, Long.MAX_VALUE / 1_000, Long.MAX_VALUE})
+    void aLifetimeOutOfRangeIsRefused(long seconds) throws IOException {
+        Rumor node = nodes.start("n1");
+        KeyChange change = KeyChange.set("k", new byte[1]).ttl(Duration.ofSeconds(seconds));
+        assertThat(node.write(List.of(change), Wait.local()))
+                .failsWithin(TestTimeout.LIMIT)
+                .withThrowableThat()
+                .withMessageContaining("the lifetime of a value must be at most 36500 days, and not negative");
+    }
+
     // --- the log
 
     /// Fills the log until the oldest records are removed.

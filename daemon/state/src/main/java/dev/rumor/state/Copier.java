@@ -63,6 +63,11 @@ final class Copier {
         }
     }
 
+    /// The name of the member at this link.
+    String member(long link) {
+        return links.getOrDefault(link, "a former member");
+    }
+
     boolean hasLinks() {
         return !links.isEmpty();
     }

@@ -9,6 +9,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /// Applies the records of all logs to the map, in the order of each log.
+///
+/// A record that cannot be decoded never counts as applied, and its log stops there. Otherwise, a member that can
+/// decode it would conclude from this map that its keys were deleted, see [StateMap#merge].
 final class LogFollower {
 
     private static final class Log {
@@ -20,6 +23,11 @@ final class LogFollower {
 
         /// The number of the current read, or 0.
         private long read;
+
+        /// The last record that could not be decoded, or 0.
+        private long undecodable;
+
+        private String problem = "";
     }
 
     private final Replica.Host host;
@@ -71,7 +79,7 @@ final class LogFollower {
         isReading = true;
         for (long before = -1; log.read == 0 && before < map.applied(origin); ) {
             before = map.applied(origin);
-            if (before < log.available && before >= log.missingUpTo) {
+            if (before < log.available && before >= log.missingUpTo && before >= log.undecodable) {
                 log.read = ++lastRead;
                 reads.put(log.read, origin);
                 host.read(log.read, origin, before, log.available);
@@ -88,7 +96,9 @@ final class LogFollower {
             Log log = logs.get(origin);
             log.read = 0;
             for (LoggedRecord each : records) {
-                events.addAll(apply(new RecordId(origin, each.number()), each));
+                if (!apply(new RecordId(origin, each.number()), each, log, events)) {
+                    return events;
+                }
             }
             if (upTo > map.applied(origin) || !records.isEmpty()) {
                 map.skip(origin, upTo);
@@ -98,13 +108,38 @@ final class LogFollower {
         return events;
     }
 
-    private List<StateEvent> apply(RecordId id, LoggedRecord logged) {
+    /// Returns false if the log stops at this record.
+    private boolean apply(RecordId id, LoggedRecord logged, Log log, List<StateEvent> events) {
         try {
-            return map.apply(id, logged.clock(), StateRecord.decode(logged.content()));
+            if (id.number() > map.applied(id.origin())) {
+                events.addAll(map.apply(id, logged.clock(), logged.decode()));
+            }
+            return true;
         } catch (InvalidStateException e) {
-            host.warn("the record " + id + " cannot be applied: " + e.getMessage());
-            return List.of();
+            log.undecodable = id.number();
+            log.problem = e.getMessage();
+            report(id.origin(), log);
+            return false;
         }
+    }
+
+    /// Whether the log has stopped at a record that cannot be decoded. A copy of another map can end this.
+    boolean isStopped(Origin origin) {
+        Log log = logs.get(origin);
+        return log != null && log.undecodable > map.applied(origin);
+    }
+
+    void reportStoppedLogs() {
+        logs.forEach((origin, log) -> {
+            if (isStopped(origin)) {
+                report(origin, log);
+            }
+        });
+    }
+
+    private void report(Origin origin, Log log) {
+        host.undecodable("this node applies no more changes of keys by " + origin + ", because it cannot decode "
+                + origin.recordId(log.undecodable) + ": " + log.problem);
     }
 
     /// The log does not contain the next records up to this number.
@@ -142,9 +177,10 @@ final class LogFollower {
         readNext();
     }
 
-    /// Whether the map has applied all records that can be read.
+    /// Whether the map has applied all records that can be read and decoded.
     boolean isCaughtUp() {
-        return logs.entrySet().stream().allMatch(each -> map.applied(each.getKey()) >= each.getValue().available);
+        return logs.entrySet().stream()
+                .allMatch(each -> map.applied(each.getKey()) >= each.getValue().available || isStopped(each.getKey()));
     }
 
     void moved(Origin from, long after, Origin to) {

@@ -4,4 +4,17 @@ package dev.rumor.state;
 ///
 /// @param clock see [dev.rumor.protocol.log.Run#clock]
 /// @param content an encoded [StateRecord]
-public record LoggedRecord(long number, long clock, byte[] content) {}
+/// @param problem why the host cannot extract the content from the record; empty if it can
+public record LoggedRecord(long number, long clock, byte[] content, String problem) {
+
+    public LoggedRecord(long number, long clock, byte[] content) {
+        this(number, clock, content, "");
+    }
+
+    public StateRecord decode() throws InvalidStateException {
+        if (!problem.isEmpty()) {
+            throw new InvalidStateException(problem);
+        }
+        return StateRecord.decode(content);
+    }
+}

@@ -58,6 +58,12 @@ public final class Replica {
             warn(text);
         }
 
+        /// This node cannot decode changes of keys, and probably needs an upgrade. The replica repeats the call every
+        /// few seconds while a log is stopped.
+        default void undecodable(String text) {
+            warn(text);
+        }
+
         Status status();
 
         /// Monotonic nanoseconds.
@@ -279,9 +285,9 @@ public final class Replica {
     }
 
     /// Does not remove records that the map has not applied yet. The host must save the map before it removes the
-    /// others.
+    /// others. A stopped log is an exception: it would fill the disk, and its changes can be copied from another map.
     public Effect.Trim limit(Effect.Trim trim) {
-        return trim.limitedTo(map::applied);
+        return trim.limitedTo(origin -> follower.isStopped(origin) ? Long.MAX_VALUE : map.applied(origin));
     }
 
     private void publish(List<StateEvent> events) {
@@ -333,7 +339,8 @@ public final class Replica {
                 case SyncMessage.NotReady refusal -> copier.received(link, refusal);
             }
         } catch (InvalidStateException e) {
-            host.warn("ignored an invalid message about the keys: " + e.getMessage());
+            host.undecodable("cannot compare the keys with " + copier.member(link) + ": " + e.getMessage());
+            gapSince = host.nanos(); // this member can have the missing changes, so they are not lost
         }
         publish(events);
         List<Draft> lost = verifier.takeLostWrites();
@@ -386,6 +393,7 @@ public final class Replica {
             Status status = host.status();
             publish(members.update(status));
             follower.readNext();
+            follower.reportStoppedLogs();
             if (isReady() && !keepsTombstones(status)) {
                 announce();
                 map.removeTombstones();

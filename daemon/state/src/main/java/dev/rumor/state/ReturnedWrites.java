@@ -49,9 +49,9 @@ final class ReturnedWrites {
         position = readUpTo > position ? readUpTo : upTo; // the rest cannot be read
         for (LoggedRecord each : received) {
             try {
-                records.put(new RecordId(origin, each.number()), StateRecord.decode(each.content()));
+                records.put(new RecordId(origin, each.number()), each.decode());
             } catch (InvalidStateException e) {
-                // The map has reported this record.
+                host.undecodable("cannot repeat the changes of " + origin.recordId(each.number()) + ": " + e.getMessage());
             }
         }
     }

@@ -1,0 +1,177 @@
+package dev.rumor.state;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rumor.protocol.Effect;
+import dev.rumor.protocol.Event;
+import dev.rumor.protocol.Status;
+import dev.rumor.protocol.cluster.Member;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.message.Message;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/// A newer member writes a record that this node cannot decode.
+class UndecodableRecordTest {
+
+    private static final Origin OWN = new Origin("older", 1);
+    private static final Origin NEWER = new Origin("newer", 1);
+    private static final byte UNKNOWN_FORMAT = 99;
+
+    private final StateMap newerMap = new StateMap();
+    private final List<LoggedRecord> log = new ArrayList<>();
+    private final Replica replica = new Replica(new Host(), new StateMap(), TestNode.LIMITS, Duration.ofSeconds(30));
+    private final List<String> reports = new ArrayList<>();
+    private final ArrayDeque<byte[]> answers = new ArrayDeque<>();
+    private UnaryOperator<byte[]> answerFormat = UnaryOperator.identity();
+    private boolean isTrimmed;
+    private long nanos;
+
+    private final class Host implements Replica.Host {
+
+        @Override
+        public void read(long read, Origin origin, long after, long upTo) {
+            if (isTrimmed) {
+                replica.recordsMissing(read, upTo);
+            } else {
+                replica.recordsRead(read, upTo, log.subList((int) after, (int) upTo));
+            }
+        }
+
+        @Override
+        public void send(long link, byte[] message) {
+            try {
+                SyncMessage.Request request = (SyncMessage.Request) SyncMessage.decode(message);
+                answers.add(answerFormat.apply(MapSync.answer(request, newerMap).encode()));
+            } catch (InvalidStateException e) {
+                throw new AssertionError(e);
+            }
+        }
+
+        @Override
+        public Status status() {
+            List<Status.MemberStatus> members = Stream.of(NEWER, OWN)
+                    .map(origin -> new Member(origin, 1, true, 0, false, List.of(), "1"))
+                    .map(member -> new Status.MemberStatus(member, Status.Reachability.CONNECTED))
+                    .toList();
+            return new Status(OWN, true, members, List.of(), 0, 0);
+        }
+
+        @Override
+        public void warn(String text) {
+            reports.add(text);
+        }
+
+        @Override
+        public void append(StateRecord record) {}
+
+        @Override
+        public void post(Event event) {}
+
+        @Override
+        public void changed(List<StateEvent> events) {}
+
+        @Override
+        public long nanos() {
+            return nanos;
+        }
+
+        @Override
+        public long wallMillis() {
+            return 1;
+        }
+    }
+
+    private static byte[] inUnknownFormat(byte[] bytes) {
+        bytes[0] = UNKNOWN_FORMAT;
+        return bytes;
+    }
+
+    /// The newer member writes three keys. The second one has an unknown format.
+    private void receiveRecords() {
+        for (String key : List.of("before", "unknown", "after")) {
+            long number = log.size() + 1;
+            Change change = new Change(key, key.getBytes(UTF_8), Lifetime.PERMANENT, new Writes(0, List.of()));
+            StateRecord record = new StateRecord(number, List.of(change));
+            newerMap.apply(new RecordId(NEWER, number), number, record);
+            log.add(new LoggedRecord(number, number, number == 2 ? inUnknownFormat(record.encode()) : record.encode()));
+        }
+        replica.effectPerformed(new Effect.Deliver(NEWER, 0, log.size()));
+        replica.effectPerformed(new Effect.Ready(OWN));
+    }
+
+    private void runWithTheNewerMember(int seconds) {
+        replica.effectPerformed(new Effect.Accept(1, NEWER.name()));
+        for (int k = 0; k < seconds; k++) {
+            nanos += Duration.ofSeconds(1).toNanos();
+            replica.wake();
+            while (!answers.isEmpty()) {
+                replica.effectPerformed(new Effect.ReceiveState(1, new Message.StateSync(answers.remove())));
+            }
+        }
+    }
+
+    private static List<String> keys(StateMap map) {
+        return map.list("").stream().map(Entry::key).toList();
+    }
+
+    @Test
+    void the_node_stops_before_the_record_and_reports_it() {
+        receiveRecords();
+        assertThat(replica.map().applied(NEWER)).isEqualTo(1);
+        assertThat(keys(replica.map())).containsExactly("before");
+        assertThat(replica.isReady()).isTrue();
+        assertThat(reports.getFirst()).contains(NEWER.recordId(2), "format 99", "update Rumor on this host");
+    }
+
+    @Test
+    void the_newer_member_loses_no_key_when_it_compares_the_maps() throws InvalidStateException {
+        receiveRecords();
+        MapSync sync = new MapSync(newerMap, 1);
+        SyncMessage.Request next = sync.start(SyncMessage.ProgressMode.ALWAYS);
+        while (next != null) {
+            next = sync.received(MapSync.answer(next, replica.map()), new ArrayList<>());
+        }
+        assertThat(keys(newerMap)).containsExactly("after", "before", "unknown");
+    }
+
+    @Test
+    void the_node_repeats_the_report_until_it_has_copied_the_change() {
+        receiveRecords();
+        answerFormat = UndecodableRecordTest::inUnknownFormat;
+        reports.clear();
+        runWithTheNewerMember(60);
+        assertThat(reports).anyMatch(each -> each.contains(NEWER.recordId(2)));
+        assertThat(replica.map().applied(NEWER)).isEqualTo(1);
+
+        answerFormat = UnaryOperator.identity();
+        runWithTheNewerMember(60);
+        assertThat(keys(replica.map())).containsExactly("after", "before", "unknown");
+        reports.clear();
+        runWithTheNewerMember(60);
+        assertThat(reports).isEmpty();
+    }
+
+    @Test
+    void the_record_does_not_fill_the_log() {
+        receiveRecords();
+        Effect.Trim trim = new Effect.Trim(List.of(new Effect.Removable(NEWER, 3)), 0, 0);
+        assertThat(replica.limit(trim)).isEqualTo(trim);
+    }
+
+    @Test
+    void trimmed_records_are_not_given_up_while_a_member_answers_in_an_unknown_format() {
+        isTrimmed = true;
+        answerFormat = UndecodableRecordTest::inUnknownFormat;
+        receiveRecords();
+        runWithTheNewerMember(120);
+        assertThat(replica.map().applied(NEWER)).isZero();
+        assertThat(reports).anyMatch(each -> each.contains("update Rumor on this host"));
+    }
+}
