@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 class PurityTest {
 
     private static final List<ArchRule> RULES =
-            PurityRules.of("dev\\.rumor\\.protocol(\\.(log|cluster|message))?", Set.of());
+            PurityRules.of("dev\\.rumor\\.protocol(\\.(version|log|cluster|message))?", Set.of());
 
     private static JavaClasses protocol() throws URISyntaxException {
         Path classes = Path.of(
@@ -45,6 +45,13 @@ class PurityTest {
     @Test
     void logs_entries_and_messages_do_not_depend_on_the_state_machine() throws URISyntaxException {
         JavaClasses protocol = protocol();
+        checkLayer(
+                protocol,
+                "version",
+                "dev.rumor.protocol",
+                "dev.rumor.protocol.log",
+                "dev.rumor.protocol.cluster",
+                "dev.rumor.protocol.message");
         checkLayer(protocol, "log", "dev.rumor.protocol", "dev.rumor.protocol.cluster", "dev.rumor.protocol.message");
         checkLayer(protocol, "cluster", "dev.rumor.protocol", "dev.rumor.protocol.message");
         checkLayer(protocol, "message", "dev.rumor.protocol");

@@ -6,18 +6,23 @@ import java.nio.charset.StandardCharsets;
 ///
 /// @param value the new value; null to delete the key. Do not change the array
 /// @param seen the writes of this key that the writing node had received
-public record Change(String key, byte[] value, Lifetime lifetime, Writes seen) {
+/// @param attributes those of this key, in addition to those of the record
+public record Change(String key, byte[] value, Lifetime lifetime, Writes seen, Attributes attributes) {
 
     public static final int MAX_KEY_BYTES = 512;
 
     public Change {
-        String problem = findProblem(key);
+        String problem = SystemKeys.findProblem(key);
         if (!problem.isEmpty()) {
             throw new IllegalArgumentException(problem);
         }
     }
 
-    /// Returns a sentence if this cannot be a key, or an empty string.
+    public Change(String key, byte[] value, Lifetime lifetime, Writes seen) {
+        this(key, value, lifetime, seen, Attributes.NONE);
+    }
+
+    /// Returns a sentence if this cannot be the key of a client, or an empty string.
     public static String findProblem(String key) {
         byte[] bytes = key.getBytes(StandardCharsets.UTF_8);
         if (bytes.length == 0) {

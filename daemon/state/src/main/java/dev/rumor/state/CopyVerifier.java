@@ -142,9 +142,7 @@ final class CopyVerifier {
         List<Draft> drafts = lost.stream()
                 .distinct()
                 .filter(entry -> isCurrent(entry) && !entry.lifetime().isWhileUp())
-                .map(entry -> entry.isTombstone()
-                        ? Draft.delete(entry.key())
-                        : Draft.put(entry.key(), entry.value()).with(entry.lifetime()))
+                .map(Draft::repeat)
                 .toList();
         lost.clear();
         return drafts;

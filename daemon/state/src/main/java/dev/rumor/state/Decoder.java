@@ -12,9 +12,17 @@ final class Decoder {
 
     private final byte[] bytes;
     private int position;
+    private Format format = Format.POSITIONAL;
 
     Decoder(byte[] bytes) {
         this.bytes = bytes;
+    }
+
+    /// Returns a decoder that has read the number of the format.
+    static Decoder begin(byte[] bytes) throws InvalidStateException {
+        Decoder decoder = new Decoder(bytes);
+        decoder.format = Format.of(decoder.number());
+        return decoder;
     }
 
     boolean hasMore() {
@@ -46,7 +54,10 @@ final class Decoder {
     }
 
     long fixed() throws InvalidStateException {
-        byte[] encoded = raw(Long.BYTES);
+        return fixed(raw(Long.BYTES));
+    }
+
+    static long fixed(byte[] encoded) {
         long value = 0;
         for (int k = 0; k < Long.BYTES; k++) {
             value |= (encoded[k] & 0xffL) << k * Byte.SIZE;
@@ -63,8 +74,18 @@ final class Decoder {
         return Arrays.copyOfRange(bytes, position - (int) length, position);
     }
 
+    byte[] bytes() throws InvalidStateException {
+        return raw(number());
+    }
+
+    Attributes attributes() throws InvalidStateException {
+        return format == Format.POSITIONAL
+                ? Attributes.NONE
+                : Attributes.decode(raw(number("size of the attributes", Attributes.MAX_BYTES)));
+    }
+
     String text() throws InvalidStateException {
-        byte[] encoded = raw(number());
+        byte[] encoded = bytes();
         String text = new String(encoded, StandardCharsets.UTF_8);
         if (!Arrays.equals(text.getBytes(StandardCharsets.UTF_8), encoded)) {
             throw new InvalidStateException("a text is not valid UTF-8");
@@ -74,7 +95,7 @@ final class Decoder {
 
     String key() throws InvalidStateException {
         String key = text();
-        String problem = Change.findProblem(key);
+        String problem = format == Format.POSITIONAL ? Change.findProblem(key) : SystemKeys.findProblem(key);
         if (!problem.isEmpty()) {
             throw new InvalidStateException(problem);
         }
@@ -125,7 +146,7 @@ final class Decoder {
     }
 
     Entry entry() throws InvalidStateException {
-        return new Entry(key(), version(), number(), value(), lifetime(), false, writes());
+        return new Entry(key(), version(), number(), value(), lifetime(), false, writes(), attributes());
     }
 
     /// Returns null for a deleted key.

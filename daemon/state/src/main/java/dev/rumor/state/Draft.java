@@ -5,12 +5,22 @@ package dev.rumor.state;
 /// @param value the new value; null to delete the key
 /// @param expected the id of the current write, see [RecordId#toString]; [#ABSENT] if the key must not exist; null
 ///     if the change is unconditional
-public record Draft(String key, byte[] value, Lifetime lifetime, String expected) {
+/// @param attributes those of this key, such as its flags
+public record Draft(String key, byte[] value, Lifetime lifetime, String expected, Attributes attributes) {
 
     public static final String ABSENT = "";
 
     public Draft {
         lifetime = value == null ? Lifetime.PERMANENT : lifetime;
+    }
+
+    public Draft(String key, byte[] value, Lifetime lifetime, String expected) {
+        this(key, value, lifetime, expected, Attributes.NONE);
+    }
+
+    /// Writes the value of this entry again, or deletes its key again.
+    static Draft repeat(Entry entry) {
+        return new Draft(entry.key(), entry.value(), entry.lifetime(), null, entry.attributes());
     }
 
     public static Draft put(String key, byte[] value) {
@@ -22,12 +32,16 @@ public record Draft(String key, byte[] value, Lifetime lifetime, String expected
     }
 
     public Draft with(Lifetime newLifetime) {
-        return new Draft(key, value, newLifetime, expected);
+        return new Draft(key, value, newLifetime, expected, attributes);
+    }
+
+    public Draft with(Attributes newAttributes) {
+        return new Draft(key, value, lifetime, expected, newAttributes);
     }
 
     /// The change fails if the current value was written by another record.
     public Draft ifMatch(String id) {
-        return new Draft(key, value, lifetime, id);
+        return new Draft(key, value, lifetime, id, attributes);
     }
 
     public Draft ifAbsent() {

@@ -12,6 +12,20 @@ final class Encoder {
 
     private byte[] bytes = new byte[128];
     private int size;
+    private final Format format;
+
+    Encoder() {
+        this(Format.POSITIONAL);
+    }
+
+    Encoder(Format format) {
+        this.format = format;
+    }
+
+    /// Returns an encoder that contains the number of the format.
+    static Encoder begin(Format format) {
+        return new Encoder(format).number(format.number);
+    }
 
     int size() {
         return size;
@@ -50,8 +64,15 @@ final class Encoder {
     }
 
     Encoder text(String value) {
-        byte[] encoded = value.getBytes(StandardCharsets.UTF_8);
-        return number(encoded.length).raw(encoded);
+        return bytes(value.getBytes(StandardCharsets.UTF_8));
+    }
+
+    Encoder bytes(byte[] value) {
+        return number(value.length).raw(value);
+    }
+
+    Encoder attributes(Attributes attributes) {
+        return format == Format.POSITIONAL ? this : bytes(attributes.bytes());
     }
 
     Encoder origin(Origin origin) {
@@ -88,7 +109,8 @@ final class Encoder {
                 .number(entry.wallMillis())
                 .value(entry.value())
                 .lifetime(entry.lifetime())
-                .writes(entry.writes());
+                .writes(entry.writes())
+                .attributes(entry.attributes());
     }
 
     /// @param value null for a deleted key

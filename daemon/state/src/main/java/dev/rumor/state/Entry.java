@@ -17,10 +17,22 @@ public record Entry(
         byte[] value,
         Lifetime lifetime,
         boolean isHidden,
-        Writes writes) {
+        Writes writes,
+        Attributes attributes) {
 
     /// The memory that an entry needs in addition to its key and value.
     private static final int OVERHEAD_BYTES = 400;
+
+    public Entry(
+            String key,
+            Version version,
+            long wallMillis,
+            byte[] value,
+            Lifetime lifetime,
+            boolean isHidden,
+            Writes writes) {
+        this(key, version, wallMillis, value, lifetime, isHidden, writes, Attributes.NONE);
+    }
 
     /// Whether readers can see the value.
     public boolean isVisible() {
@@ -32,11 +44,11 @@ public record Entry(
     }
 
     long cost() {
-        return cost(key, value);
+        return cost(key, value, attributes);
     }
 
-    static long cost(String key, byte[] value) {
-        return OVERHEAD_BYTES + key.length() + (value == null ? 0 : value.length);
+    static long cost(String key, byte[] value, Attributes attributes) {
+        return OVERHEAD_BYTES + key.length() + (value == null ? 0 : value.length) + attributes.bytes().length;
     }
 
     /// Whether this write replaced `other` without knowing it. Nothing is lost if both have the same value, or
@@ -56,20 +68,23 @@ public record Entry(
     private Entry with(Writes newWrites) {
         return newWrites.equals(writes)
                 ? this
-                : new Entry(key, version, wallMillis, value, lifetime, isHidden, newWrites);
+                : new Entry(key, version, wallMillis, value, lifetime, isHidden, newWrites, attributes);
     }
 
     /// Returns this entry with other record ids.
     Entry rename(UnaryOperator<RecordId> ids) {
-        return new Entry(key, version.rename(ids), wallMillis, value, lifetime, isHidden, writes.rename(ids));
+        return new Entry(
+                key, version.rename(ids), wallMillis, value, lifetime, isHidden, writes.rename(ids), attributes);
     }
 
     /// The value has expired, or its writer was removed. The version remains, so an older value cannot return.
     Entry toTombstone() {
-        return isTombstone() ? this : new Entry(key, version, wallMillis, null, lifetime, false, writes);
+        return isTombstone() ? this : new Entry(key, version, wallMillis, null, lifetime, false, writes, attributes);
     }
 
     Entry withHidden(boolean hidden) {
-        return hidden == isHidden ? this : new Entry(key, version, wallMillis, value, lifetime, hidden, writes);
+        return hidden == isHidden
+                ? this
+                : new Entry(key, version, wallMillis, value, lifetime, hidden, writes, attributes);
     }
 }

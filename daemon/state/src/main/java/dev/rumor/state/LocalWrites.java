@@ -42,10 +42,15 @@ public final class LocalWrites {
     /// @param drafts changes that become visible at the same time
     /// @param nowMillis milliseconds since 1970
     public Preparation prepare(List<Draft> drafts, long nowMillis) {
+        return prepare(drafts, Attributes.NONE, nowMillis);
+    }
+
+    /// @param attributes those of all changes
+    public Preparation prepare(List<Draft> drafts, Attributes attributes, long nowMillis) {
         Entries entries = map.entries();
         TreeMap<String, Change> changes = new TreeMap<>();
         for (Draft draft : drafts) {
-            String problem = findProblem(draft);
+            String problem = findProblem(draft, attributes);
             if (!problem.isEmpty()) {
                 return new Preparation.Rejected(problem);
             }
@@ -56,17 +61,19 @@ public final class LocalWrites {
                     return new Preparation.ConditionFailed(draft.key(), current);
                 }
             }
-            Change change = new Change(draft.key(), draft.value(), draft.lifetime(), map.received(entry));
+            Change change =
+                    new Change(draft.key(), draft.value(), draft.lifetime(), map.received(entry), draft.attributes());
             if (changes.put(draft.key(), change) != null) {
                 return new Preparation.Rejected("the key '" + draft.key() + "' occurs twice");
             }
         }
-        String problem = findProblem(entries, changes);
+        String problem = findProblem(entries, changes, attributes);
         if (!problem.isEmpty()) {
             return new Preparation.Rejected(problem);
         }
         changes.keySet().forEach(key -> unfinished.merge(key, 1, Integer::sum));
-        return new Preparation.Ready(new StateRecord(nextTimestamp(nowMillis), List.copyOf(changes.values())));
+        return new Preparation.Ready(
+                new StateRecord(nextTimestamp(nowMillis), List.copyOf(changes.values()), attributes));
     }
 
     /// Repeats the last changes of a member that was removed, and now returns with another origin.
@@ -85,20 +92,20 @@ public final class LocalWrites {
                 if (entry == null || entry.isTombstone()) {
                     drafts.put(change.key(), Draft.delete(change.key()));
                 } else if (unsent.containsKey(entry.version().id())) {
-                    drafts.put(
-                            change.key(), Draft.put(change.key(), entry.value()).with(entry.lifetime()));
+                    drafts.put(change.key(), Draft.repeat(entry));
                 }
             }
         }
         return List.copyOf(drafts.values());
     }
 
-    private String findProblem(Draft draft) {
+    private String findProblem(Draft draft, Attributes ofRecord) {
         if (draft.value() != null && draft.value().length > limits.maxValueBytes()) {
             return "the value of '" + draft.key() + "' has " + draft.value().length + " bytes, the limit is "
                     + limits.maxValueBytes();
         }
-        return Change.findProblem(draft.key());
+        String problem = ofRecord.findProblemWith(draft.attributes());
+        return problem.isEmpty() ? SystemKeys.findProblem(draft.key()) : problem;
     }
 
     /// Returns null if it is not known yet.
@@ -110,13 +117,15 @@ public final class LocalWrites {
     }
 
     /// Checks the size of the map. A write that does not make it larger, such as a delete, is always allowed.
-    private String findProblem(Entries entries, Map<String, Change> changes) {
+    private String findProblem(Entries entries, Map<String, Change> changes, Attributes ofRecord) {
         long addedKeys = 0;
         long addedBytes = 0;
         for (Change change : changes.values()) {
             Entry entry = entries.get(change.key());
             addedKeys += entry == null ? 1 : 0;
-            addedBytes += Entry.cost(change.key(), change.value()) - (entry == null ? 0 : entry.cost());
+            // The attributes of a delete disappear with its tombstone.
+            Attributes attributes = change.value() == null ? Attributes.NONE : ofRecord.with(change.attributes());
+            addedBytes += Entry.cost(change.key(), change.value(), attributes) - (entry == null ? 0 : entry.cost());
         }
         if (addedKeys > 0 && entries.size() + addedKeys > limits.maxKeys()) {
             return "the limit of " + limits.maxKeys() + " keys is reached; delete keys that are not needed";

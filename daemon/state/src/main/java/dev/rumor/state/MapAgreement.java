@@ -111,6 +111,7 @@ final class MapAgreement {
         return one.version().equals(other.version())
                 && one.wallMillis() == other.wallMillis()
                 && one.lifetime().equals(other.lifetime())
+                && one.attributes().equals(other.attributes())
                 && (hasEnded || Arrays.equals(one.value(), other.value()));
     }
 

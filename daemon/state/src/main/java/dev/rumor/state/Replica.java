@@ -58,8 +58,8 @@ public final class Replica {
             warn(text);
         }
 
-        /// This node cannot decode changes of keys, and probably needs an upgrade. The replica repeats the call every
-        /// few seconds while a log is stopped.
+        /// This node cannot decode changes of keys, and probably needs an upgrade. The replica repeats the call
+        /// every few seconds while a log is stopped.
         default void undecodable(String text) {
             warn(text);
         }
@@ -285,7 +285,8 @@ public final class Replica {
     }
 
     /// Does not remove records that the map has not applied yet. The host must save the map before it removes the
-    /// others. A stopped log is an exception: it would fill the disk, and its changes can be copied from another map.
+    /// others. A stopped log is an exception: it would fill the disk, and its changes can be copied from another
+    /// map.
     public Effect.Trim limit(Effect.Trim trim) {
         return trim.limitedTo(origin -> follower.isStopped(origin) ? Long.MAX_VALUE : map.applied(origin));
     }
@@ -304,7 +305,12 @@ public final class Replica {
     /// Creates the record for a write of a client. The host appends it to the log. If this fails, it calls
     /// [#rejected].
     public Preparation prepare(List<Draft> drafts) {
-        Preparation result = writes.prepare(drafts, host.wallMillis());
+        return prepare(drafts, Attributes.NONE);
+    }
+
+    /// @param attributes those of all changes
+    public Preparation prepare(List<Draft> drafts, Attributes attributes) {
+        Preparation result = writes.prepare(drafts, attributes, host.wallMillis());
         if (result instanceof Preparation.Ready(StateRecord record)) {
             unapplied.put(record.timestamp(), record);
         }

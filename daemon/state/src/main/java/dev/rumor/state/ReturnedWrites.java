@@ -51,7 +51,8 @@ final class ReturnedWrites {
             try {
                 records.put(new RecordId(origin, each.number()), each.decode());
             } catch (InvalidStateException e) {
-                host.undecodable("cannot repeat the changes of " + origin.recordId(each.number()) + ": " + e.getMessage());
+                host.undecodable(
+                        "cannot repeat the changes of " + origin.recordId(each.number()) + ": " + e.getMessage());
             }
         }
     }

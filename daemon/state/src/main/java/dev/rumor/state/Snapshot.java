@@ -10,8 +10,6 @@ import java.util.TreeMap;
 /// The content of a [StateMap] at one moment. Equal content has equal bytes.
 public final class Snapshot {
 
-    private static final int FORMAT = 1;
-
     // The kinds of items in a chunk.
     private static final int ORIGIN = 1;
     private static final int ENTRY = 2;
@@ -44,7 +42,9 @@ public final class Snapshot {
 
         private final int maxBytes;
         private final Iterator<Origin> origins = progress.origins().keySet().iterator();
-        private final Iterator<Entry> rest = entries.list("").iterator();
+        private final List<Entry> all = entries.list("");
+        private final Format format = Format.neededFor(all);
+        private final Iterator<Entry> rest = all.iterator();
         private byte[] next = nextItem();
 
         Chunks(int maxBytes) {
@@ -61,7 +61,7 @@ public final class Snapshot {
             if (next == null) {
                 throw new NoSuchElementException();
             }
-            Encoder chunk = new Encoder().number(FORMAT);
+            Encoder chunk = Encoder.begin(format);
             do {
                 chunk.raw(next);
                 boolean isEnd = next[0] == END;
@@ -73,17 +73,19 @@ public final class Snapshot {
         private byte[] nextItem() {
             if (origins.hasNext()) {
                 Origin origin = origins.next();
-                return new Encoder()
+                return new Encoder(format)
                         .number(ORIGIN)
                         .origin(origin)
                         .progress(progress.origins().get(origin))
+                        .attributes(Attributes.NONE)
                         .toBytes();
             }
             return rest.hasNext()
-                    ? new Encoder().number(ENTRY).entry(rest.next()).toBytes()
-                    : new Encoder()
+                    ? new Encoder(format).number(ENTRY).entry(rest.next()).toBytes()
+                    : new Encoder(format)
                             .number(END)
                             .number(progress.removedTimestamp())
+                            .attributes(Attributes.NONE)
                             .toBytes();
         }
     }
@@ -99,8 +101,7 @@ public final class Snapshot {
 
         /// Returns the snapshot after its last chunk, and null before that.
         public Snapshot read(byte[] chunk) throws InvalidStateException {
-            Decoder decoder = new Decoder(chunk);
-            StateRecord.checkFormat(decoder, FORMAT);
+            Decoder decoder = Decoder.begin(chunk);
             Snapshot snapshot = null;
             while (decoder.hasMore()) {
                 if (isComplete) {
@@ -109,11 +110,13 @@ public final class Snapshot {
                 long kind = decoder.number();
                 if (kind == ORIGIN) {
                     progress.put(decoder.origin(), decoder.progress());
+                    decoder.attributes();
                 } else if (kind == ENTRY) {
                     add(decoder.entry());
                 } else if (kind == END) {
                     isComplete = true;
                     snapshot = new Snapshot(new MapProgress(progress, decoder.timestamp()), Entries.of(entries));
+                    decoder.attributes();
                 } else {
                     throw new InvalidStateException("an item has the unknown kind " + kind);
                 }

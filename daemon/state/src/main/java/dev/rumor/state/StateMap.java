@@ -51,23 +51,36 @@ public final class StateMap {
     /// Returns null if the key does not exist.
     public Entry get(String key) {
         Entry entry = find(key);
-        return entry != null && entry.isVisible() ? entry : null;
+        return entry != null && isForClients(entry) ? entry : null;
     }
 
-    /// Like [#get], but also returns hidden values, and tombstones that still exist.
+    private static boolean isForClients(Entry entry) {
+        return entry.isVisible() && !SystemKeys.contains(entry.key());
+    }
+
+    /// Like [#get], but also returns hidden values, [SystemKeys], and tombstones that still exist.
     public Entry find(String key) {
         return entries.get().get(key);
     }
 
     /// All values whose keys have this prefix, sorted by key.
     public List<Entry> list(String prefix) {
-        return entries.get().list(prefix).stream().filter(Entry::isVisible).toList();
+        return entries.get().list(prefix).stream()
+                .filter(StateMap::isForClients)
+                .toList();
+    }
+
+    /// Like [#list], for the names of [SystemKeys].
+    public List<Entry> listSystem(String prefix) {
+        return entries.get().list(SystemKeys.of(prefix)).stream()
+                .filter(Entry::isVisible)
+                .toList();
     }
 
     /// Like [#list], but without the memory for a list. The stream contains the values of this moment, however
     /// slowly it is read.
     public Stream<Entry> stream(String prefix) {
-        return entries.get().stream(prefix).filter(Entry::isVisible);
+        return entries.get().stream(prefix).filter(StateMap::isForClients);
     }
 
     /// The number of keys, including hidden ones, and deleted ones that still have a tombstone.
@@ -107,7 +120,8 @@ public final class StateMap {
                     change.value(),
                     change.lifetime(),
                     false,
-                    change.seen().with(version)));
+                    change.seen().with(version),
+                    record.attributes().with(change.attributes())));
         }
         advance(id.origin(), new Progress(id.number(), record.timestamp(), 0));
         return update.publish();
@@ -310,6 +324,7 @@ public final class StateMap {
     /// lifetime, which can have ended. An entry that is not visible is a deleted key.
     public List<Entry> changesSince(SortedMap<Origin, Long> vector, String prefix) {
         return entries.get().list(prefix).stream()
+                .filter(entry -> !SystemKeys.contains(entry.key()))
                 .filter(entry -> isAfter(vector, entry.version().id())
                         || !entry.lifetime().isPermanent())
                 .toList();

@@ -1,5 +1,6 @@
 package dev.rumor.state;
 
+import dev.rumor.protocol.version.ClusterVersion;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -10,12 +11,11 @@ import java.util.List;
 ///
 /// @param timestamp a [hybrid clock][LocalWrites], at most [#MAX_TIMESTAMP]
 /// @param changes sorted by key; each key occurs once
-public record StateRecord(long timestamp, List<Change> changes) {
+/// @param attributes those of all changes, such as their author
+public record StateRecord(long timestamp, List<Change> changes, Attributes attributes) {
 
     /// Correct clocks reach this limit in the year 4199.
     public static final long MAX_TIMESTAMP = 1L << 62;
-
-    private static final int FORMAT = 1;
 
     public StateRecord {
         if (timestamp < 0 || timestamp > MAX_TIMESTAMP) {
@@ -29,24 +29,39 @@ public record StateRecord(long timestamp, List<Change> changes) {
         }
     }
 
+    public StateRecord(long timestamp, List<Change> changes) {
+        this(timestamp, changes, Attributes.NONE);
+    }
+
+    /// The oldest version that can decode this record.
+    public ClusterVersion clusterVersion() {
+        return format().clusterVersion;
+    }
+
+    private Format format() {
+        boolean isTagged = !attributes.isEmpty()
+                || changes.stream().anyMatch(each -> Format.neededFor(each.key(), each.attributes()) == Format.TAGGED);
+        return isTagged ? Format.TAGGED : Format.POSITIONAL;
+    }
+
     private static boolean isAfter(String key, List<Change> changes) {
         return changes.isEmpty() || key.compareTo(changes.getLast().key()) > 0;
     }
 
     public byte[] encode() {
-        Encoder encoder = new Encoder().number(FORMAT).number(timestamp).number(changes.size());
+        Encoder encoder = Encoder.begin(format()).number(timestamp).number(changes.size());
         for (Change change : changes) {
             encoder.text(change.key())
                     .value(change.value())
                     .lifetime(change.lifetime())
-                    .writes(change.seen());
+                    .writes(change.seen())
+                    .attributes(change.attributes());
         }
-        return encoder.toBytes();
+        return encoder.attributes(attributes).toBytes();
     }
 
     public static StateRecord decode(byte[] bytes) throws InvalidStateException {
-        Decoder decoder = new Decoder(bytes);
-        checkFormat(decoder, FORMAT);
+        Decoder decoder = Decoder.begin(bytes);
         long timestamp = decoder.timestamp();
         long count = decoder.number();
         List<Change> changes = new ArrayList<>();
@@ -55,19 +70,18 @@ public record StateRecord(long timestamp, List<Change> changes) {
             if (!isAfter(key, changes)) {
                 throw new InvalidStateException("the keys are not sorted");
             }
-            changes.add(new Change(key, decoder.value(), decoder.lifetime(), decoder.writes()));
+            changes.add(new Change(key, decoder.value(), decoder.lifetime(), decoder.writes(), decoder.attributes()));
+        }
+        Attributes attributes = decoder.attributes();
+        for (Change change : changes) {
+            String problem = attributes.findProblemWith(change.attributes());
+            if (!problem.isEmpty()) {
+                throw new InvalidStateException(problem);
+            }
         }
         if (decoder.hasMore()) {
             throw new InvalidStateException("there are more bytes after the last change");
         }
-        return new StateRecord(timestamp, changes);
-    }
-
-    static void checkFormat(Decoder decoder, int supported) throws InvalidStateException {
-        long format = decoder.number();
-        if (format != supported) {
-            throw new InvalidStateException("this data has format " + format + ", but this release supports only "
-                    + supported + "; update Rumor on this host");
-        }
+        return new StateRecord(timestamp, changes, attributes);
     }
 }

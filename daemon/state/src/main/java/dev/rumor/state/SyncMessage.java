@@ -9,8 +9,6 @@ import java.util.TreeMap;
 /// The messages of a [MapSync].
 sealed interface SyncMessage {
 
-    int FORMAT = 1;
-
     /// The sender asks for the differences in these ranges.
     ///
     /// @param number repeated in the answer
@@ -37,7 +35,9 @@ sealed interface SyncMessage {
     record Content(String from, String to, List<Entry> entries) {}
 
     default byte[] encode() {
-        Encoder encoder = new Encoder().number(FORMAT);
+        boolean isTagged = this instanceof Answer answer
+                && answer.contents().stream().anyMatch(each -> Format.neededFor(each.entries()) == Format.TAGGED);
+        Encoder encoder = Encoder.begin(isTagged ? Format.TAGGED : Format.POSITIONAL);
         switch (this) {
             case Request(long number, ProgressMode mode, List<KeyRange> ranges) -> {
                 encoder.number(1).number(number).number(mode.ordinal());
@@ -59,7 +59,7 @@ sealed interface SyncMessage {
             }
             case NotReady(long number) -> encoder.number(3).number(number);
         }
-        return encoder.toBytes();
+        return encoder.attributes(Attributes.NONE).toBytes();
     }
 
     private static void encode(Encoder encoder, List<KeyRange> ranges) {
@@ -75,8 +75,13 @@ sealed interface SyncMessage {
     }
 
     static SyncMessage decode(byte[] bytes) throws InvalidStateException {
-        Decoder decoder = new Decoder(bytes);
-        StateRecord.checkFormat(decoder, FORMAT);
+        Decoder decoder = Decoder.begin(bytes);
+        SyncMessage message = decode(decoder);
+        decoder.attributes();
+        return message;
+    }
+
+    private static SyncMessage decode(Decoder decoder) throws InvalidStateException {
         long kind = decoder.number();
         long number = decoder.number();
         return switch ((int) kind) {

@@ -20,6 +20,8 @@
 /// **Snapshots** contain the entries and the version vector. A [Snapshot] can be merged into any map. It replaces
 /// records that are no longer in the log, and makes two maps equal if they differ for any reason.
 ///
+/// **Formats** can grow, see [Format] and [Attributes].
+///
 /// [LocalWrites] creates the records of this node, and checks conditions and limits.
 ///
 /// **The host** passes all input, so the simulator runs the same code. At the start, it merges its last snapshot,

@@ -94,8 +94,8 @@ class SnapshotTest {
         assertInvalid(new Snapshot.Reader(), "0104", "an item has the unknown kind 4");
         assertInvalid(
                 new Snapshot.Reader(),
-                "02",
-                "this data has format 2, but this release supports only 1; update Rumor on this host");
+                "03",
+                "this data has format 3, but this release supports only 1 to 2; update Rumor on this host");
     }
 
     private static void assertInvalid(Snapshot.Reader reader, String hex, String reason) {

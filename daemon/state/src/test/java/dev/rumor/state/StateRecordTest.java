@@ -51,7 +51,12 @@ class StateRecordTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
                         | the data ends too early, after 0 bytes
-        020000          | this data has format 2, but this release supports only 1; update Rumor on this host
+        030000          | this data has format 3, but this release supports only 1 to 2; update Rumor on this host
+        020000020100    | this data needs the field 1, which this release lacks; update Rumor on this host
+        0200000404000200 | the fields are not sorted
+        02000003080100  | the flags have 1 bytes instead of 8
+        0200008120      | the size of the attributes is 4097, the limit is 4096
+        010001020161    | the key contains a control character
         0100            | the data ends too early, after 2 bytes
         010000ff        | there are more bytes after the last change
         0100ffffff7f    | the data ends too early, after 6 bytes

@@ -1,0 +1,72 @@
+package dev.rumor.protocol.version;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// The release whose records, messages and files the members may use. Releases that differ only in their third
+/// number have the same formats.
+///
+/// A member states the highest version that it allows in the software of its entry, because release 0.2 forwards
+/// this text
+/// and would drop a new field: `0.3.0`, or `0.3.0 (held at 0.2)`.
+public record ClusterVersion(int major, int minor) implements Comparable<ClusterVersion> {
+
+    /// The oldest release that uses this protocol. It calls itself 0.1.0.
+    public static final ClusterVersion V0_2 = new ClusterVersion(0, 2);
+
+    /// Adds attributes of writes, system keys, and changes of keys with more than 8 MiB.
+    public static final ClusterVersion V0_3 = new ClusterVersion(0, 3);
+
+    private static final String NUMBERS = "(\\d{1,4})\\.(\\d{1,4})";
+    private static final Pattern VERSION = Pattern.compile(NUMBERS);
+    private static final Pattern HELD = Pattern.compile("\\(held at " + NUMBERS + "\\)");
+
+    /// @throws IllegalArgumentException with a sentence for the user
+    public static ClusterVersion parse(String text) {
+        Matcher matcher = VERSION.matcher(text);
+        if (!matcher.matches() || of(matcher).isBefore(V0_2)) {
+            throw new IllegalArgumentException("a cluster version has two numbers, and is " + V0_2 + " or higher");
+        }
+        return of(matcher);
+    }
+
+    private static ClusterVersion of(Matcher matcher) {
+        return new ClusterVersion(Integer.parseInt(matcher.group(1)), Integer.parseInt(matcher.group(2)));
+    }
+
+    /// The highest version that this software supports.
+    public static ClusterVersion supportedBy(String software) {
+        Matcher matcher = VERSION.matcher(software);
+        return matcher.lookingAt() ? of(matcher).max(V0_2) : V0_2;
+    }
+
+    /// The highest version that a member with this software allows.
+    public static ClusterVersion allowedBy(String software) {
+        ClusterVersion supported = supportedBy(software);
+        Matcher held = HELD.matcher(software);
+        return held.find() && of(held).isBefore(supported) ? of(held).max(V0_2) : supported;
+    }
+
+    /// The software of a member that allows at most this version.
+    public String asLimitOf(String software) {
+        return isBefore(supportedBy(software)) ? software + " (held at " + this + ")" : software;
+    }
+
+    public boolean isBefore(ClusterVersion other) {
+        return compareTo(other) < 0;
+    }
+
+    public ClusterVersion max(ClusterVersion other) {
+        return isBefore(other) ? other : this;
+    }
+
+    @Override
+    public int compareTo(ClusterVersion other) {
+        return major != other.major ? Integer.compare(major, other.major) : Integer.compare(minor, other.minor);
+    }
+
+    @Override
+    public String toString() {
+        return major + "." + minor;
+    }
+}
