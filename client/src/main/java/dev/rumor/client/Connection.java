@@ -49,6 +49,7 @@ final class Connection implements AutoCloseable {
     private final DataInputStream in;
     private final OutputStream out;
     private final ReentrantLock sendLock = new ReentrantLock();
+    private volatile boolean hasExchangedVersions;
 
     /// @param socket the TCP connection; [#close] uses it, because a TLS socket waits for blocked writers
     /// @param data the same socket, or the TLS socket on top of it
@@ -100,7 +101,9 @@ final class Connection implements AutoCloseable {
                 data = TlsSocket.open(socket, options.credentials());
             }
             data.getOutputStream().write(PREFACE);
-            return new Connection(address, options.timeout(), socket, data);
+            Connection connection = new Connection(address, options.timeout(), socket, data);
+            connection.sendVersion();
+            return connection;
         } catch (IOException e) {
             socket.close();
             boolean wasSlow = socket.isConnected() && System.nanoTime() - start > SLOW_HANDSHAKE_NANOS;
@@ -117,6 +120,21 @@ final class Connection implements AutoCloseable {
             socket.close();
             throw e;
         }
+    }
+
+    private void sendVersion() {
+        try {
+            send(List.of(VersionExchange.request()
+                    .setId(VersionExchange.FIRST_REQUEST)
+                    .build()));
+        } catch (IOException ignored) {
+            // A daemon that refuses a connection first sends the reason, which the next read finds.
+        }
+    }
+
+    /// Until then, [#awaitData] can be true although only the answer to the first request has arrived.
+    boolean hasExchangedVersions() {
+        return hasExchangedVersions;
     }
 
     /// Blocks if the daemon has stopped reading.
@@ -181,6 +199,16 @@ final class Connection implements AutoCloseable {
     ///
     /// @param extraTime added to the timeout, for requests that take longer
     ClientReply receive(Duration extraTime) {
+        ClientReply reply = receiveFrame(extraTime);
+        if (hasExchangedVersions || reply.getId() != VersionExchange.FIRST_REQUEST) {
+            return reply;
+        }
+        VersionExchange.check(address, reply);
+        hasExchangedVersions = true;
+        return receiveFrame(extraTime);
+    }
+
+    private ClientReply receiveFrame(Duration extraTime) {
         Duration limit = timeout.plus(extraTime);
         try {
             socket.setSoTimeout(Math.toIntExact(limit.toMillis()));

@@ -89,7 +89,8 @@ final class PendingRequests implements AutoCloseable {
     /// Like [#send], for a caller that waits for the reply anyway. The reply has often arrived when this method
     /// returns.
     CompletableFuture<ClientReply> call(ClientRequest.Builder request, Duration extraTime) {
-        CompletableFuture<ClientReply> reply = send(request, extraTime, !isVirtualThread());
+        CompletableFuture<ClientReply> reply =
+                send(request, extraTime, connection.hasExchangedVersions() && !isVirtualThread());
         if (receivingCaller == Thread.currentThread()) {
             try {
                 failOnError(() -> {

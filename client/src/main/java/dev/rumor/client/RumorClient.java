@@ -330,6 +330,11 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
                 request(request, Duration.ZERO, AnsweredCase.STATUS).getStatus());
     }
 
+    /// Returns the versions of the daemon and of its cluster.
+    public Versions versions() {
+        return VersionExchange.versions(await(requests.call(VersionExchange.request(), Duration.ZERO)), this::members);
+    }
+
     /// Returns which members have stored a record, as far as the daemon knows.
     ///
     /// @throws RumorException if the daemon does not know the record, or which members have stored it

@@ -13,6 +13,7 @@ import dev.rumor.proto.client.v2.ReadRecord;
 import dev.rumor.proto.client.v2.ReadReply;
 import dev.rumor.proto.client.v2.ReceiptsReply;
 import dev.rumor.proto.client.v2.StatusReply;
+import dev.rumor.proto.client.v2.VersionsReply;
 import java.io.Closeable;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -86,6 +87,7 @@ public final class FakeDaemon implements AutoCloseable {
         this.server = server;
         handlers.put(ClientRequest.AskedCase.BROADCAST, this::store);
         handlers.put(ClientRequest.AskedCase.READ, this::read);
+        withVersions("0.3");
         handlers.put(
                 ClientRequest.AskedCase.STATUS,
                 (request, client) -> client.reply(
@@ -113,6 +115,18 @@ public final class FakeDaemon implements AutoCloseable {
     public FakeDaemon onConnect(ConnectHandler handler) {
         connectHandler = handler;
         return this;
+    }
+
+    public FakeDaemon withVersions(String cluster, String... heldBackBy) {
+        VersionsReply versions = VersionsReply.newBuilder()
+                .setDaemon("0.3.0")
+                .setCluster(cluster)
+                .addAllHeldBackBy(List.of(heldBackBy))
+                .build();
+        return on(
+                ClientRequest.AskedCase.VERSIONS,
+                (request, client) ->
+                        client.reply(request, ClientReply.newBuilder().setVersions(versions)));
     }
 
     public FakeDaemon withMaxPayload(int bytes) {

@@ -25,6 +25,7 @@ import dev.rumor.proto.client.v2.ReceiptsReply;
 import dev.rumor.proto.client.v2.ReceiptsRequest;
 import dev.rumor.proto.client.v2.StatusReply;
 import dev.rumor.proto.client.v2.StatusRequest;
+import dev.rumor.proto.client.v2.VersionsReply;
 import dev.rumor.proto.client.v2.Wait;
 import java.io.IOException;
 import java.io.InputStream;
@@ -131,7 +132,22 @@ class GoldenFramesTest {
         frames.put(
                 "evict-reply",
                 reply(9).setEvict(EvictReply.newBuilder().setName("n3")).build());
+        addVersionExchange(frames);
         return frames;
+    }
+
+    private static void addVersionExchange(Map<String, MessageLite> frames) {
+        frames.put(
+                "versions-request",
+                VersionExchange.request().setId(VersionExchange.FIRST_REQUEST).build());
+        frames.put(
+                "versions-reply",
+                reply(11)
+                        .setVersions(VersionsReply.newBuilder()
+                                .setDaemon("0.3.0")
+                                .setCluster("0.2")
+                                .addHeldBackBy("n2"))
+                        .build());
     }
 
     private static Wait.Builder waitForThree() {

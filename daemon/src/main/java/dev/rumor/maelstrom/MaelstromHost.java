@@ -277,6 +277,7 @@ public final class MaelstromHost {
             case Effect.Forget forget -> store.forget(forget.origin());
             case Effect.SaveEntry save -> store.saveEntry(save.entry());
             case Effect.DeleteEntry delete -> store.deleteEntry(delete.entry());
+            case Effect.SaveClusterVersion save -> store.saveClusterVersion(save.version());
             case Effect.Deliver deliver -> deliver(deliver.origin(), deliver.after(), deliver.upTo());
             case Effect.Acknowledge acknowledge -> workloads.acknowledged(acknowledge.request());
             case Effect.Reject reject -> workloads.rejected(reject.request(), reject.reason());

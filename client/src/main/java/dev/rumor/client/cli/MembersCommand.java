@@ -2,6 +2,7 @@ package dev.rumor.client.cli;
 
 import dev.rumor.client.Member;
 import dev.rumor.client.RumorClient;
+import dev.rumor.client.Versions;
 import dev.rumor.client.text.JsonFormat;
 import dev.rumor.client.text.Timestamps;
 import java.util.List;
@@ -15,10 +16,11 @@ public final class MembersCommand implements Callable<Integer> {
         "",
         "STATE is joining (the member does not have all records yet) or active. REACHABILITY is self (the node that "
                 + "answers), connected (to this node), indirect (connected to other members) or absent (not reachable "
-                + "by any member).",
+                + "by any member). CLUSTER VERSION is marked as held for each member that keeps it from "
+                + "rising, because the member runs an older release than another one or has --max-cluster-version.",
         "",
         "With --json, prints an array of objects with the keys name, state, reachability, ephemeral, joined, "
-                + "addresses and version.",
+                + "addresses, version, cluster_version and holds_back.",
         ""
     };
 
@@ -39,20 +41,23 @@ public final class MembersCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         List<Member> members;
+        Versions versions;
         try (RumorClient client = node.connect()) {
             members = client.members();
+            versions = client.versions();
         }
         if (json) {
-            stdio.out().println(JsonFormat.members(members));
+            stdio.out().println(JsonFormat.members(members, versions));
         } else {
-            table(members).print(stdio.out());
+            table(members, versions).print(stdio.out());
         }
         stdio.out().flush();
         return ExitCode.DONE.number();
     }
 
-    private static Table table(List<Member> members) {
-        Table table = new Table().row("NAME", "STATE", "REACHABILITY", "JOINED", "VERSION", "ADDRESSES");
+    private static Table table(List<Member> members, Versions versions) {
+        Table table =
+                new Table().row("NAME", "STATE", "REACHABILITY", "JOINED", "VERSION", "ADDRESSES", "CLUSTER VERSION");
         for (Member each : members) {
             table.row(
                     each.name(),
@@ -60,7 +65,8 @@ public final class MembersCommand implements Callable<Integer> {
                     each.reachability(),
                     Timestamps.format(each.joined()),
                     each.version(),
-                    String.join(",", each.addresses()));
+                    String.join(",", each.addresses()),
+                    versions.cluster() + (versions.heldBackBy().contains(each.name()) ? ", held" : ""));
         }
         return table;
     }

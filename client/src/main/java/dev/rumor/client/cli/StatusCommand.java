@@ -4,8 +4,10 @@ import dev.rumor.client.Receipts;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.Status;
+import dev.rumor.client.Versions;
 import dev.rumor.client.text.JsonFormat;
 import dev.rumor.client.text.Quantity;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
@@ -23,11 +25,14 @@ public final class StatusCommand implements Callable<Integer> {
                 + "COMMITTED.",
         "",
         "With --json, prints an object with the keys name, cluster, origin, records, bytes, logs (an array of objects "
-                + "with origin, begin, stored and committed), members, connected, limits, version and ephemeral. With "
+                + "with origin, begin, stored and committed), members, connected, limits, version, ephemeral, "
+                + "cluster_version and held_back_by (members that keep the cluster version from rising). With "
                 + "ID, the keys are id, stored (number of active members that have stored the record), active (number "
                 + "of active members) and missing (names of the others).",
         ""
     };
+
+    private static final int MAX_NAMED = 10;
 
     private RecordId record;
     private boolean json;
@@ -57,7 +62,7 @@ public final class StatusCommand implements Callable<Integer> {
             if (record != null) {
                 print(client.receipts(record));
             } else {
-                print(client.status());
+                print(client.status(), client.versions());
             }
         }
         stdio.out().flush();
@@ -83,25 +88,30 @@ public final class StatusCommand implements Callable<Integer> {
     }
 
     private static String missing(Receipts receipts) {
-        int more = receipts.active() - receipts.stored() - receipts.missing().size();
-        return String.join(", ", receipts.missing()) + (more > 0 ? " and " + Quantity.number(more) + " more" : "");
+        return names(receipts.missing(), receipts.active() - receipts.stored());
     }
 
-    private void print(Status status) {
+    private static String names(List<String> first, int count) {
+        int more = count - first.size();
+        return String.join(", ", first) + (more > 0 ? " and " + Quantity.number(more) + " more" : "");
+    }
+
+    private void print(Status status, Versions versions) {
         if (json) {
-            stdio.out().println(JsonFormat.status(status));
+            stdio.out().println(JsonFormat.status(status, versions));
         } else {
-            printText(status);
+            printText(status, versions);
         }
     }
 
-    private void printText(Status status) {
+    private void printText(Status status, Versions versions) {
         Status.Limits limits = status.limits();
         new Table()
                 .row("name", status.name())
                 .row("cluster", status.cluster())
                 .row("origin", status.origin().isEmpty() ? "none yet, the node is starting" : status.origin())
                 .row("version", status.version() + (status.ephemeral() ? ", ephemeral" : ""))
+                .row("upgrade", describe(versions))
                 .row(
                         "members",
                         Quantity.number(status.members()) + ", " + Quantity.number(status.connected()) + " connected")
@@ -116,6 +126,13 @@ public final class StatusCommand implements Callable<Integer> {
             stdio.out().println("");
             logs(status).print(stdio.out());
         }
+    }
+
+    private static String describe(Versions versions) {
+        List<String> names = versions.heldBackBy();
+        List<String> first = names.subList(0, Math.min(MAX_NAMED, names.size()));
+        return "cluster version " + versions.cluster()
+                + (names.isEmpty() ? "" : ", held back by " + names(first, names.size()));
     }
 
     private static Table logs(Status status) {

@@ -11,6 +11,7 @@ import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RecordRange;
 import dev.rumor.client.Status;
+import dev.rumor.client.Versions;
 import dev.rumor.client.Wait;
 import dev.rumor.proto.client.v2.BroadcastReply;
 import dev.rumor.proto.client.v2.BroadcastRequest;
@@ -23,6 +24,7 @@ import dev.rumor.proto.client.v2.ReadReply;
 import dev.rumor.proto.client.v2.ReceiptsReply;
 import dev.rumor.proto.client.v2.ReceiptsRequest;
 import dev.rumor.proto.client.v2.StatusReply;
+import dev.rumor.proto.client.v2.VersionsReply;
 import dev.rumor.proto.client.v2.Wait.Quorum;
 import dev.rumor.proto.client.v2.WatchReply;
 import dev.rumor.proto.client.v2.WriteRequest;
@@ -297,6 +299,20 @@ public final class ProtobufMapper {
                 Instant.ofEpochMilli(member.getJoinedMs()),
                 List.copyOf(member.getAddressesList()),
                 member.getVersion());
+    }
+
+    // --- Versions
+
+    public static VersionsReply toProtobuf(Versions versions) {
+        return VersionsReply.newBuilder()
+                .setDaemon(versions.daemon())
+                .setCluster(versions.cluster())
+                .addAllHeldBackBy(versions.heldBackBy())
+                .build();
+    }
+
+    public static Versions fromProtobuf(VersionsReply reply) {
+        return new Versions(reply.getDaemon(), reply.getCluster(), List.copyOf(reply.getHeldBackByList()));
     }
 
     // --- Status

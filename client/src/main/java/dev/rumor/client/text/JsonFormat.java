@@ -11,6 +11,7 @@ import dev.rumor.client.RecordId;
 import dev.rumor.client.RecordRange;
 import dev.rumor.client.Release01Client;
 import dev.rumor.client.Status;
+import dev.rumor.client.Versions;
 import java.util.Base64;
 import java.util.List;
 
@@ -83,11 +84,12 @@ public final class JsonFormat {
         return waited ? json.put("reached", result.reached()).put("missing", result.missing()) : json;
     }
 
-    public static String members(List<Member> members) {
-        return JsonObject.array(members.stream().map(JsonFormat::member).toList());
+    public static String members(List<Member> members, Versions versions) {
+        return JsonObject.array(
+                members.stream().map(each -> member(each, versions)).toList());
     }
 
-    private static JsonObject member(Member member) {
+    private static JsonObject member(Member member, Versions versions) {
         JsonObject json = new JsonObject()
                 .put("name", member.name())
                 .put("state", member.state())
@@ -95,7 +97,9 @@ public final class JsonFormat {
                 .put("ephemeral", member.ephemeral())
                 .put("joined", Timestamps.format(member.joined()))
                 .put("addresses", member.addresses())
-                .put("version", member.version());
+                .put("version", member.version())
+                .put("cluster_version", versions.cluster())
+                .put("holds_back", versions.heldBackBy().contains(member.name()));
         return Release01Client.addFields(json, member);
     }
 
@@ -108,7 +112,7 @@ public final class JsonFormat {
         return Release01Client.addFields(json, receipts);
     }
 
-    public static JsonObject status(Status status) {
+    public static JsonObject status(Status status, Versions versions) {
         JsonObject json = new JsonObject()
                 .put("name", status.name())
                 .put("cluster", status.cluster())
@@ -120,7 +124,9 @@ public final class JsonFormat {
                 .put("connected", status.connected())
                 .put("limits", limits(status.limits()))
                 .put("version", status.version())
-                .put("ephemeral", status.ephemeral());
+                .put("ephemeral", status.ephemeral())
+                .put("cluster_version", versions.cluster())
+                .put("held_back_by", versions.heldBackBy());
         return Release01Client.addFields(json, status);
     }
 

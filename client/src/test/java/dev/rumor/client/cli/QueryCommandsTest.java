@@ -135,27 +135,31 @@ class QueryCommandsTest {
 
     @Test
     void membersArePrintedAsJson() {
-        daemon.on(MEMBERS, (request, connection) -> connection.reply(request, members()));
+        daemon.withVersions("0.2", "node-2").on(MEMBERS, (request, connection) -> connection.reply(request, members()));
         assertThat(Cli.run(daemon, "", "members", "--json"))
                 .isEqualTo(new Result(
                         0,
                         "[{\"name\":\"n1\",\"state\":\"active\",\"reachability\":\"self\",\"ephemeral\":false,"
                                 + "\"joined\":\"2023-11-14T22:13:20.007Z\","
                                 + "\"addresses\":[\"127.0.0.1:7400\",\"[::1]:7400\"],\"version\":\"0.1.0\","
-                                + "\"liveness\":\"self\"},"
+                                + "\"cluster_version\":\"0.2\",\"holds_back\":false,\"liveness\":\"self\"},"
                                 + "{\"name\":\"node-2\",\"state\":\"joining\",\"reachability\":\"absent\","
                                 + "\"ephemeral\":true,\"joined\":\"2023-11-14T21:46:28.007Z\","
-                                + "\"addresses\":[],\"version\":\"\",\"liveness\":\"unreachable\"}]\n",
+                                + "\"addresses\":[],\"version\":\"\",\"cluster_version\":\"0.2\","
+                                + "\"holds_back\":true,\"liveness\":\"unreachable\"}]\n",
                         ""));
     }
 
     @Test
     void membersArePrintedAsATable() {
-        daemon.on(MEMBERS, (request, connection) -> connection.reply(request, members()));
+        daemon.withVersions("0.2", "node-2").on(MEMBERS, (request, connection) -> connection.reply(request, members()));
         assertThat(Cli.run(daemon, "", "members").out()).isEqualTo("""
-            NAME    STATE               REACHABILITY  JOINED                    VERSION  ADDRESSES
-            n1      active              self          2023-11-14T22:13:20.007Z  0.1.0    127.0.0.1:7400,[::1]:7400
-            node-2  joining, ephemeral  absent        2023-11-14T21:46:28.007Z
+            NAME    STATE               REACHABILITY  JOINED                    VERSION  ADDRESSES                  \
+            CLUSTER VERSION
+            n1      active              self          2023-11-14T22:13:20.007Z  0.1.0    127.0.0.1:7400,[::1]:7400  \
+            0.2
+            node-2  joining, ephemeral  absent        2023-11-14T21:46:28.007Z                                      \
+            0.2, held
             """);
     }
 
@@ -193,12 +197,14 @@ class QueryCommandsTest {
                                 + "\"stored\":\"00000000001e\",\"committed\":\"000000000014\"}],"
                                 + "\"members\":3,\"connected\":1,"
                                 + "\"limits\":{\"max_payload\":1048576,\"retain_bytes\":268435456,"
-                                + "\"retain_hard\":536870912},\"version\":\"0.1.0\",\"ephemeral\":true,\"linked\":1}\n",
+                                + "\"retain_hard\":536870912},\"version\":\"0.1.0\",\"ephemeral\":true,"
+                                + "\"cluster_version\":\"0.3\",\"held_back_by\":[],\"linked\":1}\n",
                         ""));
     }
 
     @Test
     void statusIsPrintedAsATable() {
+        daemon.withVersions("0.2", "n2", "n3");
         daemon.on(
                 STATUS,
                 (request, connection) ->
@@ -208,6 +214,7 @@ class QueryCommandsTest {
             cluster  rumor
             origin   n1~00000a
             version  0.1.0, ephemeral
+            upgrade  cluster version 0.2, held back by n2, n3
             members  3, 1 connected
             records  12,345, 1.5 MiB
             limits   payload 1 MiB, log 256 MiB (512 MiB while members lack records)

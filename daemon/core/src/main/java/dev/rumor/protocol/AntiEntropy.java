@@ -250,6 +250,10 @@ final class AntiEntropy {
         return membership.hashAt((cutoff >>> Run.CLOCK_COUNTER_BITS) - Membership.DELIVERY_MILLIS);
     }
 
+    boolean hasSameEntries(Message.Digest digest) {
+        return digest.entries() == entriesHash(digest.cutoff());
+    }
+
     /// After a quiet time, all members know the same commits, unless an announcement was lost.
     private long commitHash() {
         return backoff < MAX_BACKOFF ? 0 : logs.commitHash(membership.activeHash());
@@ -257,7 +261,7 @@ final class AntiEntropy {
 
     /// Returns whether the peer has stored the same records as this node.
     boolean received(Link link, Message.Digest digest) {
-        if (settings.hasConnections() && digest.entries() != entriesHash(digest.cutoff())) {
+        if (settings.hasConnections() && !hasSameEntries(digest)) {
             sendEntries(link);
         }
         boolean isEqual = digest.vector() == logs.vectorHash(digest.cutoff());

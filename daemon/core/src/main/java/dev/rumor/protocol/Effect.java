@@ -6,6 +6,7 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.protocol.version.ClusterVersion;
 import java.util.List;
 import java.util.function.ToLongFunction;
 
@@ -117,6 +118,9 @@ public sealed interface Effect {
 
     /// Remove an entry of the member list.
     record DeleteEntry(Entry entry) implements Effect {}
+
+    /// Save the cluster version before all later writes. Older releases must not open the directory afterwards.
+    record SaveClusterVersion(ClusterVersion version) implements Effect {}
 
     // --- readers and clients
 

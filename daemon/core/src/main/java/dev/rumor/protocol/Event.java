@@ -6,6 +6,7 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.protocol.version.ClusterVersion;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -25,14 +26,30 @@ public sealed interface Event {
     /// @param bytes the [cost][Run#cost] of all stored runs
     /// @param entries the member list as it was stored last
     /// @param wallMillis milliseconds since 1970
+    /// @param clusterVersion see [Effect.SaveClusterVersion]
     record Started(
             Optional<Origin> origin,
             long lastClock,
             List<StoredLog> logs,
             long bytes,
             List<Entry> entries,
-            long wallMillis)
+            long wallMillis,
+            ClusterVersion clusterVersion)
             implements Event {
+
+        public Started(
+                Optional<Origin> origin,
+                long lastClock,
+                List<StoredLog> logs,
+                long bytes,
+                List<Entry> entries,
+                long wallMillis) {
+            this(origin, lastClock, logs, bytes, entries, wallMillis, ClusterVersion.V0_2);
+        }
+
+        public Started with(ClusterVersion saved) {
+            return new Started(origin, lastClock, logs, bytes, entries, wallMillis, saved);
+        }
 
         public static Started empty(long wallMillis) {
             return new Started(Optional.empty(), 0, List.of(), 0, List.of(), wallMillis);
@@ -65,6 +82,9 @@ public sealed interface Event {
     record Authenticated(long link, String key) implements Event {}
 
     record Disconnected(long link) implements Event {}
+
+    /// Every seed has answered at least once.
+    record SeedsReached() implements Event {}
 
     /// Further messages on this link would only wait in memory.
     record SendBufferFull(long link) implements Event {}

@@ -3,6 +3,7 @@ package dev.rumor.protocol;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message.Hello;
 import dev.rumor.protocol.message.Message.TreeLink;
+import dev.rumor.protocol.version.ClusterVersion;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -22,6 +23,9 @@ final class Link {
     String key = "";
 
     boolean isHelloSent;
+
+    /// The cluster version in the last hello of this node.
+    ClusterVersion statedVersion = ClusterVersion.V0_2;
 
     /// Whether the handshake is complete. [Links] returns only accepted links to other components.
     boolean isAccepted;

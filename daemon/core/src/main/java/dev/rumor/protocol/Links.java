@@ -6,6 +6,7 @@ import dev.rumor.protocol.message.Message;
 import dev.rumor.protocol.message.Message.Hello;
 import dev.rumor.protocol.message.Message.Refusal;
 import dev.rumor.protocol.message.Message.Refusal.Reason;
+import dev.rumor.protocol.version.ClusterVersion;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
@@ -44,6 +45,7 @@ final class Links {
     private final Directory directory;
     private final Logs logs;
     private final Membership membership;
+    private final VersionAgreement versions;
     private final Listener listener;
     private final long process;
     private final Map<Long, Link> links = new LinkedHashMap<>();
@@ -64,12 +66,14 @@ final class Links {
             Directory directory,
             Logs logs,
             Membership membership,
+            VersionAgreement versions,
             Listener listener) {
         this.context = context;
         this.settings = settings;
         this.directory = directory;
         this.logs = logs;
         this.membership = membership;
+        this.versions = versions;
         this.listener = listener;
         this.process = random.nextLong();
     }
@@ -93,7 +97,7 @@ final class Links {
         for (Link link : List.copyOf(links.values())) {
             if (link.isDialler && !link.isHelloSent) {
                 sendHello(link);
-            } else if (link.hello != null && !link.isAccepted) {
+            } else if (link.hello != null && !link.isAccepted && links.containsKey(link.id)) {
                 identified(link);
             }
         }
@@ -120,7 +124,8 @@ final class Links {
                 membership.versionOf(directory.origin()),
                 wasAccepted,
                 membership.hashAt(context.wallMillis() - Membership.DELIVERY_MILLIS),
-                settings.software());
+                settings.software(),
+                versions.current());
     }
 
     // --- connections
@@ -137,6 +142,7 @@ final class Links {
 
     private void sendHello(Link link) {
         link.isHelloSent = true;
+        link.statedVersion = versions.current();
         context.send(link, hello(directory.origin()));
     }
 
@@ -219,6 +225,9 @@ final class Links {
             case Message.DirectoryQuery query when !link.isAccepted -> answer(link, query);
             case Message.DirectoryStatus status when !link.isAccepted && link.isDialler -> directory.received(status);
             case Hello hello when !link.isAccepted && link.hello == null -> received(link, hello);
+            case Hello hello
+            when link.isAccepted && settings.hasConnections() ->
+                agreeOnVersion(link, link.hello.with(hello.clusterVersion()));
             default -> {
                 if (link.isAccepted) {
                     return link;
@@ -275,7 +284,6 @@ final class Links {
 
     private void identified(Link link) {
         Hello hello = link.hello;
-        Link known = accepted.get(link.name());
         if (hello.process() == process) {
             refuse(link, Reason.SAME_PROCESS, "'" + link.name() + "' has connected to itself");
         } else if (!directory.isOpen()) {
@@ -284,9 +292,16 @@ final class Links {
             refuseName(link);
         } else if (link.name().equals(settings.name())) {
             resolveSameName(link);
-        } else if (known == null) {
+        } else if (agreeOnVersion(link, hello)) {
+            admit(link);
+        }
+    }
+
+    private void admit(Link link) {
+        Link known = accepted.get(link.name());
+        if (known == null) {
             accept(link);
-        } else if (known.hello.process() != hello.process()) {
+        } else if (known.hello.process() != link.hello.process()) {
             challenge(known, link);
         } else if (isPreferred(link, known)) {
             accept(link);
@@ -372,8 +387,8 @@ final class Links {
             takeRival(known);
             close(known, link.name(), "replaced by a newer connection");
         }
-        if (!link.isHelloSent && settings.hasConnections()) {
-            sendHello(link);
+        if (settings.hasConnections()) {
+            stateVersion(link);
         }
         link.isAccepted = true;
         accepted.put(link.name(), link);
@@ -419,6 +434,74 @@ final class Links {
     private void close(Link link, String name, String reason) {
         remove(link);
         context.add(new Effect.Close(link.id, name, reason));
+    }
+
+    // --- the cluster version
+
+    /// Follows a peer with a higher version. Returns false if the link is refused.
+    private boolean agreeOnVersion(Link link, Hello hello) {
+        String problem = versions.findProblemOfOlderPeer(hello);
+        problem = problem.isEmpty() ? versions.considerNewerPeer(hello) : problem;
+        if (!problem.isEmpty()) {
+            refuse(link, Reason.WRONG_PROTOCOL, problem);
+            return false;
+        }
+        link.hello = hello;
+        raiseVersion(hello.clusterVersion());
+        return true;
+    }
+
+    /// A peer has the same member list as this node, so the list lacks no older member.
+    void memberListConfirmed() {
+        ClusterVersion version = versions.allowedByAll();
+        if (versions.current().isBefore(version) && areAllPeersMembers()) {
+            raiseVersion(version);
+        }
+    }
+
+    /// Raises the version if a request needs this. Returns why that is impossible, or an empty string.
+    String requireVersion(ClusterVersion needed) {
+        if (!versions.current().isBefore(needed)) {
+            return "";
+        }
+        String problem = versions.findProblemOfRequest(needed);
+        if (!problem.isEmpty()) {
+            return problem;
+        }
+        if (!areAllPeersMembers()) {
+            return "this request needs the cluster version " + needed + ", and a member is joining; try again";
+        }
+        raiseVersion(needed);
+        return "";
+    }
+
+    /// Otherwise, the member list of a peer is still on its way.
+    private boolean areAllPeersMembers() {
+        return accepted.keySet().stream().allMatch(name -> membership.get(name) != null);
+    }
+
+    private void raiseVersion(ClusterVersion version) {
+        if (!versions.raise(version)) {
+            return;
+        }
+        for (Link link : List.copyOf(links.values())) {
+            if (link.hello == null || !links.containsKey(link.id)) {
+                continue;
+            }
+            String problem = versions.findProblemOfOlderPeer(link.hello);
+            if (!problem.isEmpty()) {
+                refuse(link, Reason.WRONG_PROTOCOL, problem);
+            } else if (link.isAccepted) {
+                stateVersion(link);
+            }
+        }
+    }
+
+    /// Sends a hello, unless the peer has got one with the current version.
+    private void stateVersion(Link link) {
+        if (!link.isHelloSent || link.statedVersion.isBefore(versions.current())) {
+            sendHello(link);
+        }
     }
 
     // --- time

@@ -22,6 +22,7 @@ public final class Node implements Links.Listener, Routes.Listener {
     private final Context context;
     private final Directory directory;
     private final Membership membership;
+    private final VersionAgreement versions;
     private final Links links;
     private final Logs logs;
     private final Topology routes;
@@ -53,7 +54,8 @@ public final class Node implements Links.Listener, Routes.Listener {
         this.membership = new Membership(context, settings);
         this.logs = new Logs(context, settings);
         this.directory = new Directory(context, settings, random, logs);
-        this.links = new Links(context, settings, random, directory, logs, membership, this);
+        this.versions = new VersionAgreement(context, settings, membership);
+        this.links = new Links(context, settings, random, directory, logs, membership, versions, this);
         this.routes = new Topology(context, settings, random, directory, links, membership, this);
         this.presence = new Presence(context, settings, random, directory, routes, membership);
         this.sender = new Sender(context, directory, links, logs, routes);
@@ -61,7 +63,7 @@ public final class Node implements Links.Listener, Routes.Listener {
         this.receipts = new Receipts(context, directory, logs, routes, membership);
         this.antiEntropy = new AntiEntropy(context, settings, random, logs, membership, fetcher, routes);
         this.branches = new Branches(context, directory, logs, membership, receipts);
-        this.publisher = new Publisher(context, settings, directory, logs, receipts);
+        this.publisher = new Publisher(context, settings, directory, logs, receipts, links::requireVersion);
         this.retention = new Retention(context, settings, logs, membership);
         this.departures = new Departures(context, links, logs, presence, publisher, antiEntropy);
         this.verifier = context.hasSecurity()
@@ -101,6 +103,7 @@ public final class Node implements Links.Listener, Routes.Listener {
             case Event.Connected connected -> links.connected(connected.link(), connected.isDialler());
             case Event.Authenticated peer -> links.authenticated(peer.link(), peer.key());
             case Event.Disconnected disconnected -> links.disconnected(disconnected.link());
+            case Event.SeedsReached _ -> versions.seedsReached();
             case Event.SendBufferFull full -> links.setFull(full.link(), true);
             case Event.SendBufferDrained drained -> {
                 links.setFull(drained.link(), false);
@@ -140,6 +143,7 @@ public final class Node implements Links.Listener, Routes.Listener {
     private void start(Event.Started started) {
         context.setWallClock(started.wallMillis());
         membership.load(started.entries());
+        versions.start(started.clusterVersion());
         logs.start(started);
         directory.start(started);
     }
@@ -202,6 +206,9 @@ public final class Node implements Links.Listener, Routes.Listener {
                 Member member = membership.get(link.hello.origin());
                 if (antiEntropy.received(link, digest) && member != null) {
                     receipts.hasSameRecords(member);
+                }
+                if (settings.hasConnections() && antiEntropy.hasSameEntries(digest)) {
+                    links.memberListConfirmed();
                 }
             }
             case Message.Vector vector -> received(link, vector);
@@ -433,7 +440,9 @@ public final class Node implements Links.Listener, Routes.Listener {
                 members,
                 states,
                 logs.bytes(),
-                publisher.waitingRecords());
+                publisher.waitingRecords(),
+                versions.current(),
+                versions.heldBackBy());
     }
 
     private Status.Reachability reachability(Member member) {

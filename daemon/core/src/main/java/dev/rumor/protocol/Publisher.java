@@ -3,9 +3,11 @@ package dev.rumor.protocol;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
+import dev.rumor.protocol.version.ClusterVersion;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /// Writes the records of clients to the log of this node.
 ///
@@ -28,6 +30,7 @@ final class Publisher {
     private final Directory directory;
     private final Logs logs;
     private final Receipts receipts;
+    private final Function<ClusterVersion, String> requireVersion;
     private final ArrayDeque<Event.BroadcastRequested> waiting = new ArrayDeque<>();
 
     /// The requests of the run that is being written.
@@ -42,7 +45,15 @@ final class Publisher {
     private int waitingRecords;
     private String refusal = "";
 
-    Publisher(Context context, Settings settings, Directory directory, Logs logs, Receipts receipts) {
+    /// @param requireVersion see [Links#requireVersion]
+    Publisher(
+            Context context,
+            Settings settings,
+            Directory directory,
+            Logs logs,
+            Receipts receipts,
+            Function<ClusterVersion, String> requireVersion) {
+        this.requireVersion = requireVersion;
         this.context = context;
         this.settings = settings;
         this.directory = directory;
@@ -53,6 +64,8 @@ final class Publisher {
     void requested(Event.BroadcastRequested request) {
         context.setWallClock(request.wallMillis());
         String reason = problem(request.draft(), request.quorum());
+        // A request that fails for another reason must not raise the version.
+        reason = reason.isEmpty() ? requireVersion.apply(request.draft().clusterVersion()) : reason;
         if (!reason.isEmpty()) {
             context.add(new Effect.Reject(request.request(), reason));
             return;

@@ -17,7 +17,7 @@ import java.util.List;
 /// @param fixedMembers the names of all members, including this one, if the host has no connections; empty
 ///     otherwise. Link `k` then is the member with the k-th name, and the network can lose, duplicate and
 ///     reorder messages
-/// @param software release of the program
+/// @param software release of the program, see [dev.rumor.protocol.version.ClusterVersion]
 public record Settings(
         String name,
         String cluster,

@@ -3,6 +3,7 @@ package dev.rumor.protocol;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
+import dev.rumor.protocol.version.ClusterVersion;
 import java.util.List;
 
 /// The state of a node at one moment.
@@ -13,8 +14,26 @@ import java.util.List;
 /// @param logs the logs of all origins, sorted
 /// @param bytes the cost of all stored runs
 /// @param waiting number of records that clients have sent and that are not durable yet
+/// @param heldBackBy the names of the members that keep the cluster version below that of the newest member
 public record Status(
-        Origin origin, boolean isCaughtUp, List<MemberStatus> members, List<LogStatus> logs, long bytes, int waiting) {
+        Origin origin,
+        boolean isCaughtUp,
+        List<MemberStatus> members,
+        List<LogStatus> logs,
+        long bytes,
+        int waiting,
+        ClusterVersion clusterVersion,
+        List<String> heldBackBy) {
+
+    public Status(
+            Origin origin,
+            boolean isCaughtUp,
+            List<MemberStatus> members,
+            List<LogStatus> logs,
+            long bytes,
+            int waiting) {
+        this(origin, isCaughtUp, members, logs, bytes, waiting, ClusterVersion.V0_2, List.of());
+    }
 
     public enum Reachability {
         SELF,

@@ -6,6 +6,7 @@ import dev.rumor.client.Receipts;
 import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RecordRange;
+import dev.rumor.client.Versions;
 import dev.rumor.client.Wait;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Quorum;
@@ -134,6 +135,13 @@ public final class ApiMapper {
                         settings.retention().maxBytes()),
                 settings.software(),
                 settings.isEphemeral());
+    }
+
+    public static Versions versions(NodeState state) {
+        return new Versions(
+                state.settings().software(),
+                state.status().clusterVersion().toString(),
+                state.status().heldBackBy());
     }
 
     private static dev.rumor.client.Status.Log log(Status.LogStatus log) {

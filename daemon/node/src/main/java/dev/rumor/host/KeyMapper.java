@@ -1,9 +1,9 @@
 package dev.rumor.host;
 
-import dev.rumor.client.protocol.ProtobufMapper;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
+import dev.rumor.client.protocol.ProtobufMapper;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.state.Change;
 import dev.rumor.state.Draft;
@@ -18,8 +18,9 @@ import java.util.Optional;
 public final class KeyMapper {
 
     /// @param nowMillis milliseconds since 1970
-    /// @throws IllegalArgumentException with a sentence for the user if the lifetime is out of range
+    /// @throws IllegalArgumentException with a sentence for the user if the key or the lifetime is invalid
     static Draft draft(KeyChange change, long nowMillis) {
+        checkKey(change.key());
         ProtobufMapper.checkTtl(change.ttl());
         long expires = change.ttl().isZero()
                 ? Lifetime.NEVER

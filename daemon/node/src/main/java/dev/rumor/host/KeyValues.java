@@ -23,6 +23,7 @@ import dev.rumor.state.Snapshot;
 import dev.rumor.state.StateEvent;
 import dev.rumor.state.StateMap;
 import dev.rumor.state.StateRecord;
+import dev.rumor.state.SystemKeys;
 import dev.rumor.state.Version;
 import dev.rumor.storage.Store;
 import dev.rumor.wire.CursorCodec;
@@ -367,7 +368,8 @@ public final class KeyValues {
         long now = System.currentTimeMillis();
         List<Draft> drafts;
         try {
-            drafts = changes.stream().map(change -> KeyMapper.draft(change, now)).toList();
+            drafts =
+                    changes.stream().map(change -> KeyMapper.draft(change, now)).toList();
         } catch (IllegalArgumentException invalid) {
             return new Preparation.Rejected(invalid.getMessage());
         }
@@ -380,7 +382,7 @@ public final class KeyValues {
         unwritten.add(write);
         loop.execute(() -> {
             Write next = unwritten.remove();
-            Run.Draft draft = new Run.Draft(List.of(RecordCodec.encode(next.record())));
+            Run.Draft draft = RecordCodec.draft(next.record());
             RequestHandler.PendingBroadcast pending = requests.broadcast(draft, next.waitFor(), new Callback<>() {
                 @Override
                 public void succeeded(Acknowledgement result) {
@@ -438,7 +440,7 @@ public final class KeyValues {
 
     /// Returns the latest writes of a key whose records still exist, the newest first.
     public void history(String key, Callback<List<KeyValue>> callback) {
-        Entry entry = map().find(key);
+        Entry entry = SystemKeys.contains(key) ? null : map().find(key);
         List<RecordId> ids = entry == null
                 ? List.of()
                 : entry.writes().newest().stream().map(Version::id).toList();

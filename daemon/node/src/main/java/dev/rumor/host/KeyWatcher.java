@@ -7,6 +7,7 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.Entry;
 import dev.rumor.state.StateEvent;
 import dev.rumor.state.StateMap;
+import dev.rumor.state.SystemKeys;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -108,12 +109,12 @@ public final class KeyWatcher implements AutoCloseable {
         for (StateEvent event : events) {
             switch (event) {
                 case StateEvent.Changed(Entry _, Entry after) -> {
-                    if (after.key().startsWith(prefix)) {
+                    if (isWatched(after.key())) {
                         addChange(after);
                     }
                 }
                 case StateEvent.Conflict conflict -> {
-                    if (conflict.lost().key().startsWith(prefix)) {
+                    if (isWatched(conflict.lost().key())) {
                         conflicts.add(KeyMapper.conflict(conflict));
                     }
                     if (conflicts.size() > MAX_CONFLICTS) {
@@ -126,6 +127,10 @@ public final class KeyWatcher implements AutoCloseable {
             needsCursor = true;
             scheduleSend();
         }
+    }
+
+    private boolean isWatched(String key) {
+        return key.startsWith(prefix) && !SystemKeys.contains(key);
     }
 
     private void addChange(Entry after) {

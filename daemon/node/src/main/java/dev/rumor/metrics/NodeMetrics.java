@@ -143,7 +143,7 @@ public final class NodeMetrics implements NodeObserver, MeterBinder {
             case Event.Trimmed trimmed -> records.trimmed(trimmed.bytes());
             case Event.LeaveRequested request -> membershipRequests.add(request.request());
             case Event.EvictRequested request -> membershipRequests.add(request.request());
-            case Event.OriginOpened _, Event.AlarmExpired _, Event.StopRequested _ -> {}
+            case Event.OriginOpened _, Event.SeedsReached _, Event.AlarmExpired _, Event.StopRequested _ -> {}
             case Event.Connected _, Event.Authenticated _, Event.Disconnected _, Event.SendBufferDrained _ -> {}
             case Event.Stored _, Event.Sent _, Event.NotSent _, Event.StoreFailed _, Event.ChangesApplied _ -> {}
             case Event.BroadcastRequested _, Event.WaitCancelled _, Event.StatusRequested _ -> {}
@@ -176,7 +176,7 @@ public final class NodeMetrics implements NodeObserver, MeterBinder {
             case Effect.OpenOrigin _, Effect.Ready _, Effect.Stop _, Effect.SetAlarm _ -> {}
             case Effect.SendRuns _, Effect.Accept _, Effect.Close _, Effect.Connect _, Effect.Disconnect _ -> {}
             case Effect.AppendOwn _, Effect.Trim _, Effect.MoveRecords _ -> {}
-            case Effect.SaveEntry _, Effect.DeleteEntry _ -> {}
+            case Effect.SaveEntry _, Effect.DeleteEntry _, Effect.SaveClusterVersion _ -> {}
             case Effect.Deliver _, Effect.Confirm _, Effect.ReportStatus _, Effect.ReceiveState _ -> {}
         }
     }

@@ -30,6 +30,7 @@ final class StatusMetrics {
 
     private final MeterFactory meters;
     private final CommitLag commitLag;
+    private final ClusterVersionMetrics clusterVersion;
     private final MultiGauge blockerGauge;
     private Optional<String> blocker = Optional.empty();
     private final Set<String> queueNames = new HashSet<>();
@@ -42,6 +43,7 @@ final class StatusMetrics {
     StatusMetrics(MeterFactory meters, LongSupplier clock) {
         this.meters = meters;
         this.commitLag = new CommitLag(clock);
+        this.clusterVersion = new ClusterVersionMetrics(meters);
         blockerGauge = meters.multiGauge(
                 "committed.blocker",
                 "1 for a member that has lacked records of this node for some seconds; absent if there is none.");
@@ -134,6 +136,7 @@ final class StatusMetrics {
     void update(NodeState newState, List<QueueLevel> newQueues) {
         lag = commitLag.update(newState);
         state = newState;
+        clusterVersion.update(newState.status());
         queues = newQueues.stream().collect(Collectors.toMap(QueueLevel::name, Function.identity()));
         for (QueueLevel queue : newQueues) {
             String name = queue.name();

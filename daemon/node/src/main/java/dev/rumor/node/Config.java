@@ -219,6 +219,8 @@ public final class Config {
                 get(NodeSettings.DELIVERY_BUDGET),
                 get(NodeSettings.FORGET_AFTER),
                 List.of(),
-                Version.TEXT);
+                find(NodeSettings.MAX_CLUSTER_VERSION)
+                        .map(limit -> limit.asLimitOf(Version.TEXT))
+                        .orElse(Version.TEXT));
     }
 }

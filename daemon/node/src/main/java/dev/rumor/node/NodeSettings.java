@@ -3,6 +3,7 @@ package dev.rumor.node;
 import dev.rumor.client.Address;
 import dev.rumor.protocol.Settings.WhenFull;
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.settings.Setting;
 import dev.rumor.settings.SettingGroup;
 import java.nio.file.Path;
@@ -186,6 +187,15 @@ public final class NodeSettings {
             "72h",
             "Time until a member that no other member can reach is removed from the cluster. If it returns later, it"
                     + " joins again and keeps its records. Ephemeral members are removed after one minute."));
+
+    public static final Setting<ClusterVersion> MAX_CLUSTER_VERSION = GOSSIP.add(Setting.of(
+                    "max-cluster-version",
+                    "VERSION",
+                    "0.2 or higher",
+                    ClusterVersion::parse,
+                    "Keep the cluster version from rising above this one, so that you can still return to that"
+                            + " release after an upgrade.")
+            .withComputedDefault("the version of this release"));
 
     public static final List<Setting<?>> ALL = SettingGroup.join(List.of(NETWORK, RECORDS, KEYS, GOSSIP));
 

@@ -15,6 +15,7 @@ import dev.rumor.client.RecordRange;
 import dev.rumor.client.RecordView;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.Status;
+import dev.rumor.client.Versions;
 import dev.rumor.client.Wait;
 import dev.rumor.client.security.Token;
 import dev.rumor.host.ApiMapper;
@@ -408,6 +409,13 @@ public final class Rumor implements AutoCloseable {
     /// @throws RumorException if the node has stopped
     public Status status() {
         return ApiMapper.status(await(host.state()));
+    }
+
+    /// Returns the versions of this node and of its cluster.
+    ///
+    /// @throws RumorException if the node has stopped
+    public Versions versions() {
+        return ApiMapper.versions(await(host.state()));
     }
 
     /// Returns which members have stored a record, as far as this node knows.

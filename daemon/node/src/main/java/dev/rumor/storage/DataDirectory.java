@@ -34,8 +34,10 @@ public final class DataDirectory implements AutoCloseable {
     private static final FileAttribute<Set<PosixFilePermission>> OWNER_ONLY_DIRECTORY =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
 
+    /// The format of a new directory, see [DirectoryFormat].
     private static final int FORMAT = 1;
-    private static final String NODE_FILE = "node";
+
+    static final String NODE_FILE = "node";
     private static final String TEMPORARY_NODE_FILE = "node.new";
     private static final String LOCK_FILE = "lock";
 
@@ -168,9 +170,9 @@ public final class DataDirectory implements AutoCloseable {
         try {
             properties.load(new StringReader(Files.readString(file)));
             int format = Integer.parseInt(properties.getProperty("format", "").strip());
-            if (format > FORMAT) {
+            if (format > DirectoryFormat.NEWEST) {
                 throw new UnusableDirectoryException("was written by a newer version of Rumor: it has format " + format
-                        + ", and this version supports up to " + FORMAT);
+                        + ", and this version supports up to " + DirectoryFormat.NEWEST);
             }
         } catch (IllegalArgumentException e) {
             throw new UnusableDirectoryException("has an invalid file '" + NODE_FILE + "': the format is missing");

@@ -7,6 +7,7 @@ import dev.rumor.protocol.log.Gap;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
+import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.Snapshot;
 import dev.rumor.storage.LogWriter.WriteRequest;
 import dev.rumor.storage.LogWriter.WrittenGroup;
@@ -92,6 +93,7 @@ public final class DurableStore implements Store {
 
     private Consumer<String> fullListener = reason -> {};
     private final StateFile stateFile;
+    private final DirectoryFormat format;
 
     /// The thread that saves the keys; null if they were never saved.
     private Thread stateWriter;
@@ -127,6 +129,7 @@ public final class DurableStore implements Store {
         this.eventLoop = eventLoop;
         this.observer = observer;
         this.log = LoggerFactory.getLogger("rumor." + options.name());
+        this.format = new DirectoryFormat(options.disk());
         this.stateFile = new StateFile(options.disk());
         this.reader = new BackgroundReader(
                 options.name(), options.disk(), eventLoop, this::isWriting, observer, this::fail, log);
@@ -137,7 +140,7 @@ public final class DurableStore implements Store {
         try {
             Format1Migration.runIfNeeded(options, Runtime.getRuntime().maxMemory(), log);
             Recovery recovery = Recovery.run(options.disk());
-            Event.Started event = recovery.describe(wallMillis);
+            Event.Started event = recovery.describe(wallMillis).with(format.load());
             index = recovery.index();
             logRecovery(recovery, event);
             SegmentWriter segmentWriter = recovery.openWriter(options.saltSource());
@@ -145,6 +148,7 @@ public final class DurableStore implements Store {
             segments.add(segmentWriter.segment());
             writer = new LogWriter(
                     options,
+                    format,
                     ReservedSpace.open(options.disk()),
                     segmentWriter,
                     recovery.state(),
@@ -199,6 +203,12 @@ public final class DurableStore implements Store {
     @Override
     public void deleteEntry(Entry entry) {
         write(new StateChange.EntryDeleted(entry.key()), () -> {});
+    }
+
+    @Override
+    public void saveClusterVersion(ClusterVersion version) {
+        format.require(version);
+        writer.add(new WriteRequest.UpdateState(List.of(), List.of(), () -> {}));
     }
 
     private void write(StateChange change, Runnable onDurable) {
@@ -441,6 +451,7 @@ public final class DurableStore implements Store {
         stateWriter = Thread.ofVirtual().name("rumor-state-" + options.name()).start(() -> {
             boolean isSaved = false;
             try {
+                format.save();
                 isSaved = stateFile.save(state, () -> isSaveCancelled);
             } catch (IOException e) {
                 log.warn("the keys could not be saved, and will be saved later: {}", DataDirectory.reason(e));

@@ -95,6 +95,7 @@ final class LogWriter {
     private final AtomicInteger urgentRequests = new AtomicInteger();
     private final StoreOptions options;
     private final Disk disk;
+    private final DirectoryFormat format;
     private final ReservedSpace reservedSpace;
     private final ReusableFiles reusableFiles;
     private final LogState state;
@@ -122,12 +123,14 @@ final class LogWriter {
     /// @param state the state after the last group in `segmentWriter`; only the writer uses it from now on
     LogWriter(
             StoreOptions options,
+            DirectoryFormat format,
             ReservedSpace reservedSpace,
             SegmentWriter segmentWriter,
             LogState state,
             Callbacks callbacks) {
         this.options = options;
         this.disk = options.disk();
+        this.format = format;
         this.reservedSpace = reservedSpace;
         this.reusableFiles = new ReusableFiles(disk, options.wallMillis());
         this.segmentWriter = segmentWriter;
@@ -378,6 +381,7 @@ final class LogWriter {
     }
 
     private void writeGroup() throws IOException {
+        format.save();
         List<WriteRequest.AppendRun> appends = new ArrayList<>(group.size());
         List<StateChange> changes = new ArrayList<>();
         boolean roll = false;

@@ -7,6 +7,7 @@ import dev.rumor.protocol.log.Gap;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
+import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.Snapshot;
 import java.io.IOException;
 import java.util.List;
@@ -61,6 +62,9 @@ public interface Store extends AutoCloseable {
     void saveEntry(Entry entry);
 
     void deleteEntry(Entry entry);
+
+    /// Saves the version before all later writes, see [Effect.SaveClusterVersion]. A store in memory does nothing.
+    default void saveClusterVersion(ClusterVersion version) {}
 
     /// The total [Run#cost] of the appended runs that are not durable yet.
     long backlogBytes();

@@ -156,6 +156,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> {
             case Request.Watch watch -> addRead(watch);
             case Request.Write write -> write(write);
             case Request.Get get -> get(get);
+            case Request.Versions versions -> exchangeVersions(versions);
             case Request.Members members -> reply(new Reply.Members(members.id(), ApiMapper.members(host.stateNow())));
             case Request.Status status -> reply(new Reply.Status(status.id(), ApiMapper.status(host.stateNow())));
             case Request.Receipts receipts -> requestReceipts(receipts);
@@ -168,6 +169,11 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> {
             case Request.Evict evict -> evict(evict);
             case Request.Faulty faulty -> fail(faulty.answer());
         }
+    }
+
+    private void exchangeVersions(Request.Versions request) {
+        log.debug("client {} has the release {}", channel.remoteAddress(), request.client());
+        reply(new Reply.Versions(request.id(), ApiMapper.versions(host.stateNow())));
     }
 
     private void evict(Request.Evict request) {

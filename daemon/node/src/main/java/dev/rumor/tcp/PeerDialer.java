@@ -112,6 +112,13 @@ final class PeerDialer {
         seeds.stream().filter(each -> each.resolved.contains(address)).forEach(each -> each.failureReported = false);
     }
 
+    /// Whether every address of every seed has answered at least once.
+    boolean hasReachedSeeds() {
+        seeds.forEach(each -> each.wasReached |=
+                !each.resolved.isEmpty() && membersByAddress.keySet().containsAll(each.resolved));
+        return seeds.stream().allMatch(each -> each.wasReached);
+    }
+
     /// Called when a connection to this member is closed.
     ///
     /// @return whether it was the only one; a newer connection may have replaced it
@@ -241,6 +248,7 @@ final class PeerDialer {
         private List<InetSocketAddress> resolved = List.of();
         private boolean resolving;
         private boolean failureReported;
+        private boolean wasReached;
         private boolean removed;
 
         /// 0 while the target is connected.

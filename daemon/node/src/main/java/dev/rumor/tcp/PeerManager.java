@@ -37,6 +37,7 @@ final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
     private final Logger log;
     private final RateLimitedLog info;
     private Future<?> silenceCheck;
+    private boolean hasReachedSeeds;
 
     PeerManager(TcpHost host, TcpHost.Options options, Channels channels, PeerConnections connections) {
         this.host = host;
@@ -95,7 +96,15 @@ final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
             info.log("connected to " + connection);
         }
         if (connection.target != null) {
-            dialer.identified(connection.target, effect.name());
+            identified(connection.target, effect.name());
+        }
+    }
+
+    private void identified(InetSocketAddress address, String name) {
+        dialer.identified(address, name);
+        if (!hasReachedSeeds && dialer.hasReachedSeeds()) {
+            hasReachedSeeds = true;
+            host.post(() -> host.handle(new Event.SeedsReached()));
         }
     }
 
@@ -105,7 +114,7 @@ final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
             return;
         }
         if (connection.target != null && !effect.name().isEmpty()) {
-            dialer.identified(connection.target, effect.name());
+            identified(connection.target, effect.name());
         }
         if (connection.isAccepted()) {
             dialer.connectionNotNeeded(connection.member());

@@ -23,7 +23,8 @@ final class Permissions {
             case Request.Get get -> failure(request, rights.denial(Rights.Action.GET, get.key()), 0);
             case Request.Watch watch -> failure(request, rights.watchDenial(watch.prefix()), 0);
             case Request.Leave _, Request.Evict _ -> failure(request, rights.denial(Rights.Action.ADMIN, ""), 0);
-            case Request.Members _, Request.Status _, Request.Receipts _, Request.Faulty _ -> Optional.empty();
+            case Request.Versions _, Request.Members _, Request.Status _, Request.Receipts _, Request.Faulty _ ->
+                Optional.empty();
         };
     }
 

@@ -505,6 +505,10 @@ public final class TcpHost {
             }
             case Effect.SaveEntry save -> store.saveEntry(save.entry());
             case Effect.DeleteEntry delete -> store.deleteEntry(delete.entry());
+            case Effect.SaveClusterVersion save -> {
+                store.saveClusterVersion(save.version());
+                log.info("the cluster version is now {}; older releases cannot join any more", save.version());
+            }
             case Effect.Deliver deliver -> subscriptions.recordsDelivered(deliver);
             case Effect.Acknowledge acknowledge -> requests.acknowledge(acknowledge);
             case Effect.Confirm confirm -> requests.confirm(confirm);

@@ -43,6 +43,7 @@ public final class ClientCodec {
     /// The maximum size of all payloads and topics in one broadcast, unless it has only one record.
     public static final int MAX_BROADCAST_BYTES = 8 << 20;
 
+    private static final int MAX_VERSION_CHARACTERS = 64;
     private static final int DAY_MILLIS = 24 * 60 * 60 * 1000;
 
     private static final FieldLimits LIMITS = new FieldLimits(ClientRequest.getDescriptor())
@@ -64,6 +65,7 @@ public final class ClientCodec {
         return switch (request.getAskedCase()) {
             case BROADCAST -> broadcast(id, request.getBroadcast());
             case READ -> read(id, request.getRead());
+            case VERSIONS -> versions(id, request.getVersions().getClient());
             case MEMBERS -> new Request.Members(id);
             case STATUS -> new Request.Status(id);
             case RECEIPTS -> receipts(id, request.getReceipts());
@@ -87,7 +89,7 @@ public final class ClientCodec {
                         id,
                         Reply.Failed.Code.UNSUPPORTED,
                         "unknown request: this node supports broadcast, read, members, status, receipts, leave, evict,"
-                                + " write, get and watch",
+                                + " write, get, watch and versions",
                         0));
         };
     }
@@ -150,6 +152,12 @@ public final class ClientCodec {
         } catch (IllegalArgumentException invalid) {
             return invalid(id, invalid.getMessage(), changes.size());
         }
+    }
+
+    private static Request versions(long id, String client) {
+        return client.length() <= MAX_VERSION_CHARACTERS && MalformedException.isPrintable(client)
+                ? new Request.Versions(id, client)
+                : invalid(id, "a version has at most " + MAX_VERSION_CHARACTERS + " printable characters", 0);
     }
 
     private static Request receipts(long id, ReceiptsRequest request) {
@@ -247,6 +255,7 @@ public final class ClientCodec {
                         .setOrigin(evicted.origin())
                         .setNeedsMajority(evicted.needsMajority()));
             case Reply.Records records -> message.setRead(ProtobufMapper.toProtobuf(records.batch()));
+            case Reply.Versions versions -> message.setVersions(ProtobufMapper.toProtobuf(versions.versions()));
             case Reply.Members members -> message.setMembers(ProtobufMapper.membersToProtobuf(members.members()));
             case Reply.Status status -> message.setStatus(ProtobufMapper.toProtobuf(status.status()));
         }

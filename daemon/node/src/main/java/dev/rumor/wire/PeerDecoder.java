@@ -24,6 +24,7 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.protocol.version.ClusterVersion;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -147,7 +148,16 @@ final class PeerDecoder {
                 checkRange("a version", message.getVersion(), 0, Member.MAX_VERSION),
                 message.getAccepted(),
                 message.getEntries(),
-                checkText("a software version", message.getSoftware(), MAX_SOFTWARE_CHARACTERS));
+                checkText("a software version", message.getSoftware(), MAX_SOFTWARE_CHARACTERS),
+                clusterVersion(message.getClusterVersion()));
+    }
+
+    private static ClusterVersion clusterVersion(String text) throws MalformedException {
+        try {
+            return text.isEmpty() ? ClusterVersion.V0_2 : ClusterVersion.parse(text);
+        } catch (IllegalArgumentException invalid) {
+            throw new MalformedException(invalid.getMessage());
+        }
     }
 
     private static Message refusal(Refusal message) throws MalformedException {

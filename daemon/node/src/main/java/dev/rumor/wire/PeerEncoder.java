@@ -37,6 +37,7 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.protocol.version.ClusterVersion;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
@@ -138,6 +139,10 @@ final class PeerEncoder {
                 .setProcess(message.process())
                 .setVersion(message.version())
                 .setAccepted(message.wasAccepted())
+                .setClusterVersion(
+                        ClusterVersion.V0_2.isBefore(message.clusterVersion())
+                                ? message.clusterVersion().toString()
+                                : "")
                 .setEntries(message.entries())
                 .setSoftware(message.software());
     }

@@ -7,6 +7,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import dev.rumor.proto.peer.v2.Record;
 import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.log.Run;
+import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.LoggedRecord;
 import dev.rumor.state.StateRecord;
 import java.nio.charset.StandardCharsets;
@@ -72,11 +73,15 @@ public final class RecordCodec {
     }
 
     /// Encodes a change of the keys.
-    public static byte[] encode(StateRecord record) {
-        return encode(Record.newBuilder()
+    public static Run.Draft draft(StateRecord record) {
+        byte[] payload = record.encode();
+        byte[] encoded = encode(Record.newBuilder()
                 .setKind(StoredRecord.STATE)
-                .setPayload(UnsafeByteOperations.unsafeWrap(record.encode()))
+                .setPayload(UnsafeByteOperations.unsafeWrap(payload))
                 .build());
+        // Release 0.2 skips a larger payload.
+        ClusterVersion forSize = payload.length > Settings.MAX_PAYLOAD ? ClusterVersion.V0_3 : ClusterVersion.V0_2;
+        return new Run.Draft(List.of(encoded), record.clusterVersion().max(forSize));
     }
 
     private static byte[] encode(Record record) {
@@ -147,7 +152,8 @@ public final class RecordCodec {
                     record.getTopic());
             // A change of keys contains more than the value, so only the size of its record is limited.
             MalformedException.check(
-                    record.getKind() == StoredRecord.STATE || record.getPayload().size() <= Settings.MAX_PAYLOAD,
+                    record.getKind() == StoredRecord.STATE
+                            || record.getPayload().size() <= Settings.MAX_PAYLOAD,
                     "a payload must have at most " + Settings.MAX_PAYLOAD + " bytes",
                     record.getPayload().size());
             return new StoredRecord(

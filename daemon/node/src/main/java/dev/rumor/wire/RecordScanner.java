@@ -1,7 +1,5 @@
 package dev.rumor.wire;
 
-import org.slf4j.LoggerFactory;
-import java.util.concurrent.atomic.AtomicLong;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import com.google.protobuf.WireFormat;
@@ -11,6 +9,8 @@ import dev.rumor.protocol.log.Run;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.LoggerFactory;
 
 /// Visits the records of a run that readers receive, without creating objects for them. It skips changes of keys, and
 /// invalid records: an error of one origin must not end the subscriptions of its readers.

@@ -67,6 +67,8 @@ public sealed interface Reply {
     /// @param needsMajority whether other members accept the eviction only if a majority repeats it
     record Evicted(long id, String name, String origin, boolean needsMajority) implements Reply {}
 
+    record Versions(long id, dev.rumor.client.Versions versions) implements Reply {}
+
     record Members(long id, List<Member> members) implements Reply {}
 
     record Status(long id, dev.rumor.client.Status status) implements Reply {}

@@ -59,6 +59,9 @@ public sealed interface Request {
     /// @param follows whether to continue with new changes
     record Watch(long id, String prefix, String after, boolean follows) implements Request {}
 
+    /// @param client the release of the client, as it has stated it
+    record Versions(long id, String client) implements Request {}
+
     record Members(long id) implements Request {}
 
     record Status(long id) implements Request {}

@@ -19,6 +19,7 @@ import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.protocol.message.Message.Refusal.Reason;
+import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.wire.Request;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
@@ -332,7 +333,9 @@ class NodeMetricsTest {
                 List.of(member("n1", Reachability.SELF), member("n2", Reachability.ABSENT)),
                 List.of(log),
                 70,
-                0);
+                0,
+                ClusterVersion.V0_2,
+                List.of("n2"));
         return new NodeState(Settings.of("n1", "default", List.of(), false, "test"), status, 12, List.of("n2"));
     }
 

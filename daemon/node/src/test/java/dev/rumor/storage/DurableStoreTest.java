@@ -363,6 +363,7 @@ class DurableStoreTest {
         Recovery recovery = Recovery.run(disk);
         LogWriter writer = new LogWriter(
                 new StoreOptions("test", disk, () -> {}, 1 << 20, () -> 0, () -> 1, TestTimeout.LIMIT),
+                new DirectoryFormat(disk),
                 ReservedSpace.open(disk),
                 recovery.openWriter(() -> 1),
                 recovery.state(),

@@ -219,7 +219,7 @@ class ClientCodecTest {
                         ID,
                         Reply.Failed.Code.UNSUPPORTED,
                         "unknown request: this node supports broadcast, read, members, status, receipts, leave, evict,"
-                                + " write, get and watch",
+                                + " write, get, watch and versions",
                         0)));
     }
 

@@ -11,6 +11,7 @@ import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RecordRange;
 import dev.rumor.client.Status;
+import dev.rumor.client.Versions;
 import dev.rumor.client.Wait;
 import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.client.protocol.RecordBatch;
@@ -74,6 +75,7 @@ class ReplyTest {
                 new Reply.Receipts(6, RECEIPTS),
                 new Reply.Records(3, batch),
                 new Reply.Members(4, List.of(member)),
+                new Reply.Versions(11, new Versions("0.3.0", "0.2", List.of("n2"))),
                 new Reply.Status(5, status),
                 new Reply.Left(7, "web-1"),
                 new Reply.Evicted(8, "db", "", false));

@@ -16,6 +16,7 @@ import dev.rumor.proto.client.v2.NewRecord;
 import dev.rumor.proto.client.v2.ReadRequest;
 import dev.rumor.proto.client.v2.ReceiptsRequest;
 import dev.rumor.proto.client.v2.StatusRequest;
+import dev.rumor.proto.client.v2.VersionsRequest;
 import dev.rumor.proto.client.v2.WatchRequest;
 import dev.rumor.proto.peer.v2.Record;
 import dev.rumor.protocol.log.Run;
@@ -102,6 +103,8 @@ public final class RoundTrip {
                 read.topic().ifPresent(encoded::setTopic);
                 request.setRead(encoded);
             }
+            case Request.Versions versions ->
+                request.setVersions(VersionsRequest.newBuilder().setClient(versions.client()));
             case Request.Members members -> request.setMembers(MembersRequest.getDefaultInstance());
             case Request.Status status -> request.setStatus(StatusRequest.getDefaultInstance());
             case Request.Receipts receipts ->

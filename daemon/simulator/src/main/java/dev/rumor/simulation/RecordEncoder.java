@@ -67,7 +67,7 @@ public final class RecordEncoder {
     }
 
     /// The content of record `k` of this run, if it is not just a payload of a certain size; otherwise null.
-    byte[] content(Run run, int k) {
+    public byte[] content(Run run, int k) {
         return contents.get(firstNumber(run) + k);
     }
 

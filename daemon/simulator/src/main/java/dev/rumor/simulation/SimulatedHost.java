@@ -9,10 +9,12 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.simulation.disk.SimulatedDisk;
 import dev.rumor.simulation.network.Endpoint;
 import dev.rumor.simulation.network.SimulatedConnection;
 import dev.rumor.simulation.time.Delay;
+import dev.rumor.state.Attributes;
 import dev.rumor.state.Draft;
 import dev.rumor.state.Replica;
 import java.time.Duration;
@@ -44,6 +46,9 @@ public final class SimulatedHost implements Endpoint {
 
     private Settings settings;
 
+    /// What the next process reports as its software.
+    private String software = Simulation.SOFTWARE;
+
     SimulatedHost(Simulation simulation, int number, String name, SimulatedDisk disk, RandomGenerator random) {
         this.simulation = simulation;
         this.number = number;
@@ -51,7 +56,7 @@ public final class SimulatedHost implements Endpoint {
         this.disk = disk;
         this.random = random;
         this.syncDelay = simulation.options().syncDelay();
-        this.isEphemeral = simulation.settings(name, false).isEphemeral();
+        this.isEphemeral = simulation.settings(name, false, software).isEphemeral();
     }
 
     // --- start and stop
@@ -62,7 +67,7 @@ public final class SimulatedHost implements Endpoint {
         if (process != null && process.isStopping()) {
             endCleanly(process, "stopped");
         }
-        if (process != null) {
+        if (process != null || !canOpenDisk()) {
             return;
         }
         SimulationOptions options = simulation.options();
@@ -70,11 +75,28 @@ public final class SimulatedHost implements Endpoint {
         startNode(isFounder || !options.usesConnections() ? List.of() : simulation.seedHosts(this));
     }
 
+    private boolean canOpenDisk() {
+        return !ClusterVersion.supportedBy(software).isBefore(disk.clusterVersion());
+    }
+
+    /// Selects the release for the next start. A release does not start on the disk of a newer cluster.
+    ///
+    /// @param newSoftware see [ClusterVersion], and [Release02#SOFTWARE]
+    public void install(String newSoftware) {
+        reportFault("install " + newSoftware + " on " + this);
+        software = newSoftware;
+    }
+
+    /// Whether the running or the last process is one of release 0.2.
+    public boolean runsRelease02() {
+        return settings != null && settings.software().equals(Release02.SOFTWARE);
+    }
+
     private void startNode(List<String> seeds) {
-        settings = simulation.settings(name, !seeds.isEmpty());
+        settings = simulation.settings(name, !seeds.isEmpty(), software);
         node = new Node(
                 settings, simulation.random().split(), simulation.hasSecurity() ? new SimulatedSignatures(name) : null);
-        start(node::handle, seeds);
+        start(runsRelease02() ? Release02.wrap(node::handle) : node::handle, seeds);
     }
 
     /// Starts a process with this core.
@@ -175,7 +197,10 @@ public final class SimulatedHost implements Endpoint {
     public SimulatedHost startClone() {
         reportFault("disk of " + this + " cloned, and a second process started on it");
         SimulatedHost clone = createClone();
-        clone.startNode(simulation.seedHosts(this));
+        clone.software = software;
+        if (clone.canOpenDisk()) {
+            clone.startNode(simulation.seedHosts(this));
+        }
         return clone;
     }
 
@@ -236,7 +261,12 @@ public final class SimulatedHost implements Endpoint {
     ///
     /// @return see [#broadcast(int, int)]; also -1 if the request is rejected
     public long write(List<Draft> drafts) {
-        return process == null ? NO_REQUEST : process.replica().write(drafts);
+        return write(drafts, Attributes.NONE);
+    }
+
+    /// @param attributes those of all changes
+    public long write(List<Draft> drafts, Attributes attributes) {
+        return process == null ? NO_REQUEST : process.replica().write(drafts, attributes);
     }
 
     /// The replicated map, or null if no process is running.

@@ -75,6 +75,7 @@ final class SimulatedProcess implements SimulatedStore.Listener {
     private final SimulatedReplica replica;
 
     private Origin origin;
+    private final Set<String> unreachedSeeds = new HashSet<>();
     private final Set<Long> leaveRequests = new HashSet<>();
     private boolean isStopping;
     private boolean hasEnded;
@@ -144,6 +145,7 @@ final class SimulatedProcess implements SimulatedStore.Listener {
                     Effect.MoveRecords _,
                     Effect.Forget _,
                     Effect.SaveEntry _,
+                    Effect.SaveClusterVersion _,
                     Effect.DeleteEntry _ -> store.write(effect);
             case Effect.Trim trim -> store.write(replica == null ? trim : replica.limit(trim));
             case Effect.Ready ready -> origin = ready.origin();
@@ -259,6 +261,9 @@ final class SimulatedProcess implements SimulatedStore.Listener {
         if (connections.containsKey(accept.link())) {
             memberByLink.put(accept.link(), accept.name());
             dialer.linked(accept.name());
+            if (unreachedSeeds.remove(accept.name()) && unreachedSeeds.isEmpty()) {
+                queue.scheduleAfter(0, () -> handle(new Event.SeedsReached()));
+            }
         }
     }
 
@@ -300,6 +305,7 @@ final class SimulatedProcess implements SimulatedStore.Listener {
     // --- lifecycle
 
     void start(Event.Started started, List<String> seeds) {
+        unreachedSeeds.addAll(seeds);
         handle(started);
         if (!hasEnded) {
             seeds.forEach(dialer::addSeed);

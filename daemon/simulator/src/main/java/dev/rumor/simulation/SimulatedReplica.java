@@ -9,6 +9,7 @@ import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.simulation.disk.SimulatedDisk;
 import dev.rumor.simulation.time.EventQueue;
+import dev.rumor.state.Attributes;
 import dev.rumor.state.Draft;
 import dev.rumor.state.Limits;
 import dev.rumor.state.LoggedRecord;
@@ -62,8 +63,9 @@ public final class SimulatedReplica implements Replica.Host {
     /// Writes keys like a client.
     ///
     /// @return the number of the request, which the answers repeat; -1 if the request is rejected
-    long write(List<Draft> drafts) {
-        if (!replica.isReady() || !(replica.prepare(drafts) instanceof Preparation.Ready(StateRecord record))) {
+    long write(List<Draft> drafts, Attributes attributes) {
+        if (!replica.isReady()
+                || !(replica.prepare(drafts, attributes) instanceof Preparation.Ready(StateRecord record))) {
             return SimulatedHost.NO_REQUEST;
         }
         simulation.observers().keysWritten(host, simulation.lastRequest() + 1, record);
@@ -86,7 +88,8 @@ public final class SimulatedReplica implements Replica.Host {
         if (next != null && !process.hasEnded()) {
             unanswered.put(next.request(), next.record());
             simulation.observers().broadcastRequested(host, next.request(), 1);
-            Run.Draft draft = new Run.Draft(List.of(next.record().encode()));
+            Run.Draft draft =
+                    new Run.Draft(List.of(next.record().encode()), next.record().clusterVersion());
             process.handle(new Event.BroadcastRequested(next.request(), draft, Quorum.ONE, wallMillis()));
         }
     }
@@ -165,7 +168,7 @@ public final class SimulatedReplica implements Replica.Host {
             List<LoggedRecord> records = new ArrayList<>();
             for (int k = 0; k < run.count(); k++) {
                 byte[] content = simulation.encoder().content(run, k);
-                if (content != null) {
+                if (content != null && (!host.runsRelease02() || Release02.canDecode(content))) {
                     records.add(new LoggedRecord(run.first() + k, run.clock() - (run.count() - 1 - k), content));
                 }
             }

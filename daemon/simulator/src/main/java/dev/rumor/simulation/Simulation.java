@@ -27,7 +27,7 @@ public final class Simulation {
 
     private static final int MAX_SEED_HOSTS = 3;
     private static final String CLUSTER = "simulated";
-    private static final String SOFTWARE = "simulated";
+    static final String SOFTWARE = "simulated";
 
     private final SimulationOptions options;
     private final EventQueue queue = new EventQueue();
@@ -70,7 +70,7 @@ public final class Simulation {
     private List<Entry> initialMembers() {
         List<Entry> members = new ArrayList<>(names.size());
         for (String name : names) {
-            Settings settings = settings(name, false);
+            Settings settings = settings(name, false, SOFTWARE);
             Member member = new Member(
                     new Origin(name, random.nextInt(Origin.MAX_TAG)),
                     START_MILLIS,
@@ -201,7 +201,7 @@ public final class Simulation {
         return observers;
     }
 
-    RecordEncoder encoder() {
+    public RecordEncoder encoder() {
         return encoder;
     }
 
@@ -215,9 +215,9 @@ public final class Simulation {
     }
 
     /// @param hasSeeds whether the node joins an existing cluster
-    Settings settings(String name, boolean hasSeeds) {
+    Settings settings(String name, boolean hasSeeds, String software) {
         Settings settings =
-                options.configure().apply(Settings.of(name, CLUSTER, List.of(name + ":7400"), hasSeeds, SOFTWARE));
+                options.configure().apply(Settings.of(name, CLUSTER, List.of(name + ":7400"), hasSeeds, software));
         return options.usesConnections() ? settings : settings.withFixedMembers(names);
     }
 

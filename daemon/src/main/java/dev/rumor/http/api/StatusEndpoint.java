@@ -4,6 +4,7 @@ import dev.rumor.client.Receipts;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.text.JsonFormat;
 import dev.rumor.host.ApiMapper;
+import dev.rumor.host.NodeState;
 import dev.rumor.http.ApiRequest;
 import dev.rumor.http.ApiResponse;
 import dev.rumor.http.HttpError;
@@ -19,11 +20,13 @@ final class StatusEndpoint {
     }
 
     ApiResponse status(ApiRequest request) throws InterruptedException {
-        return ApiResponse.json(JsonFormat.status(ApiMapper.status(NodeResponse.await(host.state()))));
+        NodeState state = NodeResponse.await(host.state());
+        return ApiResponse.json(JsonFormat.status(ApiMapper.status(state), ApiMapper.versions(state)));
     }
 
     ApiResponse members(ApiRequest request) throws InterruptedException {
-        return ApiResponse.json(JsonFormat.members(ApiMapper.members(NodeResponse.await(host.state()))));
+        NodeState state = NodeResponse.await(host.state());
+        return ApiResponse.json(JsonFormat.members(ApiMapper.members(state), ApiMapper.versions(state)));
     }
 
     ApiResponse receipts(ApiRequest request) throws InterruptedException {

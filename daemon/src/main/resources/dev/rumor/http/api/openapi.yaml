@@ -778,6 +778,10 @@ components:
           type: array
           items: { type: string }
         version: { type: string }
+        cluster_version: { $ref: "#/components/schemas/ClusterVersion" }
+        holds_back:
+          description: Whether this member keeps the cluster version from rising.
+          type: boolean
       additionalProperties: false
     MemberState:
       description: A new member is `joining` until it has received the existing records.
@@ -852,7 +856,15 @@ components:
           additionalProperties: false
         version: { type: string }
         ephemeral: { type: boolean }
+        cluster_version: { $ref: "#/components/schemas/ClusterVersion" }
+        held_back_by:
+          description: The members that keep the cluster version from rising.
+          type: array
+          items: { $ref: "#/components/schemas/Name" }
       additionalProperties: false
+    ClusterVersion:
+      description: The release whose features the cluster can use, for example `0.3`. It never falls.
+      type: string
     Cluster:
       description: The state of the cluster, as seen by this node.
       type: object

@@ -12,7 +12,7 @@ import java.util.Objects;
 /// @param joinedMillis when it joined, in milliseconds since 1970
 /// @param isEphemeral whether the member loses its data when it stops, so that it cannot return
 /// @param addresses `host:port` where others can connect to it; can be empty
-/// @param software release of the program, for people
+/// @param software release of the program, see [dev.rumor.protocol.version.ClusterVersion]
 public record Member(
         Origin origin,
         long version,

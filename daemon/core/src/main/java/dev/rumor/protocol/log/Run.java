@@ -1,5 +1,6 @@
 package dev.rumor.protocol.log;
 
+import dev.rumor.protocol.version.ClusterVersion;
 import java.util.List;
 
 /// Consecutive records of one origin. The origin encodes them once as one block of bytes, and this block is
@@ -152,11 +153,17 @@ public final class Run {
     /// Records that a client has sent and that have no numbers yet.
     ///
     /// @param records the encoded records, at least one
-    public record Draft(List<byte[]> records) {
+    ///
+    /// @param clusterVersion the oldest version that can apply these records
+    public record Draft(List<byte[]> records, ClusterVersion clusterVersion) {
         public Draft {
             if (records.isEmpty()) {
                 throw new IllegalArgumentException("a draft needs at least one record");
             }
+        }
+
+        public Draft(List<byte[]> records) {
+            this(records, ClusterVersion.V0_2);
         }
 
         public int count() {

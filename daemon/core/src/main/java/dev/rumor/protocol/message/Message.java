@@ -5,6 +5,7 @@ import dev.rumor.protocol.log.Gap;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
+import dev.rumor.protocol.version.ClusterVersion;
 import java.util.Arrays;
 import java.util.List;
 
@@ -24,7 +25,8 @@ public sealed interface Message {
     /// @param isRemoved whether the directory was removed from the cluster
     record DirectoryStatus(Position stored, boolean isRemoved) implements Message {}
 
-    /// Identifies a node. The node that has opened the connection sends it first.
+    /// Identifies a node. The node that has opened the connection sends it first. A node repeats it when its
+    /// cluster version rises.
     ///
     /// @param process random number of the process, which detects connections of a node to itself
     /// @param version version of the sender's entry in the member list, which increases with each start
@@ -38,8 +40,26 @@ public sealed interface Message {
             long version,
             boolean wasAccepted,
             long entries,
-            String software)
-            implements Message {}
+            String software,
+            ClusterVersion clusterVersion)
+            implements Message {
+
+        public Hello(
+                String cluster,
+                int protocol,
+                Origin origin,
+                long process,
+                long version,
+                boolean wasAccepted,
+                long entries,
+                String software) {
+            this(cluster, protocol, origin, process, version, wasAccepted, entries, software, ClusterVersion.V0_2);
+        }
+
+        public Hello with(ClusterVersion newVersion) {
+            return new Hello(cluster, protocol, origin, process, version, wasAccepted, entries, software, newVersion);
+        }
+    }
 
     /// The connection is closed for this reason.
     ///

@@ -7,6 +7,7 @@ import dev.rumor.protocol.log.Gap;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
+import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.Snapshot;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -54,6 +55,7 @@ public final class SimulatedDisk {
     /// Null if the disk is empty.
     private Origin origin;
 
+    private ClusterVersion clusterVersion = ClusterVersion.V0_2;
     private long lastClock;
     private long bytes;
 
@@ -145,6 +147,7 @@ public final class SimulatedDisk {
             case Effect.Forget(Origin of) -> forget(of);
             case Effect.SaveEntry(Entry entry) -> entries.save(entry);
             case Effect.DeleteEntry(Entry entry) -> entries.delete(entry);
+            case Effect.SaveClusterVersion(ClusterVersion version) -> clusterVersion = version;
             default -> throw new IllegalArgumentException("not a write: " + write);
         }
         addToHistory(write);
@@ -432,6 +435,11 @@ public final class SimulatedDisk {
             stored.add(
                     new Event.StoredLog(each, log.begin(), log.positions(), log.damaged(), List.copyOf(log.skipped())));
         }
-        return new Event.Started(Optional.ofNullable(origin), lastClock, stored, bytes, entries(), wallMillis);
+        return new Event.Started(
+                Optional.ofNullable(origin), lastClock, stored, bytes, entries(), wallMillis, clusterVersion);
+    }
+
+    public ClusterVersion clusterVersion() {
+        return clusterVersion;
     }
 }

@@ -123,6 +123,7 @@ public final class InvariantChecker implements SimulationObserver {
             case Effect.Confirm confirm ->
                 committedRecords.confirmedRecordsAreStoredByTheirQuorum(process, confirm.request());
             case Effect.Ready _,
+                    Effect.SaveClusterVersion _,
                     Effect.Stop _,
                     Effect.SetAlarm _,
                     Effect.Warn _,

@@ -1,0 +1,61 @@
+package dev.rumor.client;
+
+import dev.rumor.client.protocol.ProtobufMapper;
+import dev.rumor.proto.client.v2.ClientReply;
+import dev.rumor.proto.client.v2.ClientRequest;
+import dev.rumor.proto.client.v2.Failure;
+import dev.rumor.proto.client.v2.VersionsRequest;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+
+/// The request with which each connection begins, and the answers of all releases. The client does not wait for the
+/// answer before it sends further requests, but checks it before it believes any other reply.
+@NullMarked
+final class VersionExchange {
+
+    /// The release of this client.
+    static final String RELEASE = "0.3";
+
+    /// No other request of a connection has this id.
+    static final long FIRST_REQUEST = -1;
+
+    /// Releases 0.1 and 0.2 both refuse the request. They differ only in the text of this failure.
+    private static final String FAILURE_OF_0_1 = "this daemon knows broadcast, read, members, status, holders";
+
+    private VersionExchange() {}
+
+    static ClientRequest.Builder request() {
+        return ClientRequest.newBuilder()
+                .setVersions(VersionsRequest.newBuilder().setClient(RELEASE));
+    }
+
+    /// @throws RumorException if this client would misread the replies of the daemon
+    static void check(Address daemon, ClientReply reply) {
+        if (reply.getFailure().getText().startsWith(FAILURE_OF_0_1)) {
+            throw RumorException.failed(daemon + " runs Rumor 0.1, which this client of release " + RELEASE
+                    + " cannot use; upgrade the daemon. It may have stored records that this client has broadcast");
+        }
+    }
+
+    /// @param members needed only for a daemon of release 0.2
+    static Versions versions(ClientReply reply, Supplier<List<Member>> members) {
+        if (reply.getFailure().getCode() != Failure.Code.CODE_UNSUPPORTED) {
+            return ProtobufMapper.fromProtobuf(Connection.checkReply(reply, ClientReply.AnsweredCase.VERSIONS)
+                    .getVersions());
+        }
+        List<Member> all = members.get();
+        boolean hasNewerMember = !all.stream().allMatch(VersionExchange::runsRelease02);
+        List<String> heldBackBy = all.stream()
+                .filter(each ->
+                        hasNewerMember && (runsRelease02(each) || each.version().endsWith("(held at 0.2)")))
+                .map(Member::name)
+                .toList();
+        return new Versions("0.2.0", "0.2", heldBackBy);
+    }
+
+    /// Release 0.2 calls itself 0.1.0.
+    private static boolean runsRelease02(Member member) {
+        return member.version().equals("0.1.0");
+    }
+}

@@ -1,0 +1,111 @@
+package dev.rumor.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.rumor.client.RumorClient;
+import dev.rumor.client.Versions;
+import dev.rumor.metrics.NodeMetrics;
+import dev.rumor.state.SystemKeys;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ClusterVersionTest {
+
+    private final TestNodes nodes = new TestNodes();
+
+    @TempDir
+    private Path directory;
+
+    @AfterEach
+    void close() {
+        nodes.close();
+    }
+
+    private Rumor startOnDisk(Map<String, String> settings) throws IOException {
+        Map<String, String> all = new HashMap<>(settings);
+        all.putAll(Map.of("ephemeral", "false", "data-dir", directory.toString(), "max-payload", "8MiB"));
+        return nodes.start("durable", all).ready().join();
+    }
+
+    private String nodeFile() throws IOException {
+        return Files.readString(directory.resolve("node"));
+    }
+
+    private static List<String> labels(SimpleMeterRegistry registry, String gauge, String label) {
+        return registry.find(gauge).gauges().stream()
+                .map(each -> each.getId().getTag(label))
+                .toList();
+    }
+
+    @Test
+    void aSettingHoldsTheVersionBackUntilItIsRemoved() throws IOException {
+        SimpleMeterRegistry registry = new SimpleMeterRegistry();
+        NodeMetrics metrics = new NodeMetrics();
+        metrics.bindTo(registry);
+        Rumor other = nodes.start("other", Map.of("max-payload", "8MiB"), metrics);
+        Rumor held = startOnDisk(Map.of("seeds", TestNodes.address(other), "max-cluster-version", "0.2"));
+        await().until(() ->
+                labels(registry, "rumor.cluster.version.blocker", "member").equals(List.of("durable")));
+        try (RumorClient client = RumorClient.connect(other.address(), TestTimeout.LIMIT)) {
+            assertThat(client.versions()).isEqualTo(new Versions(Version.TEXT, "0.2", List.of("durable")));
+            assertThatThrownBy(() -> client.set("large", new byte[8 << 20]))
+                    .hasMessageContaining("needs the cluster version 0.3, but it is 0.2: upgrade durable");
+        }
+        held.close();
+        assertThat(nodeFile()).contains("format=1\n");
+
+        Rumor released = startOnDisk(Map.of("seeds", TestNodes.address(other)));
+        await().until(() -> released.versions().cluster().equals("0.3"));
+        await().until(() -> labels(registry, "rumor.cluster.version", "version").equals(List.of("0.3")));
+        await().until(() ->
+                labels(registry, "rumor.cluster.version.blocker", "member").isEmpty());
+        released.close();
+        assertThat(nodeFile()).contains("format=3\nname=durable\n");
+    }
+
+    @Test
+    void aLoneNodeKeepsTheOldVersionUntilARequestNeedsTheNewOne() throws IOException {
+        Rumor node = startOnDisk(Map.of());
+        node.set("small", new byte[1 << 20]).join();
+        assertThat(node.versions().cluster()).isEqualTo("0.2");
+        assertThat(nodeFile()).contains("format=1\n");
+        node.set("large", new byte[8 << 20]).join();
+        assertThat(nodeFile()).contains("format=3\n");
+        node.close();
+
+        Rumor restarted = startOnDisk(Map.of("max-cluster-version", "0.2"));
+        assertThat(restarted.versions().cluster()).isEqualTo("0.3");
+        assertThat(restarted.get("large")).isPresent();
+    }
+
+    @Test
+    void aNewClusterRisesWhenItsNodesHaveReachedTheirSeeds() throws IOException {
+        // The first node never gets an answer from its seed, so only the second one can raise the version.
+        try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            Rumor first = nodes.start("first", Map.of("seeds", "127.0.0.1:" + silent.getLocalPort()));
+            Rumor second = nodes.start("second", first);
+            await().until(() -> Stream.of(first, second)
+                    .allMatch(each -> each.versions().cluster().equals("0.3")));
+        }
+    }
+
+    @Test
+    void aClientCannotWriteASystemKey() throws IOException {
+        Rumor node = nodes.start("n1");
+        assertThatThrownBy(() -> node.set(SystemKeys.of("s"), new byte[1]).join())
+                .hasMessageContaining("the key contains a control character");
+    }
+}
