@@ -34,6 +34,8 @@ enum Feature {
     SECURITY,
     /// Clients only broadcast records. Without this feature, all clusters with connections have keys.
     KEYLESS,
+    /// All hosts run the same release. Without this feature, all clusters with connections are upgraded from 0.2.
+    UNIFORM,
     /// All faults of hosts, disks and connections. Delays and lost messages remain.
     FAULTS(Fault.values());
 

@@ -8,6 +8,7 @@ import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.SimulationObserver;
 import dev.rumor.simulation.invariant.Violation;
+import dev.rumor.state.Attributes;
 import dev.rumor.state.Change;
 import dev.rumor.state.Draft;
 import dev.rumor.state.Entry;
@@ -56,6 +57,7 @@ final class KeyChecker implements SimulationObserver {
     private final Set<String> reported = new HashSet<>();
 
     private long lastValue;
+    private boolean usesNewerFormat;
 
     KeyChecker(Simulation simulation, SplittableRandom random, boolean canLoseWrites) {
         this.simulation = simulation;
@@ -67,6 +69,12 @@ final class KeyChecker implements SimulationObserver {
 
     // --- clients
 
+    /// Half of the writes on hosts with a newer release than 0.2 get a message, which needs the cluster version
+    /// 0.3.
+    void useNewerFormat() {
+        usesNewerFormat = true;
+    }
+
     void write(SimulatedHost host) {
         Map<String, Draft> drafts = new TreeMap<>();
         for (int k = random.nextInt(4) == 0 ? 3 : 1; k > 0; k--) {
@@ -74,7 +82,8 @@ final class KeyChecker implements SimulationObserver {
             byte[] value = ("v" + ++lastValue).getBytes(UTF_8);
             drafts.put(key, random.nextInt(3) == 0 ? Draft.delete(key) : Draft.put(key, value));
         }
-        host.write(List.copyOf(drafts.values()));
+        boolean hasMessage = usesNewerFormat && !host.runsRelease02() && random.nextBoolean();
+        host.write(List.copyOf(drafts.values()), Attributes.NONE.withMessage(hasMessage ? "m" + lastValue : ""));
     }
 
     @Override
@@ -85,7 +94,9 @@ final class KeyChecker implements SimulationObserver {
     @Override
     public void eventHandled(SimulatedHost host, Event event, List<Effect> effects) {
         for (Effect effect : effects) {
-            if (effect instanceof Effect.Acknowledge done && requested.containsKey(done.request())) {
+            if (effect instanceof Effect.Reject reject) {
+                requested.remove(reject.request());
+            } else if (effect instanceof Effect.Acknowledge done && requested.containsKey(done.request())) {
                 StateRecord record = requested.remove(done.request());
                 Version version = new Version(record.timestamp(), new RecordId(done.origin(), done.first()));
                 for (Change change : record.changes()) {
@@ -132,7 +143,8 @@ final class KeyChecker implements SimulationObserver {
                 return host + " has no complete map";
             }
             List<String> values = replica.map().list("").stream()
-                    .map(entry -> entry.key() + "=" + new String(entry.value(), UTF_8) + " " + entry.version())
+                    .map(entry -> entry.key() + "=" + new String(entry.value(), UTF_8) + " " + entry.version()
+                            + entry.attributes().message())
                     .toList();
             expected = expected == null ? values : expected;
             // With security, a value that only one member has needs a record, and full logs accept none.

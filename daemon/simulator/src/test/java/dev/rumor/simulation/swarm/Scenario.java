@@ -155,7 +155,12 @@ record Scenario(
 
     /// Whether clients write keys.
     boolean usesKeys() {
-        return usesConnections && (seed % 2 == 0 || without.contains(Feature.KEYLESS));
+        return usesConnections && (seed % 2 == 0 || without.contains(Feature.KEYLESS) || hasUpgrades());
+    }
+
+    /// Whether the hosts run different releases, see [Upgrades].
+    boolean hasUpgrades() {
+        return usesConnections && (seed % 10 == 7 || without.contains(Feature.UNIFORM));
     }
 
     /// Whether acknowledged records can be lost with their disk, or while only removed members have them.
@@ -213,7 +218,8 @@ record Scenario(
         return List.of(
                 hosts + " hosts, " + (ephemeralHosts > 0 ? ephemeralHosts + " of them ephemeral, " : "")
                         + (existingCluster ? "existing cluster" : "joining") + ", "
-                        + (usesConnections ? "connections" : "datagrams") + (hasSecurity() ? ", security" : ""),
+                        + (usesConnections ? "connections" : "datagrams") + (hasSecurity() ? ", security" : "")
+                        + (hasUpgrades() ? ", upgrades" : ""),
                 gossip + ", " + tree + ", delivery budget " + deliveryBudget + ", forget after " + forgetAfter,
                 retention.equals(Settings.Retention.DEFAULT) ? "unlimited retention" : retention.toString(),
                 network.toString(),

@@ -37,6 +37,9 @@ final class ScenarioRun {
     /// Null if the clients of this scenario write no keys.
     private final KeyChecker keys;
 
+    /// Null if all hosts run the same release.
+    private final Upgrades upgrades;
+
     ScenarioRun(Scenario scenario) {
         this(scenario, simulation -> List.of());
     }
@@ -63,6 +66,13 @@ final class ScenarioRun {
         if (keys != null) {
             simulation.observe(keys);
         }
+        this.upgrades = scenario.hasUpgrades()
+                ? new Upgrades(simulation, new SplittableRandom(Long.reverseBytes(scenario.seed())), scenario.steps())
+                : null;
+        if (upgrades != null) {
+            simulation.observe(upgrades);
+            keys.useNewerFormat();
+        }
         SplittableRandom readerRandom = new SplittableRandom(Long.reverse(scenario.seed()));
         for (int k = 0; k < READERS; k++) {
             RoamingReader reader = new RoamingReader(
@@ -86,15 +96,24 @@ final class ScenarioRun {
         simulation.run(random.nextBoolean() ? Duration.ZERO : SECOND.multipliedBy(5));
         for (int step = 0; step < scenario.steps(); step++) {
             broadcastOrInjectFault();
+            if (upgrades != null) {
+                upgrades.step();
+            }
             if (keys != null) {
                 keys.write(simulation.host(step % scenario.hosts()));
             }
             simulation.run(Duration.ofMillis(random.nextInt(scenario.maxStepMillis())));
             readers.forEach(RoamingReader::step);
         }
+        if (upgrades != null) {
+            upgrades.upgradeAll();
+        }
         restartStoppedNodes();
         repairEverything();
         boolean canWrite = LivenessCheck.run(simulation, checker);
+        if (upgrades != null) {
+            upgrades.finish();
+        }
         if (keys != null) {
             keys.finish(canWrite);
         }

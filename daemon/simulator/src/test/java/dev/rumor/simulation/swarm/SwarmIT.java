@@ -32,6 +32,14 @@ class SwarmIT {
     }
 
     @Test
+    void clustersConvergeAfterUpgradesDuringFaults() throws InterruptedException {
+        Swarm swarm = new Swarm(1_001, 1_001 + SEEDS / 2, Set.of(Feature.UNIFORM, Feature.DATAGRAMS), TRACES);
+        swarm.run(2, () -> false);
+        assertThat(swarm.failures().stream().map(swarm::report).toList()).isEmpty();
+        assertThat(swarm.completed()).isEqualTo(SEEDS / 2);
+    }
+
+    @Test
     void twoPairsOfMembersWithDifferentKeysConverge() {
         assertThat(Swarm.findViolation(24_076_220)).isNull();
     }

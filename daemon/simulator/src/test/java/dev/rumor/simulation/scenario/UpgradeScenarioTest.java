@@ -1,0 +1,180 @@
+package dev.rumor.simulation.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rumor.protocol.Effect;
+import dev.rumor.protocol.version.ClusterVersion;
+import dev.rumor.simulation.Release02;
+import dev.rumor.simulation.SimulatedHost;
+import dev.rumor.simulation.SimulationOptions;
+import dev.rumor.state.Attributes;
+import dev.rumor.state.Draft;
+import dev.rumor.state.Entry;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class UpgradeScenarioTest {
+
+    private static final String OLD = Release02.SOFTWARE;
+    private static final String NEW = "0.3.0";
+    private static final String HELD = ClusterVersion.V0_2.asLimitOf(NEW);
+
+    private TestCluster cluster;
+
+    private void create(SimulationOptions options, boolean hasSecurity, String... software) {
+        cluster = new TestCluster(options);
+        cluster.simulation.useKeys();
+        if (hasSecurity) {
+            cluster.simulation.useSecurity();
+        }
+        for (int k = 0; k < software.length; k++) {
+            cluster.host(k).install(software[k]);
+        }
+    }
+
+    private void start(boolean hasSecurity, String... software) {
+        create(SimulationOptions.of(software.length, 1).joining(), hasSecurity, software);
+        cluster.simulation.start();
+        cluster.run(30);
+    }
+
+    private void restart(int host, String software) {
+        cluster.host(host).install(software);
+        cluster.host(host).stop();
+        cluster.host(host).start();
+        cluster.run(30);
+    }
+
+    private List<String> versions() {
+        return cluster.simulation.hosts().stream()
+                .map(host -> host.disk().clusterVersion().toString())
+                .toList();
+    }
+
+    private long writeWithMessage(int host, String key) {
+        long request = cluster.host(host).write(List.of(Draft.put(key, new byte[1])), Attributes.NONE.withMessage("m"));
+        cluster.run(10);
+        return request;
+    }
+
+    private static List<String> keys(SimulatedHost host) {
+        return host.replica().map().list("").stream().map(Entry::key).toList();
+    }
+
+    private List<String> warnings() {
+        return cluster.effects(Effect.Warn.class).stream()
+                .map(Effect.Warn::text)
+                .toList();
+    }
+
+    @Test
+    void theVersionRisesWhenAllMembersAllowIt() {
+        start(false, OLD, HELD, NEW);
+        assertThat(cluster.host(2).status().heldBackBy()).containsExactly("n1", "n2");
+        assertThat(cluster.rejection(writeWithMessage(2, "k")))
+                .startsWith("this request needs the cluster version 0.3, but it is 0.2: upgrade n1, n2 ");
+        restart(0, NEW);
+        assertThat(versions()).containsOnly("0.2");
+        restart(1, NEW);
+        assertThat(versions()).containsOnly("0.3");
+        assertThat(cluster.host(2).status().heldBackBy()).isEmpty();
+        writeWithMessage(2, "k");
+        assertThat(keys(cluster.host(0))).containsExactly("k");
+    }
+
+    @Test
+    void anAbsentMemberHoldsTheVersionBack() {
+        start(false, OLD, OLD, OLD);
+        cluster.host(2).kill();
+        restart(0, NEW);
+        restart(1, NEW);
+        assertThat(versions()).containsOnly("0.2");
+        cluster.host(0).evict(cluster.host(2), false);
+        cluster.run(30);
+        assertThat(versions()).containsExactly("0.3", "0.3", "0.2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRemovedOldMemberCannotReturnUntilItIsUpgraded(boolean hasSecurity) {
+        start(hasSecurity, OLD, NEW, NEW);
+        cluster.isolate(0);
+        assertThat(cluster.host(0).write(List.of(Draft.put("old", new byte[1]))))
+                .isPositive();
+        cluster.run(1);
+        cluster.host(0).kill();
+        cluster.simulation.healPartition();
+        cluster.host(1).evict(cluster.host(0), false);
+        cluster.run(30);
+        writeWithMessage(1, "new");
+        cluster.host(0).start();
+        cluster.run(120);
+        assertThat(keys(cluster.host(2))).containsExactly("new");
+        assertThat(warnings())
+                .contains("refused a connection: 'n1' runs Rumor 0.2, but the cluster version is 0.3 on 'n2' and never"
+                        + " falls; upgrade 'n1'");
+
+        restart(0, NEW);
+        cluster.run(60);
+        assertThat(cluster.simulation.hosts())
+                .allSatisfy(host -> assertThat(keys(host)).containsExactly("new", "old"));
+    }
+
+    /// n3 is cut off while the version rises, and the old n4 joins through it.
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anOldMemberThatJoinsThroughAnUninformedNodeCausesNoLoss(boolean hasSecurity) {
+        create(SimulationOptions.of(4, 1).joining(), hasSecurity, HELD, NEW, NEW, OLD);
+        List.of(0, 1, 2).forEach(host -> cluster.host(host).start());
+        cluster.run(30);
+        cluster.simulation.partition((from, to) -> from < 2 == to < 2, "n3 and n4 cut off");
+        restart(0, NEW);
+        writeWithMessage(0, "new");
+        cluster.host(3).start();
+        cluster.run(30);
+        assertThat(versions()).containsExactly("0.3", "0.3", "0.2", "0.2");
+        assertThat(TestCluster.members(cluster.host(2))).contains("n4");
+
+        cluster.simulation.healPartition();
+        cluster.run(180);
+        assertThat(versions()).containsExactly("0.3", "0.3", "0.3", "0.2");
+        assertThat(List.of(0, 1, 2))
+                .allSatisfy(host -> assertThat(keys(cluster.host(host))).containsExactly("new"));
+        assertThat(cluster.host(3).connections()).noneMatch(cluster.host(3)::isAccepted);
+    }
+
+    @Test
+    void newNodesThatHaveNotReachedAllSeedsCanStillJoinAnOldCluster() {
+        create(SimulationOptions.of(3, 1).joining(), false, OLD, NEW, NEW);
+        cluster.host(1).start();
+        cluster.host(2).start();
+        cluster.run(60);
+        assertThat(TestCluster.members(cluster.host(1))).containsExactly("n2", "n3");
+        cluster.host(0).start();
+        cluster.run(30);
+        cluster.awaitConvergence();
+        assertThat(versions()).containsOnly("0.2");
+    }
+
+    @Test
+    void aLoneNodeWithNewerRecordsDoesNotSplitAnOldCluster() {
+        create(SimulationOptions.of(3, 1).joining(), false, OLD, NEW, NEW);
+        cluster.simulation.partition((from, to) -> from != 2 && to != 2, "n3 cut off");
+        cluster.simulation.start();
+        cluster.run(30);
+        assertThat(versions()).containsOnly("0.2");
+        writeWithMessage(2, "k");
+        cluster.simulation.healPartition();
+        cluster.run(60);
+        assertThat(versions()).containsExactly("0.2", "0.2", "0.3");
+        assertThat(TestCluster.members(cluster.host(1))).containsExactly("n1", "n2");
+        assertThat(warnings())
+                .anyMatch(each -> each.contains("0.3 on 'n3' and never falls, but it is 0.2 on 'n2': upgrade n1 "));
+
+        restart(0, NEW);
+        cluster.awaitConvergence();
+        assertThat(keys(cluster.host(0))).containsExactly("k");
+    }
+}

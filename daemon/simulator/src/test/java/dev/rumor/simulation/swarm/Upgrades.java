@@ -1,0 +1,110 @@
+package dev.rumor.simulation.swarm;
+
+import dev.rumor.protocol.Effect;
+import dev.rumor.protocol.Event;
+import dev.rumor.protocol.log.Run;
+import dev.rumor.protocol.version.ClusterVersion;
+import dev.rumor.simulation.Release02;
+import dev.rumor.simulation.SimulatedHost;
+import dev.rumor.simulation.Simulation;
+import dev.rumor.simulation.SimulationObserver;
+import dev.rumor.simulation.invariant.Violation;
+import java.time.Duration;
+import java.util.List;
+import java.util.SplittableRandom;
+
+/// An operator who upgrades hosts from release 0.2 while faults occur. The operator also holds the cluster version
+/// back, and returns to the old release, even if it is too late for this.
+///
+/// A host of release 0.2 must never store a change of keys that it cannot decode. At the end, all hosts must have
+/// the new cluster version.
+final class Upgrades implements SimulationObserver {
+
+    private static final String CURRENT = "0.3.0";
+    private static final String HELD = ClusterVersion.V0_2.asLimitOf(CURRENT);
+
+    /// Two idle members compare their lists after at most 16 s.
+    private static final int MAX_SECONDS_TO_RISE = 60;
+
+    private final Simulation simulation;
+    private final SplittableRandom random;
+
+    /// One of this number of steps installs a release.
+    private final int stepsPerChange;
+
+    private int next;
+
+    Upgrades(Simulation simulation, SplittableRandom random, int steps) {
+        this.simulation = simulation;
+        this.random = random;
+        this.stepsPerChange = 1 + random.nextInt(1 + steps / simulation.hosts().size());
+        int oldOfFour = 1 + random.nextInt(4);
+        simulation.hosts().forEach(host -> host.install(random.nextInt(4) < oldOfFour ? Release02.SOFTWARE : CURRENT));
+    }
+
+    void step() {
+        if (random.nextInt(stepsPerChange) == 0) {
+            SimulatedHost host = simulation.host(next++ % simulation.hosts().size());
+            int choice = random.nextInt(8);
+            restart(host, choice == 0 ? Release02.SOFTWARE : choice == 1 ? HELD : CURRENT);
+        }
+    }
+
+    private static void restart(SimulatedHost host, String software) {
+        host.install(software);
+        if (host.settings() != null && !host.settings().software().equals(software)) {
+            host.stop();
+            host.start();
+        }
+    }
+
+    /// Part of the repair: hosts that the cluster refuses need the upgrade.
+    void upgradeAll() {
+        simulation.hosts().forEach(host -> restart(host, CURRENT));
+    }
+
+    @Override
+    public void eventHandled(SimulatedHost host, Event event, List<Effect> effects) {
+        for (Effect effect : effects) {
+            if (effect instanceof Effect.Append(Run run) && !canDecodeInRelease02(run)) {
+                Violation.unless(
+                        ClusterVersion.V0_2.isBefore(host.status().clusterVersion()),
+                        "%s has the cluster version 0.2, but stores the newer records %s",
+                        host,
+                        run);
+            } else if (effect instanceof Effect.SaveClusterVersion(ClusterVersion version)) {
+                String software = host.settings().software();
+                Violation.unless(
+                        !ClusterVersion.allowedBy(software).isBefore(version)
+                                && host.disk().clusterVersion().isBefore(version),
+                        "%s runs %s, but changes its cluster version to %s",
+                        host,
+                        software,
+                        version);
+            }
+        }
+    }
+
+    private boolean canDecodeInRelease02(Run run) {
+        for (int k = 0; k < run.count(); k++) {
+            byte[] content = simulation.encoder().content(run, k);
+            if (content != null && !Release02.canDecode(content)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    void finish() {
+        for (int seconds = 0; !notRisen().isEmpty(); seconds++) {
+            Violation.unless(seconds < MAX_SECONDS_TO_RISE, "the cluster version has not risen on %s", notRisen());
+            simulation.run(Duration.ofSeconds(1));
+        }
+    }
+
+    private List<SimulatedHost> notRisen() {
+        return simulation.hosts().stream()
+                .filter(host -> host.disk().clusterVersion().isBefore(ClusterVersion.V0_3))
+                .toList();
+    }
+}
