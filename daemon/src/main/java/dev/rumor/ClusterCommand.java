@@ -107,6 +107,7 @@ final class ClusterCommand implements Callable<Integer> {
     private int run(Plan plan, TemporaryDirectory temporary) throws InterruptedException {
         // At the level INFO, each node would log its connections to all others.
         Logging.start(plan.configs.getFirst().get(ProgramSettings.LOG_FORMAT), Level.WARN);
+        plan.configs.forEach(config -> Logging.showMigration(config.name()));
         VersionBroadcaster versions =
                 new VersionBroadcaster(plan.configs.size(), spec.commandLine().getOut());
         List<DaemonNode> started = new ArrayList<>();

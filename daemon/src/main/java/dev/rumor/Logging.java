@@ -43,6 +43,11 @@ final class Logging {
         context.getLogger("io.micrometer").setLevel(Level.ERROR);
     }
 
+    /// Logs the progress if this node migrates its data directory, even if the general level is higher.
+    static void showMigration(String node) {
+        ((Logger) LoggerFactory.getLogger("rumor." + node + ".migration")).setLevel(Level.INFO);
+    }
+
     static Encoder<ILoggingEvent> encoder(LogLineFormat format, LoggerContext context) {
         Lines lines = new Lines(
                 switch (format) {

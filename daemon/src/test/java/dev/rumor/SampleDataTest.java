@@ -96,7 +96,10 @@ class SampleDataTest {
                         .get("active")
                         .asInt())
                 .isEqualTo(3);
-        assertThat(run(node, "status", "n1/mwow0tvj/1").code).isEqualTo(1);
+        Result unknown = run(node, "status", "n1/mwow0tvj/1");
+        assertThat(unknown.code).isEqualTo(1);
+        assertThat(unknown.errors).contains("(n1/mwow0tvj/1 from Rumor 0.1)");
+        assertThat(http.get(node, "/v1/records/n1/my4ja5o6/101").body()).contains("(n1/my4ja5o6/101 from Rumor 0.1)");
         assertThat(run(node, "status", "n1/zzzzzzzzzzzzz/1").errors).contains("from Rumor 0.1");
 
         Result damaged = run(node, "read", "--after", cursor.replace("~17~", "~18~"));
@@ -173,7 +176,8 @@ class SampleDataTest {
         Path secured = SampleData.unpack("format-2", temporary);
         useCredentials(secured);
         sample = SampleData.unpack("format-1-uneven", temporary);
-        for (String name : NAMES) {
+        // Before n1 starts, n3 refuses the unsigned records of n1 that n2 offers.
+        for (String name : NAMES.reversed()) {
             start(name);
         }
         awaitCommitted();

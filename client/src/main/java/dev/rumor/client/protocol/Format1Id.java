@@ -17,6 +17,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record Format1Id(String node, long epoch, long sequence) {
     private static final int TAG_BITS = 31;
+    private static final int TAG_DIGITS = 6;
     private static final int SEQUENCE_BITS = 40;
 
     /// The year 2248. The numbers of migrated records are below 2^52, and those of all later records are higher.
@@ -63,6 +64,15 @@ public record Format1Id(String node, long epoch, long sequence) {
                 : Optional.empty();
     }
 
+    /// For errors: the id, followed by the id of 0.1 that a user may have entered instead.
+    public static String describe(RecordId id) {
+        String tag = id.origin().substring(id.origin().indexOf('~') + 1);
+        boolean isOld = id.number() > MAX_SEQUENCE && tag.matches("[0-9a-z]{" + TAG_DIGITS + "}");
+        Optional<Format1Id> old =
+                isOld ? of(id.node(), (int) Long.parseLong(tag, Character.MAX_RADIX), id.number()) : Optional.empty();
+        return id + old.map(each -> " (" + each + " from Rumor 0.1)").orElse("");
+    }
+
     /// Whether this number is in the range of migrated records.
     public static boolean isMigrated(long number) {
         return sequence(number) > 0 && number >>> SEQUENCE_BITS <= MAX_EPOCH >>> TAG_BITS;
@@ -88,7 +98,7 @@ public record Format1Id(String node, long epoch, long sequence) {
 
     public RecordId toRecordId() {
         String digits = RecordId.format(tag());
-        return new RecordId(name(node) + "~" + digits.substring(digits.length() - 6), number());
+        return new RecordId(name(node) + "~" + digits.substring(digits.length() - TAG_DIGITS), number());
     }
 
     @Override

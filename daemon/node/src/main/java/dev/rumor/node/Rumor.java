@@ -17,6 +17,7 @@ import dev.rumor.client.RumorException;
 import dev.rumor.client.Status;
 import dev.rumor.client.Versions;
 import dev.rumor.client.Wait;
+import dev.rumor.client.protocol.Format1Id;
 import dev.rumor.client.security.Token;
 import dev.rumor.host.ApiMapper;
 import dev.rumor.host.Callback;
@@ -423,7 +424,8 @@ public final class Rumor implements AutoCloseable {
     /// @throws RumorException if the node does not know which members have stored the record
     public Receipts receipts(RecordId id) {
         return await(host.receipts(id))
-                .orElseThrow(() -> RumorException.failed("this node does not know which members have stored " + id));
+                .orElseThrow(() -> RumorException.failed(
+                        "this node does not know which members have stored " + Format1Id.describe(id)));
     }
 
     private static <T> T await(CompletableFuture<T> result) {

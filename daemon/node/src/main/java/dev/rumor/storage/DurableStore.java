@@ -138,7 +138,7 @@ public final class DurableStore implements Store {
     @Override
     public Event.Started open(long wallMillis) throws IOException {
         try {
-            Format1Migration.runIfNeeded(options, Runtime.getRuntime().maxMemory(), log);
+            Format1Migration.runIfNeeded(options, Runtime.getRuntime().maxMemory());
             Recovery recovery = Recovery.run(options.disk());
             Event.Started event = recovery.describe(wallMillis).with(format.load());
             index = recovery.index();

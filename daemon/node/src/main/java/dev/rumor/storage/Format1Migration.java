@@ -16,6 +16,7 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Migrates a log of release 0.1 (format 1) to format 2. The rest of the store uses only this class.
 ///
@@ -50,9 +51,9 @@ final class Format1Migration {
     private @Nullable Format1Stream lastStream;
     private long reportedMillis;
 
-    private Format1Migration(StoreOptions options, Logger log) {
+    private Format1Migration(StoreOptions options) {
         this.options = options;
-        this.log = log;
+        this.log = LoggerFactory.getLogger("rumor." + options.name() + ".migration");
         this.files = new Format1Files(options.disk());
         this.reportedMillis = options.wallMillis().getAsLong();
     }
@@ -61,10 +62,10 @@ final class Format1Migration {
     ///
     /// @param maxHeapBytes the memory that the node has for the migrated log
     /// @throws IOException with a message for the user; a later call can succeed
-    static void runIfNeeded(StoreOptions options, long maxHeapBytes, Logger log) throws IOException {
-        Format1Migration migration = new Format1Migration(options, log);
+    static void runIfNeeded(StoreOptions options, long maxHeapBytes) throws IOException {
+        Format1Migration migration = new Format1Migration(options);
         if (migration.files.resume()) {
-            log.info("completed the interrupted migration of the record log from Rumor 0.1");
+            migration.log.info("completed the interrupted migration of the record log from Rumor 0.1");
             return;
         }
         SortedSet<Long> segments = migration.files.oldSegments();
@@ -86,7 +87,7 @@ final class Format1Migration {
             throw new IOException(
                     "the migration from Rumor 0.1 has failed, and the old files are unchanged: " + reason, e);
         }
-        // The old files are the only evidence of these losses.
+        // After the next step, a crash would suppress these warnings forever.
         reportLosses(old);
         try {
             files.replace(segments.last() + 1);

@@ -2,6 +2,7 @@ package dev.rumor.tcp;
 
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.Receipts;
+import dev.rumor.client.protocol.Format1Id;
 import dev.rumor.client.protocol.RecordBatch;
 import dev.rumor.client.security.Approval;
 import dev.rumor.client.security.Rights;
@@ -335,7 +336,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> {
                                 request.id(),
                                 Code.UNKNOWN,
                                 "this node does not know which members have stored "
-                                        + request.origin().recordId(request.number()),
+                                        + Format1Id.describe(ApiMapper.id(request.origin(), request.number())),
                                 0)));
             }
 

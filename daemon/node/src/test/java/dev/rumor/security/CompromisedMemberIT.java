@@ -19,6 +19,7 @@ import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.tcp.NodeSignatures;
+import dev.rumor.wire.Format1Stream;
 import dev.rumor.wire.Framing;
 import dev.rumor.wire.PeerCodec;
 import dev.rumor.wire.RunCodec;
@@ -99,9 +100,18 @@ class CompromisedMemberIT extends SecuredNodes {
 
     @Test
     void aChecksumDoesNotReplaceTheRunningHash() throws IOException {
+        assertWrongHash(new Run(new Origin("attacker", 9), Position.START, 1, 1, new int[1], new byte[0], 42));
+    }
+
+    @Test
+    void aRunWithTheHashOfAMigratedRecordCannotChangeKeys() throws IOException {
+        byte[] recordOfTheKindState = {8, 1};
+        assertWrongHash(new Format1Stream("attacker", 9, 0).run(1, 1, recordOfTheKindState));
+    }
+
+    private void assertWrongHash(Run run) throws IOException {
         Rumor victim = start("n1", null);
         NodeSecurity attacker = credentials("attacker", new NodeSecurity.Secret(file("secret")));
-        Run run = new Run(new Origin("attacker", 9), Position.START, 1, 1, new int[1], new byte[0], 42);
         Socket socket = authenticate(openTls(victim, attacker.tcpContext(false)), attacker);
         send(socket, Framing.PEER_PREFACE.getBytes(US_ASCII), hello("default", "attacker"));
         send(

@@ -32,7 +32,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.LoggerFactory;
 
 /// Migrates directories that release 0.1 has written, on a disk that fails.
 class Format1MigrationTest {
@@ -65,7 +64,7 @@ class Format1MigrationTest {
     private static void migrate(Disk disk, long segmentBytes, long heapBytes, LongSupplier clock) throws IOException {
         StoreOptions options =
                 new StoreOptions("test", disk, () -> {}, segmentBytes, clock, new Random(1)::nextLong, Duration.ZERO);
-        Format1Migration.runIfNeeded(options, heapBytes, LoggerFactory.getLogger("rumor.test"));
+        Format1Migration.runIfNeeded(options, heapBytes);
     }
 
     /// Opens the store, and returns a description of each readable record by its id.

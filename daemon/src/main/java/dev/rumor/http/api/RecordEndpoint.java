@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.rumor.client.ReadEvent;
 import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
+import dev.rumor.client.protocol.Format1Id;
 import dev.rumor.client.protocol.RecordBatch;
 import dev.rumor.client.text.JsonFormat;
 import dev.rumor.client.text.JsonObject;
@@ -42,7 +43,8 @@ final class RecordEndpoint {
         concurrentRecords.acquire();
         try {
             StoredRecord record = NodeResponse.await(host.findRecord(id))
-                    .orElseThrow(() -> new HttpError(404, "this node does not have the record " + id));
+                    .orElseThrow(
+                            () -> new HttpError(404, "this node does not have the record " + Format1Id.describe(id)));
             ReceivedRecord found = ApiMapper.record(record);
             if (!request.rights().mayRead(found.topic())) {
                 throw new HttpError(

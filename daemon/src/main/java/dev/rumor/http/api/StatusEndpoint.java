@@ -2,6 +2,7 @@ package dev.rumor.http.api;
 
 import dev.rumor.client.Receipts;
 import dev.rumor.client.RecordId;
+import dev.rumor.client.protocol.Format1Id;
 import dev.rumor.client.text.JsonFormat;
 import dev.rumor.host.ApiMapper;
 import dev.rumor.host.NodeState;
@@ -32,8 +33,8 @@ final class StatusEndpoint {
     ApiResponse receipts(ApiRequest request) throws InterruptedException {
         RecordId id = recordId(request);
         Receipts receipts = NodeResponse.await(host.receipts(id))
-                .orElseThrow(
-                        () -> new HttpError(404, "this node does not know which members have stored the record " + id));
+                .orElseThrow(() -> new HttpError(
+                        404, "this node does not know which members have stored the record " + Format1Id.describe(id)));
         return ApiResponse.json(JsonFormat.receipts(id, receipts));
     }
 
