@@ -1,0 +1,18 @@
+package dev.rumor.api;
+
+import dev.rumor.protocol.log.Run;
+import java.util.List;
+
+/// Records that the codec of the client protocol has already encoded for the log, which saves a copy of each
+/// payload.
+///
+/// @param topics the topic of each record
+/// @param largestPayloadBytes the size of the largest payload
+/// @param largestIndex the index of the record with this payload
+public record EncodedBroadcast(Run.Draft draft, List<String> topics, int largestPayloadBytes, int largestIndex) {
+
+    /// The size of the encoded records.
+    public long size() {
+        return draft.size();
+    }
+}

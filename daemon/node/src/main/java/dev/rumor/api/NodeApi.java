@@ -1,0 +1,20 @@
+package dev.rumor.api;
+
+import java.time.Duration;
+import java.util.Optional;
+
+/// A running node, as its front ends see it.
+public interface NodeApi {
+
+    /// A session holds no resources, so a front end can open one for each request.
+    ///
+    /// @param maxWait how long a request waits until the node has the keys, or has reached a cursor. It then fails
+    ///     with [dev.rumor.client.ErrorCode#NOT_READY]
+    Session open(Principal client, Duration maxWait);
+
+    /// Empty if the node does not use security. All clients then have all rights.
+    Optional<Authenticator> authenticator();
+
+    /// The size of the largest payload or value, so that a front end need not receive a larger one.
+    int maxPayload();
+}

@@ -1,0 +1,60 @@
+package dev.rumor.api;
+
+import dev.rumor.client.ErrorCode;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
+
+/// The failure of a request. The code is set where the failure arises, and the message is a sentence for the user.
+public final class NodeException extends RuntimeException {
+
+    private static final long serialVersionUID = 1;
+
+    private final ErrorCode code;
+    private final int index;
+    private final @Nullable String currentId;
+
+    private NodeException(ErrorCode code, String message, int index, @Nullable String currentId) {
+        super(message, null, false, false);
+        this.code = code;
+        this.index = index;
+        this.currentId = currentId;
+    }
+
+    public NodeException(ErrorCode code, String message) {
+        this(code, message, 0, null);
+    }
+
+    /// @param index see [#index]
+    public NodeException(ErrorCode code, String message, int index) {
+        this(code, message, index, null);
+    }
+
+    /// @param currentId null if the key has no value
+    public static NodeException conditionFailed(String message, @Nullable String currentId) {
+        return new NodeException(ErrorCode.CONDITION_FAILED, message, 0, currentId);
+    }
+
+    /// Returns the failure with which a future of a [Session] has completed. Any other exception is a bug, after
+    /// which the outcome of the request is unknown.
+    public static NodeException of(Throwable failure) {
+        Throwable cause = failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        return cause instanceof NodeException known
+                ? known
+                : new NodeException(ErrorCode.OUTCOME_UNKNOWN, "internal error: " + cause);
+    }
+
+    public ErrorCode code() {
+        return code;
+    }
+
+    /// The record of a broadcast, or the change of a write, that has caused the failure. The first has index 0.
+    public int index() {
+        return index;
+    }
+
+    /// After a failed condition: the id of the value that the key has.
+    public Optional<String> currentId() {
+        return Optional.ofNullable(currentId);
+    }
+}

@@ -1,0 +1,16 @@
+package dev.rumor.api;
+
+import dev.rumor.client.security.Rights;
+
+/// The client of a [Session].
+public interface Principal {
+
+    /// The current rights. They can change while a request waits or a stream is open.
+    Rights rights();
+
+    /// Whether the client runs on the host of the node. Without security, only such a client can remove members.
+    boolean isOnThisHost();
+
+    /// Where the client is, for the log.
+    String address();
+}

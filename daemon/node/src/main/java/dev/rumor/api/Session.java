@@ -1,0 +1,108 @@
+package dev.rumor.api;
+
+import dev.rumor.client.Acknowledgement;
+import dev.rumor.client.KeyChange;
+import dev.rumor.client.KeyValue;
+import dev.rumor.client.Member;
+import dev.rumor.client.ReadOptions;
+import dev.rumor.client.Receipts;
+import dev.rumor.client.ReceivedRecord;
+import dev.rumor.client.RecordId;
+import dev.rumor.client.Status;
+import dev.rumor.client.Versions;
+import dev.rumor.client.Wait;
+import dev.rumor.client.protocol.KeyBatch;
+import dev.rumor.client.protocol.RecordBatch;
+import java.time.Duration;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/// The requests of one client. No method throws an exception: its future fails with a [NodeException].
+///
+/// Cancel the returned future when the client goes away. The request then stops waiting, and a stream that opens
+/// later is closed. A write that the node has already received is still stored.
+public interface Session {
+
+    // --- keys
+
+    /// Returns the current value. If the node has the keys and has reached `after`, the future is complete when
+    /// this method returns, and the event loop of the node is not involved.
+    ///
+    /// @param after a cursor or the id of a record, whose changes the result must contain; may be empty
+    CompletableFuture<Optional<KeyValue>> get(String key, String after);
+
+    /// Returns the values of one moment, sorted by key, like [#get]. The iterator finds each value when the caller
+    /// needs it, on any thread.
+    CompletableFuture<Iterator<KeyValue>> list(String prefix);
+
+    /// Returns the latest writes of a key whose records still exist, the newest first.
+    ///
+    /// @param after see [#get]
+    CompletableFuture<List<KeyValue>> history(String key, String after);
+
+    /// Returns the current values, and then their changes. There are no batches while nothing changes, so a front
+    /// end sends its own signs of life. Watchers do not run on the event loop of the node.
+    ///
+    /// @param cursor the last cursor that the client has received; empty for all values
+    /// @param follows whether to continue with new changes
+    CompletableFuture<Batches<KeyBatch>> watch(String prefix, String cursor, boolean follows);
+
+    /// @param existed whether the first key had a value. True if the client may not get this key, which reveals
+    ///     nothing
+    record Written(Acknowledgement acknowledgement, boolean existed) {}
+
+    /// Writes keys. All changes become visible at the same time.
+    CompletableFuture<Written> write(List<KeyChange> changes, Wait wait);
+
+    // --- records
+
+    CompletableFuture<Acknowledgement> broadcast(String topic, byte[] payload, Wait wait);
+
+    /// Broadcasts all records or none.
+    CompletableFuture<Acknowledgement> broadcast(EncodedBroadcast records, Wait wait);
+
+    /// @param follows whether to continue with new records. If there are none for two seconds, a batch contains
+    ///     only the cursor
+    CompletableFuture<Batches<RecordBatch>> read(ReadOptions options, boolean follows);
+
+    /// Fails with [dev.rumor.client.ErrorCode#NOT_KNOWN] if the node does not have the record.
+    CompletableFuture<ReceivedRecord> record(RecordId id);
+
+    /// Fails with [dev.rumor.client.ErrorCode#NOT_KNOWN] if the node does not know which members have the record.
+    CompletableFuture<Receipts> receipts(RecordId id);
+
+    // --- the cluster
+
+    /// The state of the node at one moment.
+    ///
+    /// @param isCaughtUp whether the node has all records that another member had when they met, or is alone
+    /// @param lagging the first active members that have not stored all records of this node
+    /// @param lag for how long some active member has lacked a record of this node, as far as calls of [#overview]
+    ///     have observed this
+    record Overview(
+            Status status, List<Member> members, Versions versions, boolean isCaughtUp, List<String> lagging, Duration lag) {}
+
+    /// Needs no right.
+    CompletableFuture<Overview> overview();
+
+    /// Needs no right, and is cheaper than [#overview].
+    CompletableFuture<Versions> versions();
+
+    /// Removes this node from the cluster, and then stops it.
+    ///
+    /// @param within how long the other members can take to store the records of this node
+    /// @return the name of this node
+    CompletableFuture<String> leave(Duration within);
+
+    /// @param origin the origin of the member; empty if a preview names an unknown member
+    /// @param needsMajority whether other members accept the eviction only if a majority repeats it
+    record Evicted(String origin, boolean needsMajority) {}
+
+    /// Removes a member that will not return.
+    ///
+    /// @param approval the signature of an admin in Base64; may be empty
+    /// @param isPreview whether to return only the result, without removing the member
+    CompletableFuture<Evicted> evict(String name, boolean isForced, String approval, boolean isPreview);
+}
