@@ -15,6 +15,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.lang.ArchRule;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -134,6 +135,31 @@ class ArchitectureTest {
     @Test
     void packagesHaveNoCycles() {
         slices().matching("dev.rumor.(*)..").should().beFreeOfCycles().check(CLASSES);
+    }
+
+    /// Both classes of each listed pair are in the public API of a release, so neither can get another name.
+    @Test
+    void twoClassesDoNotHaveTheSameName() {
+        List<String> repeated = CLASSES.stream()
+                .filter(each -> each.isTopLevelClass() && !each.getSimpleName().equals("package-info"))
+                .filter(each -> !(each.getPackageName() + ".").startsWith("dev.rumor.proto.")) // generated
+                .collect(Collectors.groupingBy(JavaClass::getSimpleName))
+                .values()
+                .stream()
+                .filter(classes -> classes.size() > 1)
+                .flatMap(classes -> classes.stream().map(JavaClass::getName))
+                .toList();
+
+        assertThat(repeated)
+                .containsExactlyInAnyOrder(
+                        // deprecated types of release 0.1, and their successors
+                        "dev.rumor.Rumor", "dev.rumor.node.Rumor",
+                        "dev.rumor.Config", "dev.rumor.node.Config",
+                        "dev.rumor.tcp.Address", "dev.rumor.client.Address",
+                        "dev.rumor.host.Subscription", "dev.rumor.client.Subscription",
+                        // types that a NodeObserver receives, and types of the client
+                        "dev.rumor.protocol.Status", "dev.rumor.client.Status",
+                        "dev.rumor.protocol.cluster.Member", "dev.rumor.client.Member");
     }
 
     private static ArchRule onlyIn(String library, DescribedPredicate<JavaClass> users) {

@@ -2,14 +2,14 @@ package dev.rumor.maelstrom;
 
 import dev.rumor.state.Change;
 import dev.rumor.state.Draft;
-import dev.rumor.state.Entry;
+import dev.rumor.state.KeyEntry;
 import dev.rumor.state.Lifetime;
 import dev.rumor.state.Limits;
 import dev.rumor.state.LocalWrites;
 import dev.rumor.state.Preparation;
-import dev.rumor.state.RecordId;
 import dev.rumor.state.StateMap;
 import dev.rumor.state.StateRecord;
+import dev.rumor.state.StateRecordId;
 import dev.rumor.state.Writes;
 import dev.rumor.wire.MalformedException;
 import java.nio.charset.StandardCharsets;
@@ -71,7 +71,7 @@ final class Registers {
 
     /// Returns `null` in JSON if the register has no value.
     JsonValue read(String key) {
-        Entry entry = map.get(key);
+        KeyEntry entry = map.get(key);
         return entry == null ? NULL : new JsonValue.Raw(new String(entry.value(), StandardCharsets.UTF_8));
     }
 
@@ -90,7 +90,7 @@ final class Registers {
     }
 
     /// @param clock see [dev.rumor.protocol.log.Run#clock]
-    void apply(RecordId id, long clock, Operation.Write write) {
+    void apply(StateRecordId id, long clock, Operation.Write write) {
         List<Change> changes = new ArrayList<>();
         new TreeMap<>(write.values().values())
                 .forEach((key, value) -> changes.add(new Change(key, encode(value), Lifetime.PERMANENT, NOTHING)));

@@ -2,7 +2,7 @@ package dev.rumor.maelstrom;
 
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
-import dev.rumor.state.RecordId;
+import dev.rumor.state.StateRecordId;
 import dev.rumor.wire.MalformedException;
 import java.util.HashMap;
 import java.util.List;
@@ -217,7 +217,7 @@ final class WorkloadHandler {
     void delivered(Run run) {
         List<String> records = Operation.records(run).toList();
         for (int k = 0; k < records.size(); k++) {
-            RecordId id = new RecordId(run.origin(), run.first() + k);
+            StateRecordId id = new StateRecordId(run.origin(), run.first() + k);
             try {
                 state.apply(id, run.clock(), Operation.parse(records.get(k)));
             } catch (MalformedException invalid) {

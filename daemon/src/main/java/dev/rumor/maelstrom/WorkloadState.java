@@ -1,6 +1,6 @@
 package dev.rumor.maelstrom;
 
-import dev.rumor.state.RecordId;
+import dev.rumor.state.StateRecordId;
 import java.math.BigInteger;
 import java.util.HashSet;
 import java.util.Set;
@@ -37,7 +37,7 @@ final class WorkloadState {
     private final Set<Workload> workloads = new TreeSet<>();
 
     /// @param clock see [dev.rumor.protocol.log.Run#clock]
-    void apply(RecordId id, long clock, Operation operation) {
+    void apply(StateRecordId id, long clock, Operation operation) {
         switch (operation) {
             case Operation.Broadcast(JsonValue value) -> {
                 workloads.add(Workload.BROADCAST);

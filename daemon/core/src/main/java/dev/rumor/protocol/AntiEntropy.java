@@ -38,10 +38,10 @@ final class AntiEntropy {
     private final Logs logs;
     private final Membership membership;
     private final Fetcher fetcher;
-    private final Routes routes;
+    private final Routing routes;
     private long nextRound = Context.NEVER;
 
-    /// The logs whose changes were not sent on [Routes#vectorLinks] yet.
+    /// The logs whose changes were not sent on [Routing#vectorLinks] yet.
     private final Set<OriginLog> changed = new LinkedHashSet<>();
 
     private long nextChanges = Context.NEVER;
@@ -76,7 +76,7 @@ final class AntiEntropy {
             Logs logs,
             Membership membership,
             Fetcher fetcher,
-            Routes routes) {
+            Routing routes) {
         this.context = context;
         this.settings = settings;
         this.random = random;

@@ -27,11 +27,11 @@ final class Branches {
     private final Directory directory;
     private final Logs logs;
     private final Membership membership;
-    private final Receipts receipts;
+    private final ReceiptTracker receipts;
     private final Map<Origin, Long> comparedAt = new LinkedHashMap<>();
     private final Set<Branch> applied = new LinkedHashSet<>();
 
-    Branches(Context context, Directory directory, Logs logs, Membership membership, Receipts receipts) {
+    Branches(Context context, Directory directory, Logs logs, Membership membership, ReceiptTracker receipts) {
         this.context = context;
         this.directory = directory;
         this.logs = logs;

@@ -53,7 +53,7 @@ final class EntryVerifier {
     private final Presence presence;
     private final Links links;
     private final Logs logs;
-    private final Routes routes;
+    private final Routing routes;
     private final Witnesses witnesses;
 
     /// The number of origins that each peer has added since the quota began.
@@ -68,7 +68,7 @@ final class EntryVerifier {
             Presence presence,
             Links links,
             Logs logs,
-            Routes routes) {
+            Routing routes) {
         this.context = context;
         this.settings = settings;
         this.membership = membership;

@@ -84,7 +84,7 @@ final class Fetcher {
     private final RandomGenerator random;
     private final Links links;
     private final Logs logs;
-    private final Routes routes;
+    private final Routing routes;
     private final Membership membership;
     private final Map<Key, Request> requests = new LinkedHashMap<>();
     private final long maxTimeout;
@@ -96,7 +96,7 @@ final class Fetcher {
             RandomGenerator random,
             Links links,
             Logs logs,
-            Routes routes,
+            Routing routes,
             Membership membership) {
         this.maxTimeout = settings.hasConnections() ? MAX_TIMEOUT_NANOS : DATAGRAM_TIMEOUT_NANOS;
         this.context = context;

@@ -48,7 +48,7 @@ final class Link {
     /// When this node can send its member list again.
     long nextEntries;
 
-    // --- Routes
+    // --- Routing
 
     /// How this node uses the link to a member that is closer to the root of the tree.
     TreeLink up = TreeLink.NONE;

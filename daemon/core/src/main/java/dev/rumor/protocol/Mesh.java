@@ -11,7 +11,7 @@ import java.util.random.RandomGenerator;
 
 /// The topology of a small cluster. All members are connected, and each one sends its records directly to all
 /// others and collects the receipts for them.
-final class Mesh implements Routes {
+final class Mesh implements Routing {
 
     private final Context context;
     private final Settings settings;

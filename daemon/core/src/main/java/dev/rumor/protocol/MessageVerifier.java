@@ -28,7 +28,7 @@ final class MessageVerifier implements Verifier {
     private final Directory directory;
     private final Membership membership;
     private final Logs logs;
-    private final Routes routes;
+    private final Routing routes;
     private final EntryVerifier entries;
     private final Witnesses witnesses;
     private int earlyLogs;
@@ -38,7 +38,7 @@ final class MessageVerifier implements Verifier {
             Directory directory,
             Membership membership,
             Logs logs,
-            Routes routes,
+            Routing routes,
             EntryVerifier entries) {
         this.context = context;
         this.directory = directory;

@@ -16,7 +16,7 @@ import java.util.random.RandomGenerator;
 
 /// A member of the cluster as a deterministic state machine. This class passes each event to the components. If
 /// a result of one component concerns another one, this class passes it on.
-public final class Node implements Links.Listener, Routes.Listener {
+public final class Node implements Links.Listener, Routing.Listener {
 
     private final Settings settings;
     private final Context context;
@@ -29,7 +29,7 @@ public final class Node implements Links.Listener, Routes.Listener {
     private final Presence presence;
     private final Sender sender;
     private final Fetcher fetcher;
-    private final Receipts receipts;
+    private final ReceiptTracker receipts;
     private final AntiEntropy antiEntropy;
     private final Branches branches;
     private final Publisher publisher;
@@ -60,7 +60,7 @@ public final class Node implements Links.Listener, Routes.Listener {
         this.presence = new Presence(context, settings, random, directory, routes, membership);
         this.sender = new Sender(context, directory, links, logs, routes);
         this.fetcher = new Fetcher(context, settings, random, links, logs, routes, membership);
-        this.receipts = new Receipts(context, directory, logs, routes, membership);
+        this.receipts = new ReceiptTracker(context, directory, logs, routes, membership);
         this.antiEntropy = new AntiEntropy(context, settings, random, logs, membership, fetcher, routes);
         this.branches = new Branches(context, directory, logs, membership, receipts);
         this.publisher = new Publisher(context, settings, directory, logs, receipts, links::requireVersion);

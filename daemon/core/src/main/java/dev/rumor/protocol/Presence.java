@@ -37,7 +37,7 @@ final class Presence {
     private final Settings settings;
     private final RandomGenerator random;
     private final Directory directory;
-    private final Routes routes;
+    private final Routing routes;
     private final Membership membership;
 
     /// How long each member was unreachable while this node was running.
@@ -60,7 +60,7 @@ final class Presence {
             Settings settings,
             RandomGenerator random,
             Directory directory,
-            Routes routes,
+            Routing routes,
             Membership membership) {
         this.context = context;
         this.settings = settings;

@@ -73,7 +73,7 @@ final class Sender {
     private final Directory directory;
     private final Links links;
     private final Logs logs;
-    private final Routes routes;
+    private final Routing routes;
 
     /// The cursors that may have something to send.
     private final ArrayDeque<Cursor> queue = new ArrayDeque<>();
@@ -87,7 +87,7 @@ final class Sender {
     private long collectedUntil = Context.NEVER;
     private boolean isStopping;
 
-    Sender(Context context, Directory directory, Links links, Logs logs, Routes routes) {
+    Sender(Context context, Directory directory, Links links, Logs logs, Routing routes) {
         this.context = context;
         this.directory = directory;
         this.links = links;
@@ -100,7 +100,7 @@ final class Sender {
     /// This node can send new records of this log, which follow `after`.
     ///
     /// @param from the link on which they arrived; null for records of this node
-    /// @param isForwarded see [Routes#sends]
+    /// @param isForwarded see [Routing#sends]
     void added(OriginLog log, Position after, Link from, boolean isForwarded) {
         if (from != null) {
             from.cursors.remove(log.origin);

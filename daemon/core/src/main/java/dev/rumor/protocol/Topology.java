@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /// Uses the mesh for small clusters, and the tree for large ones.
-final class Topology implements Routes {
+final class Topology implements Routing {
 
     private final Settings settings;
     private final Membership membership;
     private final Mesh mesh;
     private final Tree tree;
-    private Routes current;
+    private Routing current;
 
     Topology(
             Context context,

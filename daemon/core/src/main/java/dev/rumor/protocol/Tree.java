@@ -25,7 +25,7 @@ import java.util.random.RandomGenerator;
 /// A second link, to the next candidate, carries only version vectors. If records appear in these vectors but do
 /// not arrive from the parent, the member requests them on the second link, and soon exchanges the two links. If
 /// the parent fails, the second link replaces it immediately.
-final class Tree implements Routes {
+final class Tree implements Routing {
 
     /// How long a connection to a candidate can take.
     private static final long CONNECT_NANOS = Duration.ofSeconds(1).toNanos();

@@ -8,14 +8,14 @@
 /// hash of all records before it, so members notice if two logs with the same origin differ. `Logs` contains one
 /// `OriginLog` per origin. A version vector, the last number of each log, describes what a member has stored.
 ///
-/// **Transfer.** `Publisher` writes the records of clients, and `Sender` sends them from the log. `Routes`
+/// **Transfer.** `Publisher` writes the records of clients, and `Sender` sends them from the log. `Routing`
 /// decides who receives them next: in a small cluster all members (`Mesh`), with a delivery budget one member
 /// that collects them (`Hub`), and in a large cluster the neighbours in a tree (`Tree`). Whatever is lost on the
 /// way, `AntiEntropy` finds by comparing the records with random members, and `Fetcher` requests it.
 ///
 /// **Receipts.** Each member reports how far it has stored each log. One member, the collector, counts these
-/// reports and announces which records all members, or a majority, have stored. `Receipts` confirms the requests
-/// of clients, and `Retention` removes old records.
+/// reports and announces which records all members, or a majority, have stored. `ReceiptTracker` confirms the
+/// requests of clients, and `Retention` removes old records.
 ///
 /// **Members.** All nodes merge the same entries about members into one list, `Membership`. `Presence` publishes
 /// the entry of this node, and announces and removes members that are unreachable. `Directory` gives a data

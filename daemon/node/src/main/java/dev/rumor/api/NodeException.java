@@ -38,7 +38,8 @@ public final class NodeException extends RuntimeException {
     /// Returns the failure with which a future of a [Session] has completed. Any other exception is a bug, after
     /// which the outcome of the request is unknown.
     public static NodeException of(Throwable failure) {
-        Throwable cause = failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        Throwable cause =
+                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
         return cause instanceof NodeException known
                 ? known
                 : new NodeException(ErrorCode.OUTCOME_UNKNOWN, "internal error: " + cause);

@@ -82,7 +82,12 @@ public interface Session {
     /// @param lag for how long some active member has lacked a record of this node, as far as calls of [#overview]
     ///     have observed this
     record Overview(
-            Status status, List<Member> members, Versions versions, boolean isCaughtUp, List<String> lagging, Duration lag) {}
+            Status status,
+            List<Member> members,
+            Versions versions,
+            boolean isCaughtUp,
+            List<String> lagging,
+            Duration lag) {}
 
     /// Needs no right.
     CompletableFuture<Overview> overview();

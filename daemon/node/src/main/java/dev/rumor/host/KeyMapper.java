@@ -7,10 +7,10 @@ import dev.rumor.client.protocol.ProtobufMapper;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.state.Change;
 import dev.rumor.state.Draft;
-import dev.rumor.state.Entry;
+import dev.rumor.state.KeyEntry;
 import dev.rumor.state.Lifetime;
-import dev.rumor.state.RecordId;
 import dev.rumor.state.StateEvent;
+import dev.rumor.state.StateRecordId;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -32,7 +32,7 @@ public final class KeyMapper {
                 change.expected().orElse(null));
     }
 
-    public static KeyValue value(Entry entry) {
+    public static KeyValue value(KeyEntry entry) {
         return value(
                 entry.key(),
                 entry.isVisible() ? entry.value() : null,
@@ -42,11 +42,11 @@ public final class KeyMapper {
     }
 
     /// A write that may have been replaced.
-    static KeyValue value(RecordId id, long clock, Change change) {
+    static KeyValue value(StateRecordId id, long clock, Change change) {
         return value(change.key(), change.value(), id, clock >>> Run.CLOCK_COUNTER_BITS, change.lifetime());
     }
 
-    private static KeyValue value(String key, byte[] value, RecordId id, long millis, Lifetime lifetime) {
+    private static KeyValue value(String key, byte[] value, StateRecordId id, long millis, Lifetime lifetime) {
         boolean expires = lifetime.expiresMillis() != Lifetime.NEVER;
         return new KeyValue(
                 key,

@@ -3,6 +3,7 @@ package dev.rumor.host;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
+import dev.rumor.client.RecordId;
 import dev.rumor.client.Wait;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
@@ -12,19 +13,19 @@ import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.state.Change;
 import dev.rumor.state.Draft;
-import dev.rumor.state.Entry;
 import dev.rumor.state.InvalidStateException;
+import dev.rumor.state.KeyEntry;
 import dev.rumor.state.Limits;
 import dev.rumor.state.LoggedRecord;
 import dev.rumor.state.Preparation;
-import dev.rumor.state.RecordId;
 import dev.rumor.state.Replica;
 import dev.rumor.state.Snapshot;
 import dev.rumor.state.StateEvent;
 import dev.rumor.state.StateMap;
 import dev.rumor.state.StateRecord;
+import dev.rumor.state.StateRecordId;
 import dev.rumor.state.SystemKeys;
-import dev.rumor.state.Version;
+import dev.rumor.state.WriteVersion;
 import dev.rumor.storage.Store;
 import dev.rumor.wire.CursorCodec;
 import dev.rumor.wire.MalformedException;
@@ -431,7 +432,7 @@ public final class KeyValues {
 
     private Map<Origin, Long> position(String cursor) throws MalformedException {
         try {
-            dev.rumor.client.RecordId id = dev.rumor.client.RecordId.parse(cursor);
+            RecordId id = RecordId.parse(cursor);
             return Map.of(ApiMapper.origin(id), id.number());
         } catch (IllegalArgumentException notAnId) {
             return cursorCodec.decode(cursor);
@@ -440,10 +441,10 @@ public final class KeyValues {
 
     /// Returns the latest writes of a key whose records still exist, the newest first.
     public void history(String key, Callback<List<KeyValue>> callback) {
-        Entry entry = SystemKeys.contains(key) ? null : map().find(key);
-        List<RecordId> ids = entry == null
+        KeyEntry entry = SystemKeys.contains(key) ? null : map().find(key);
+        List<StateRecordId> ids = entry == null
                 ? List.of()
-                : entry.writes().newest().stream().map(Version::id).toList();
+                : entry.writes().newest().stream().map(WriteVersion::id).toList();
         List<KeyValue> found = new ArrayList<>();
         List<String> problems = new ArrayList<>();
         int[] remaining = {ids.size()};
@@ -458,7 +459,7 @@ public final class KeyValues {
         if (ids.isEmpty()) {
             finish.run();
         }
-        for (RecordId id : ids) {
+        for (StateRecordId id : ids) {
             store.read(id.origin(), id.number() - 1, logs.last(id.origin()), 1, runs -> {
                 runs.forEach(run -> addWrite(key, id, run, found, problems));
                 if (--remaining[0] == 0) {
@@ -468,7 +469,7 @@ public final class KeyValues {
         }
     }
 
-    private static void addWrite(String key, RecordId id, Run run, List<KeyValue> found, List<String> problems) {
+    private static void addWrite(String key, StateRecordId id, Run run, List<KeyValue> found, List<String> problems) {
         for (LoggedRecord record : RecordCodec.stateRecords(run)) {
             if (record.number() == id.number()) {
                 try {

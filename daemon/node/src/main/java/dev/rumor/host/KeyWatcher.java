@@ -4,7 +4,7 @@ import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.protocol.log.Origin;
-import dev.rumor.state.Entry;
+import dev.rumor.state.KeyEntry;
 import dev.rumor.state.StateEvent;
 import dev.rumor.state.StateMap;
 import dev.rumor.state.SystemKeys;
@@ -52,10 +52,10 @@ public final class KeyWatcher implements AutoCloseable {
     private Map<Origin, Long> position;
 
     /// The values that were not sent.
-    private Iterator<Entry> snapshot = Collections.emptyIterator();
+    private Iterator<KeyEntry> snapshot = Collections.emptyIterator();
 
     /// The keys that have changed after the snapshot, with their newest values.
-    private final Map<String, Entry> changed = new LinkedHashMap<>();
+    private final Map<String, KeyEntry> changed = new LinkedHashMap<>();
 
     private final Deque<KeyEvent> conflicts = new ArrayDeque<>();
     private boolean isStarted;
@@ -108,7 +108,7 @@ public final class KeyWatcher implements AutoCloseable {
         }
         for (StateEvent event : events) {
             switch (event) {
-                case StateEvent.Changed(Entry _, Entry after) -> {
+                case StateEvent.Changed(KeyEntry _, KeyEntry after) -> {
                     if (isWatched(after.key())) {
                         addChange(after);
                     }
@@ -133,7 +133,7 @@ public final class KeyWatcher implements AutoCloseable {
         return key.startsWith(prefix) && !SystemKeys.contains(key);
     }
 
-    private void addChange(Entry after) {
+    private void addChange(KeyEntry after) {
         if (needsSnapshot) {
             return;
         }
@@ -199,7 +199,7 @@ public final class KeyWatcher implements AutoCloseable {
             events.add(new KeyEvent.Changed(value));
             bytes += size(value);
         }
-        for (Iterator<Entry> next = changed.values().iterator(); next.hasNext() && bytes < MAX_BATCH_BYTES; ) {
+        for (Iterator<KeyEntry> next = changed.values().iterator(); next.hasNext() && bytes < MAX_BATCH_BYTES; ) {
             KeyValue value = KeyMapper.value(next.next());
             next.remove();
             events.add(new KeyEvent.Changed(value));

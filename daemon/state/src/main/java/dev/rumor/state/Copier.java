@@ -164,7 +164,8 @@ final class Copier {
     /// Counts the answer, and returns whether the copy is still within its limits.
     private boolean admit(SyncMessage.Answer answer) {
         for (SyncMessage.Content content : answer.contents()) {
-            reportedBytes += content.entries().stream().mapToLong(Entry::cost).sum();
+            reportedBytes +=
+                    content.entries().stream().mapToLong(KeyEntry::cost).sum();
         }
         for (KeyRange range : answer.differing()) {
             reportedBytes += RANGE_BYTES + range.from().length() + range.to().length();

@@ -20,7 +20,7 @@ final class CopyVerifier {
     private static final long LOST_NANOS = 20_000_000_000L;
 
     /// A write that other members have lacked since this time.
-    private record Suspected(Entry entry, long since) {}
+    private record Suspected(KeyEntry entry, long since) {}
 
     private final Replica.Host host;
     private final StateMap map;
@@ -33,7 +33,7 @@ final class CopyVerifier {
     private final TreeMap<Origin, String> onlySources = new TreeMap<>();
 
     private final TreeMap<String, Suspected> suspected = new TreeMap<>();
-    private final List<Entry> lost = new ArrayList<>();
+    private final List<KeyEntry> lost = new ArrayList<>();
 
     private ReportedMap previous;
 
@@ -96,12 +96,12 @@ final class CopyVerifier {
 
     /// A write is lost if both members have passed its record and lack it. If only one has, that member may lie,
     /// and the other one may be slow. New members never pass the trimmed records of a former member.
-    private void findLostWrites(List<Entry> unshared, MapProgress first, MapProgress second) {
+    private void findLostWrites(List<KeyEntry> unshared, MapProgress first, MapProgress second) {
 
         Set<Origin> members = new TreeSet<>();
         host.status().members().forEach(each -> members.add(each.member().origin()));
-        for (Entry entry : unshared) {
-            RecordId id = entry.version().id();
+        for (KeyEntry entry : unshared) {
+            StateRecordId id = entry.version().id();
             if (first.includes(id) && second.includes(id)) {
                 lost.add(entry);
             } else if (first.includes(id) || second.includes(id) || !members.contains(id.origin())) {
@@ -114,8 +114,8 @@ final class CopyVerifier {
     /// do not answer, so there may be no second map to compare.
     private void findWritesWithoutRecord(ReportedMap reported) {
         for (String key : reported.differingKeys()) {
-            Entry own = map.find(key);
-            Entry theirs = reported.entries().get(key);
+            KeyEntry own = map.find(key);
+            KeyEntry theirs = reported.entries().get(key);
             if (own == null && theirs != null && theirs.isTombstone()) {
                 map.tombstoneReported(theirs.version().timestamp());
             } else if (MapAgreement.isNewer(own, theirs)
@@ -125,11 +125,11 @@ final class CopyVerifier {
         }
     }
 
-    private boolean isAfterLog(RecordId id) {
+    private boolean isAfterLog(StateRecordId id) {
         return id.number() > follower.available(id.origin());
     }
 
-    private void suspect(Entry entry) {
+    private void suspect(KeyEntry entry) {
         long since = suspected.computeIfAbsent(entry.key(), any -> new Suspected(entry, host.nanos())).since;
         if (host.nanos() - since >= LOST_NANOS) {
             lost.add(entry);
@@ -148,8 +148,8 @@ final class CopyVerifier {
         return drafts;
     }
 
-    private boolean isCurrent(Entry entry) {
-        Entry current = map.find(entry.key());
+    private boolean isCurrent(KeyEntry entry) {
+        KeyEntry current = map.find(entry.key());
         return current != null
                 && current.version().equals(entry.version())
                 && current.isTombstone() == entry.isTombstone();

@@ -110,22 +110,22 @@ final class Decoder {
         return new Origin(name, (int) number("tag of an origin", Origin.MAX_TAG));
     }
 
-    RecordId id() throws InvalidStateException {
-        return new RecordId(origin(), number("record number", Position.MAX_NUMBER));
+    StateRecordId id() throws InvalidStateException {
+        return new StateRecordId(origin(), number("record number", Position.MAX_NUMBER));
     }
 
     long timestamp() throws InvalidStateException {
         return number("timestamp", StateRecord.MAX_TIMESTAMP);
     }
 
-    Version version() throws InvalidStateException {
-        return new Version(timestamp(), id());
+    WriteVersion version() throws InvalidStateException {
+        return new WriteVersion(timestamp(), id());
     }
 
     Writes writes() throws InvalidStateException {
         long upTo = timestamp();
         long count = number("number of writers", Writes.MAX_WRITERS);
-        List<Version> writes = new ArrayList<>();
+        List<WriteVersion> writes = new ArrayList<>();
         for (int k = 0; k < count; k++) {
             writes.add(version());
         }
@@ -138,15 +138,15 @@ final class Decoder {
         return new Lifetime((flags & Encoder.WHILE_UP) != 0, expires);
     }
 
-    Progress progress() throws InvalidStateException {
-        return new Progress(
+    OriginProgress progress() throws InvalidStateException {
+        return new OriginProgress(
                 number("record number", Position.MAX_NUMBER),
                 timestamp(),
                 number("record number", Position.MAX_NUMBER));
     }
 
-    Entry entry() throws InvalidStateException {
-        return new Entry(key(), version(), number(), value(), lifetime(), false, writes(), attributes());
+    KeyEntry entry() throws InvalidStateException {
+        return new KeyEntry(key(), version(), number(), value(), lifetime(), false, writes(), attributes());
     }
 
     /// Returns null for a deleted key.

@@ -3,8 +3,8 @@ package dev.rumor.state;
 /// A change that a client requests.
 ///
 /// @param value the new value; null to delete the key
-/// @param expected the id of the current write, see [RecordId#toString]; [#ABSENT] if the key must not exist; null
-///     if the change is unconditional
+/// @param expected the id of the current write, see [StateRecordId#toString]; [#ABSENT] if the key must not exist;
+///     null if the change is unconditional
 /// @param attributes those of this key, such as its flags
 public record Draft(String key, byte[] value, Lifetime lifetime, String expected, Attributes attributes) {
 
@@ -19,7 +19,7 @@ public record Draft(String key, byte[] value, Lifetime lifetime, String expected
     }
 
     /// Writes the value of this entry again, or deletes its key again.
-    static Draft repeat(Entry entry) {
+    static Draft repeat(KeyEntry entry) {
         return new Draft(entry.key(), entry.value(), entry.lifetime(), null, entry.attributes());
     }
 

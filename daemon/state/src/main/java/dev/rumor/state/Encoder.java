@@ -79,11 +79,11 @@ final class Encoder {
         return text(origin.name()).number(origin.tag());
     }
 
-    Encoder id(RecordId id) {
+    Encoder id(StateRecordId id) {
         return origin(id.origin()).number(id.number());
     }
 
-    Encoder version(Version version) {
+    Encoder version(WriteVersion version) {
         return number(version.timestamp()).id(version.id());
     }
 
@@ -99,11 +99,11 @@ final class Encoder {
         return expires ? number(lifetime.expiresMillis()) : this;
     }
 
-    Encoder progress(Progress progress) {
+    Encoder progress(OriginProgress progress) {
         return number(progress.number()).number(progress.timestamp()).number(progress.removed());
     }
 
-    Encoder entry(Entry entry) {
+    Encoder entry(KeyEntry entry) {
         return text(entry.key())
                 .version(entry.version())
                 .number(entry.wallMillis())

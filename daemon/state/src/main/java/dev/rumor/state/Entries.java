@@ -14,7 +14,7 @@ final class Entries {
 
     static final Entries EMPTY = new Entries();
 
-    private final Entry entry;
+    private final KeyEntry entry;
     private final long entryHash;
     private final Entries left;
     private final Entries right;
@@ -34,7 +34,7 @@ final class Entries {
         hash = 0;
     }
 
-    private Entries(Entry entry, long entryHash, Entries left, Entries right) {
+    private Entries(KeyEntry entry, long entryHash, Entries left, Entries right) {
         this.entry = entry;
         this.entryHash = entryHash;
         this.left = left;
@@ -64,7 +64,7 @@ final class Entries {
         return hash;
     }
 
-    private static long hash(Entry entry) {
+    private static long hash(KeyEntry entry) {
         long version = Hash.combine(Hash.of(entry.key()), entry.version().timestamp());
         return Hash.combine(
                 Hash.combine(version, entry.version().id().hash()),
@@ -101,7 +101,7 @@ final class Entries {
     }
 
     /// The entry that follows the given number of others.
-    Entry at(int index) {
+    KeyEntry at(int index) {
         Entries node = this;
         int rest = index;
         while (rest != node.left.size) {
@@ -113,7 +113,7 @@ final class Entries {
     }
 
     /// Returns null if there is no entry.
-    Entry get(String key) {
+    KeyEntry get(String key) {
         Entries node = this;
         while (node != EMPTY) {
             int order = key.compareTo(node.entry.key());
@@ -126,20 +126,20 @@ final class Entries {
     }
 
     /// All entries whose keys have this prefix, sorted by key.
-    List<Entry> list(String prefix) {
-        List<Entry> entries = new ArrayList<>();
+    List<KeyEntry> list(String prefix) {
+        List<KeyEntry> entries = new ArrayList<>();
         collect(prefix, entries);
         return entries;
     }
 
     /// Like [#list], but finds each entry when the caller needs it.
-    Stream<Entry> stream(String prefix) {
+    Stream<KeyEntry> stream(String prefix) {
         return IntStream.range(countBefore(prefix), size)
                 .mapToObj(this::at)
                 .takeWhile(entry -> entry.key().startsWith(prefix));
     }
 
-    private void collect(String prefix, List<Entry> entries) {
+    private void collect(String prefix, List<KeyEntry> entries) {
         if (this == EMPTY) {
             return;
         }
@@ -157,7 +157,7 @@ final class Entries {
     }
 
     /// All entries between two keys, see [KeyRange].
-    List<Entry> list(String from, String to) {
+    List<KeyEntry> list(String from, String to) {
         int end = to.equals(KeyRange.OPEN) ? size : countBefore(to);
         return IntStream.range(countBefore(from), end).mapToObj(this::at).toList();
     }
@@ -165,18 +165,18 @@ final class Entries {
     /// Much faster than adding the entries one by one.
     ///
     /// @param sorted entries with different keys
-    static Entries of(List<Entry> sorted) {
+    static Entries of(List<KeyEntry> sorted) {
         if (sorted.isEmpty()) {
             return EMPTY;
         }
         int middle = sorted.size() / 2;
-        Entry entry = sorted.get(middle);
+        KeyEntry entry = sorted.get(middle);
         return new Entries(
                 entry, hash(entry), of(sorted.subList(0, middle)), of(sorted.subList(middle + 1, sorted.size())));
     }
 
     /// Adds an entry, or replaces the one with the same key.
-    Entries with(Entry added) {
+    Entries with(KeyEntry added) {
         if (this == EMPTY) {
             return new Entries(added, hash(added), EMPTY, EMPTY);
         }

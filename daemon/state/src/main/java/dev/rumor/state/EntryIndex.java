@@ -23,7 +23,7 @@ final class EntryIndex {
 
     /// @param before null if the key is new
     /// @param after null if the entry was removed
-    void replace(Entry before, Entry after) {
+    void replace(KeyEntry before, KeyEntry after) {
         if (before != null) {
             remove(before);
         }
@@ -32,7 +32,7 @@ final class EntryIndex {
         }
     }
 
-    private void add(Entry entry) {
+    private void add(KeyEntry entry) {
         if (entry.isTombstone()) {
             tombstones.add(new Key(entry.version().timestamp(), entry.key()));
             return;
@@ -45,7 +45,7 @@ final class EntryIndex {
         }
     }
 
-    private void remove(Entry entry) {
+    private void remove(KeyEntry entry) {
         tombstones.remove(new Key(entry.version().timestamp(), entry.key()));
         expiring.remove(new Key(entry.lifetime().expiresMillis(), entry.key()));
         TreeSet<String> keys = whileUp.get(writer(entry));
@@ -54,7 +54,7 @@ final class EntryIndex {
         }
     }
 
-    private static Origin writer(Entry entry) {
+    private static Origin writer(KeyEntry entry) {
         return entry.version().id().origin();
     }
 

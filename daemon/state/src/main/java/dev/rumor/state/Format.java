@@ -39,8 +39,8 @@ enum Format {
         return attributes.isEmpty() && !SystemKeys.contains(key) ? POSITIONAL : TAGGED;
     }
 
-    static Format neededFor(Iterable<Entry> entries) {
-        for (Entry each : entries) {
+    static Format neededFor(Iterable<KeyEntry> entries) {
+        for (KeyEntry each : entries) {
             if (neededFor(each.key(), each.attributes()) == TAGGED) {
                 return TAGGED;
             }

@@ -54,7 +54,7 @@ public final class LocalWrites {
             if (!problem.isEmpty()) {
                 return new Preparation.Rejected(problem);
             }
-            Entry entry = entries.get(draft.key());
+            KeyEntry entry = entries.get(draft.key());
             if (draft.expected() != null) {
                 String current = currentId(draft.key(), entry);
                 if (!draft.expected().equals(current)) {
@@ -84,11 +84,11 @@ public final class LocalWrites {
     /// Before this call, the map must have merged the snapshot of another member.
     ///
     /// @param unsent records of removed origins that this node has and the other member lacks
-    public List<Draft> repeat(Map<RecordId, StateRecord> unsent) {
+    public List<Draft> repeat(Map<StateRecordId, StateRecord> unsent) {
         TreeMap<String, Draft> drafts = new TreeMap<>();
         for (StateRecord record : unsent.values()) {
             for (Change change : record.changes()) {
-                Entry entry = map.find(change.key());
+                KeyEntry entry = map.find(change.key());
                 if (entry == null || entry.isTombstone()) {
                     drafts.put(change.key(), Draft.delete(change.key()));
                 } else if (unsent.containsKey(entry.version().id())) {
@@ -109,7 +109,7 @@ public final class LocalWrites {
     }
 
     /// Returns null if it is not known yet.
-    private String currentId(String key, Entry entry) {
+    private String currentId(String key, KeyEntry entry) {
         if (unfinished.containsKey(key)) {
             return null;
         }
@@ -121,11 +121,11 @@ public final class LocalWrites {
         long addedKeys = 0;
         long addedBytes = 0;
         for (Change change : changes.values()) {
-            Entry entry = entries.get(change.key());
+            KeyEntry entry = entries.get(change.key());
             addedKeys += entry == null ? 1 : 0;
             // The attributes of a delete disappear with its tombstone.
             Attributes attributes = change.value() == null ? Attributes.NONE : ofRecord.with(change.attributes());
-            addedBytes += Entry.cost(change.key(), change.value(), attributes) - (entry == null ? 0 : entry.cost());
+            addedBytes += KeyEntry.cost(change.key(), change.value(), attributes) - (entry == null ? 0 : entry.cost());
         }
         if (addedKeys > 0 && entries.size() + addedKeys > limits.maxKeys()) {
             return "the limit of " + limits.maxKeys() + " keys is reached; delete keys that are not needed";

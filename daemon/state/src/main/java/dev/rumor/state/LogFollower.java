@@ -96,7 +96,7 @@ final class LogFollower {
             Log log = logs.get(origin);
             log.read = 0;
             for (LoggedRecord each : records) {
-                if (!apply(new RecordId(origin, each.number()), each, log, events)) {
+                if (!apply(new StateRecordId(origin, each.number()), each, log, events)) {
                     return events;
                 }
             }
@@ -109,7 +109,7 @@ final class LogFollower {
     }
 
     /// Returns false if the log stops at this record.
-    private boolean apply(RecordId id, LoggedRecord logged, Log log, List<StateEvent> events) {
+    private boolean apply(StateRecordId id, LoggedRecord logged, Log log, List<StateEvent> events) {
         try {
             if (id.number() > map.applied(id.origin())) {
                 events.addAll(map.apply(id, logged.clock(), logged.decode()));

@@ -21,8 +21,8 @@ final class MapAgreement {
     private final ToLongFunction<Origin> lastRecord;
     private final MapProgress ownProgress;
     private final MapProgress progress;
-    private final List<Entry> accepted = new ArrayList<>();
-    private final List<Entry> unshared = new ArrayList<>();
+    private final List<KeyEntry> accepted = new ArrayList<>();
+    private final List<KeyEntry> unshared = new ArrayList<>();
 
     /// The last record of each origin that only one member has reported.
     private final TreeMap<Origin, Long> awaited = new TreeMap<>();
@@ -61,12 +61,12 @@ final class MapAgreement {
     }
 
     private MapProgress commonProgress() {
-        TreeMap<Origin, Progress> common = new TreeMap<>();
+        TreeMap<Origin, OriginProgress> common = new TreeMap<>();
         first.progress().origins().forEach((origin, each) -> {
             if (trusted.contains(origin)) {
                 // A single member must not make this node ignore records that have not arrived yet.
                 long last = lastRecord.applyAsLong(origin);
-                common.put(origin, each.number() <= last ? each : each.min(new Progress(last, 0, last)));
+                common.put(origin, each.number() <= last ? each : each.min(new OriginProgress(last, 0, last)));
             } else if (second.progress().origins().containsKey(origin)) {
                 common.put(origin, each.min(second.progress().of(origin)));
             }
@@ -77,7 +77,7 @@ final class MapAgreement {
     }
 
     /// Each entry is null if its map lacks the key.
-    private void compare(Entry own, Entry ofFirst, Entry ofSecond) {
+    private void compare(KeyEntry own, KeyEntry ofFirst, KeyEntry ofSecond) {
         boolean isKnown = ofFirst != null || ofSecond != null;
         if (isNewer(own, ofFirst) && isNewer(own, ofSecond) && (isKnown || !own.isTombstone())) {
             unshared.add(own);
@@ -97,16 +97,16 @@ final class MapAgreement {
         }
     }
 
-    private boolean isTrusted(RecordId id) {
+    private boolean isTrusted(StateRecordId id) {
         return trusted.contains(id.origin()) && progress.includes(id) && !ownProgress.includes(id);
     }
 
-    static boolean isNewer(Entry entry, Entry other) {
+    static boolean isNewer(KeyEntry entry, KeyEntry other) {
         return entry != null && (other == null || entry.version().compareTo(other.version()) > 0);
     }
 
     /// Members notice the end of a lifetime at different times.
-    private static boolean isSameWrite(Entry one, Entry other) {
+    private static boolean isSameWrite(KeyEntry one, KeyEntry other) {
         boolean hasEnded = !one.lifetime().isPermanent() && (one.isTombstone() || other.isTombstone());
         return one.version().equals(other.version())
                 && one.wallMillis() == other.wallMillis()
@@ -117,7 +117,7 @@ final class MapAgreement {
 
     /// If this node has applied the write and lacks the key, the key was deleted, and must not return. But if both
     /// members know all those deletions and still have the value, this node has lost it.
-    private void accept(Entry own, Entry entry) {
+    private void accept(KeyEntry own, KeyEntry entry) {
         if (own != null
                 || !ownProgress.includes(entry.version().id())
                 || bothKnowOwnDeletions && !entry.isTombstone()) {
@@ -126,8 +126,8 @@ final class MapAgreement {
     }
 
     /// @param other the map that lacks the entry
-    private void checkUnconfirmed(Entry own, Entry entry, ReportedMap other) {
-        RecordId id = entry.version().id();
+    private void checkUnconfirmed(KeyEntry own, KeyEntry entry, ReportedMap other) {
+        StateRecordId id = entry.version().id();
         boolean isAbsent = other.entries().get(entry.key()) == null;
         boolean isNeeded = !ownProgress.includes(id) && isNewer(entry, own);
         if (!progress.includes(id)) {
@@ -149,12 +149,12 @@ final class MapAgreement {
         }
     }
 
-    List<Entry> accepted() {
+    List<KeyEntry> accepted() {
         return accepted;
     }
 
     /// The entries of this node that are newer than those of both members.
-    List<Entry> unshared() {
+    List<KeyEntry> unshared() {
         return unshared;
     }
 

@@ -6,14 +6,15 @@ import java.util.SortedMap;
 /// What a map has received from all origins.
 ///
 /// @param removedTimestamp the highest timestamp of a tombstone that was removed, or 0
-record MapProgress(SortedMap<Origin, Progress> origins, long removedTimestamp) {
+record MapProgress(SortedMap<Origin, OriginProgress> origins, long removedTimestamp) {
 
-    boolean includes(RecordId id) {
-        return id.number() <= origins.getOrDefault(id.origin(), Progress.NONE).number();
+    boolean includes(StateRecordId id) {
+        return id.number()
+                <= origins.getOrDefault(id.origin(), OriginProgress.NONE).number();
     }
 
-    Progress of(Origin origin) {
-        return origins.getOrDefault(origin, Progress.NONE);
+    OriginProgress of(Origin origin) {
+        return origins.getOrDefault(origin, OriginProgress.NONE);
     }
 
     /// Whether this map has applied all deletions whose tombstones the other map has removed.

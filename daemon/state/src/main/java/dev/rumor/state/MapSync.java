@@ -156,10 +156,10 @@ final class MapSync {
 
         /// Adds the first entries of the range. The rest follows in a later answer.
         private void addContent(KeyRange range, int begin, int end) {
-            List<Entry> content = new ArrayList<>();
+            List<KeyEntry> content = new ArrayList<>();
             int next = begin;
             while (next < end && bytes < MAX_CONTENT_BYTES) {
-                Entry entry = entries.at(next++);
+                KeyEntry entry = entries.at(next++);
                 content.add(entry);
                 bytes += entry.cost();
             }

@@ -42,11 +42,11 @@ final class Members {
     }
 
     List<StateEvent> update(Status status) {
-        TreeMap<Origin, Presence> presences = new TreeMap<>();
+        TreeMap<Origin, WriterState> presences = new TreeMap<>();
         for (MemberStatus each : status.members()) {
             boolean isHidden = each.reachability() == Reachability.ABSENT
                     && missingNanos(each.member().origin()) >= hideNanos;
-            presences.put(each.member().origin(), isHidden ? Presence.UNREACHABLE : Presence.REACHABLE);
+            presences.put(each.member().origin(), isHidden ? WriterState.UNREACHABLE : WriterState.REACHABLE);
             if (each.reachability() != Reachability.ABSENT) {
                 missingSince.remove(each.member().origin());
             }
@@ -63,7 +63,7 @@ final class Members {
                 LogStatus log = logs.get(origin);
                 boolean isComplete =
                         log == null || log.committed() >= log.stored().number();
-                presences.put(origin, isComplete ? Presence.COMPLETE : Presence.REMOVED);
+                presences.put(origin, isComplete ? WriterState.COMPLETE : WriterState.REMOVED);
             }
         }
         known.addAll(presences.keySet());

@@ -38,11 +38,11 @@ final class ReportedMap implements MapSync.Target {
 
     @Override
     public List<StateEvent> merge(SyncMessage.Content content, MapProgress other) {
-        for (Entry own : entries.list(content.from(), content.to())) {
+        for (KeyEntry own : entries.list(content.from(), content.to())) {
             entries = entries.without(own.key());
             differingKeys.add(own.key());
         }
-        for (Entry entry : content.entries()) {
+        for (KeyEntry entry : content.entries()) {
             entries = entries.with(entry);
             differingKeys.add(entry.key());
         }

@@ -16,7 +16,7 @@ final class ReturnedWrites {
     /// The number of all reads of this object, see [Replica.Host#read].
     private final long read;
 
-    private final TreeMap<RecordId, StateRecord> records = new TreeMap<>();
+    private final TreeMap<StateRecordId, StateRecord> records = new TreeMap<>();
     private long position;
     private boolean isReading;
 
@@ -49,7 +49,7 @@ final class ReturnedWrites {
         position = readUpTo > position ? readUpTo : upTo; // the rest cannot be read
         for (LoggedRecord each : received) {
             try {
-                records.put(new RecordId(origin, each.number()), each.decode());
+                records.put(new StateRecordId(origin, each.number()), each.decode());
             } catch (InvalidStateException e) {
                 host.undecodable(
                         "cannot repeat the changes of " + origin.recordId(each.number()) + ": " + e.getMessage());
@@ -57,7 +57,7 @@ final class ReturnedWrites {
         }
     }
 
-    TreeMap<RecordId, StateRecord> records() {
+    TreeMap<StateRecordId, StateRecord> records() {
         return records;
     }
 }

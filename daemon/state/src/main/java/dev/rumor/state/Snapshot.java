@@ -42,9 +42,9 @@ public final class Snapshot {
 
         private final int maxBytes;
         private final Iterator<Origin> origins = progress.origins().keySet().iterator();
-        private final List<Entry> all = entries.list("");
+        private final List<KeyEntry> all = entries.list("");
         private final Format format = Format.neededFor(all);
-        private final Iterator<Entry> rest = all.iterator();
+        private final Iterator<KeyEntry> rest = all.iterator();
         private byte[] next = nextItem();
 
         Chunks(int maxBytes) {
@@ -95,8 +95,8 @@ public final class Snapshot {
     /// Decodes the chunks of a snapshot in order.
     public static final class Reader {
 
-        private final TreeMap<Origin, Progress> progress = new TreeMap<>();
-        private final List<Entry> entries = new ArrayList<>();
+        private final TreeMap<Origin, OriginProgress> progress = new TreeMap<>();
+        private final List<KeyEntry> entries = new ArrayList<>();
         private boolean isComplete;
 
         /// Returns the snapshot after its last chunk, and null before that.
@@ -124,7 +124,7 @@ public final class Snapshot {
             return snapshot;
         }
 
-        private void add(Entry entry) throws InvalidStateException {
+        private void add(KeyEntry entry) throws InvalidStateException {
             if (!entries.isEmpty() && entry.key().compareTo(entries.getLast().key()) <= 0) {
                 throw new InvalidStateException("the keys are not sorted");
             }

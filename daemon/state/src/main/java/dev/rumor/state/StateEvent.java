@@ -6,11 +6,11 @@ public sealed interface StateEvent {
     /// The visible value of a key has changed.
     ///
     /// @param before null if the key did not exist
-    /// @param after not [visible][Entry#isVisible] if the key does not exist any more
-    record Changed(Entry before, Entry after) implements StateEvent {}
+    /// @param after not [visible][KeyEntry#isVisible] if the key does not exist any more
+    record Changed(KeyEntry before, KeyEntry after) implements StateEvent {}
 
     /// Two nodes have written a key without knowing about the write of the other. One value was lost.
     ///
     /// A lost value is always reported. A lost delete is reported only while its tombstone exists.
-    record Conflict(Entry lost, Entry winner) implements StateEvent {}
+    record Conflict(KeyEntry lost, KeyEntry winner) implements StateEvent {}
 }

@@ -20,8 +20,8 @@ public final class StateMap {
 
     private final AtomicReference<Entries> entries = new AtomicReference<>(Entries.EMPTY);
     private final EntryIndex index = new EntryIndex();
-    private final Map<Origin, Progress> progress = new LinkedHashMap<>();
-    private final TreeMap<Origin, Presence> presences = new TreeMap<>();
+    private final Map<Origin, OriginProgress> progress = new LinkedHashMap<>();
+    private final TreeMap<Origin, WriterState> presences = new TreeMap<>();
 
     /// The highest timestamp of all applied records and copied entries.
     private long latestTimestamp;
@@ -39,7 +39,7 @@ public final class StateMap {
     /// @param saved the state before a restart
     public StateMap(Snapshot saved) {
         entries.set(saved.entries());
-        for (Entry entry : saved.entries().list("")) {
+        for (KeyEntry entry : saved.entries().list("")) {
             index.replace(null, entry);
             latestTimestamp = Math.max(latestTimestamp, entry.version().timestamp());
         }
@@ -49,37 +49,37 @@ public final class StateMap {
     // --- for all threads
 
     /// Returns null if the key does not exist.
-    public Entry get(String key) {
-        Entry entry = find(key);
+    public KeyEntry get(String key) {
+        KeyEntry entry = find(key);
         return entry != null && isForClients(entry) ? entry : null;
     }
 
-    private static boolean isForClients(Entry entry) {
+    private static boolean isForClients(KeyEntry entry) {
         return entry.isVisible() && !SystemKeys.contains(entry.key());
     }
 
     /// Like [#get], but also returns hidden values, [SystemKeys], and tombstones that still exist.
-    public Entry find(String key) {
+    public KeyEntry find(String key) {
         return entries.get().get(key);
     }
 
     /// All values whose keys have this prefix, sorted by key.
-    public List<Entry> list(String prefix) {
+    public List<KeyEntry> list(String prefix) {
         return entries.get().list(prefix).stream()
                 .filter(StateMap::isForClients)
                 .toList();
     }
 
     /// Like [#list], for the names of [SystemKeys].
-    public List<Entry> listSystem(String prefix) {
+    public List<KeyEntry> listSystem(String prefix) {
         return entries.get().list(SystemKeys.of(prefix)).stream()
-                .filter(Entry::isVisible)
+                .filter(KeyEntry::isVisible)
                 .toList();
     }
 
     /// Like [#list], but without the memory for a list. The stream contains the values of this moment, however
     /// slowly it is read.
-    public Stream<Entry> stream(String prefix) {
+    public Stream<KeyEntry> stream(String prefix) {
         return entries.get().stream(prefix).filter(StateMap::isForClients);
     }
 
@@ -105,15 +105,15 @@ public final class StateMap {
     /// The records of an origin must arrive in order and without gaps.
     ///
     /// @param clock the clock of the record, see [Run#clock]
-    public List<StateEvent> apply(RecordId id, long clock, StateRecord record) {
-        Progress known = progressOf(id.origin());
+    public List<StateEvent> apply(StateRecordId id, long clock, StateRecord record) {
+        OriginProgress known = progressOf(id.origin());
         if (id.number() <= known.number()) {
             return List.of();
         }
-        Version version = new Version(record.timestamp(), id);
+        WriteVersion version = new WriteVersion(record.timestamp(), id);
         Update update = new Update();
         for (Change change : record.changes()) {
-            update.write(new Entry(
+            update.write(new KeyEntry(
                     change.key(),
                     version,
                     clock >>> Run.CLOCK_COUNTER_BITS,
@@ -123,22 +123,22 @@ public final class StateMap {
                     change.seen().with(version),
                     record.attributes().with(change.attributes())));
         }
-        advance(id.origin(), new Progress(id.number(), record.timestamp(), 0));
+        advance(id.origin(), new OriginProgress(id.number(), record.timestamp(), 0));
         return update.publish();
     }
 
     /// The records of this origin up to this number contain no changes of the map.
     public void skip(Origin origin, long upTo) {
-        advance(origin, new Progress(upTo, 0, 0));
+        advance(origin, new OriginProgress(upTo, 0, 0));
     }
 
-    private void advance(Origin origin, Progress applied) {
-        progress.merge(origin, applied, Progress::merge);
+    private void advance(Origin origin, OriginProgress applied) {
+        progress.merge(origin, applied, OriginProgress::merge);
         latestTimestamp = Math.max(latestTimestamp, applied.timestamp());
     }
 
-    private Progress progressOf(Origin origin) {
-        return progress.getOrDefault(origin, Progress.NONE);
+    private OriginProgress progressOf(Origin origin) {
+        return progress.getOrDefault(origin, OriginProgress.NONE);
     }
 
     /// The number of the last applied record of this origin, or 0.
@@ -174,16 +174,16 @@ public final class StateMap {
         private Entries changed = entries.get();
 
         /// Applies another write of this key.
-        void write(Entry written) {
+        void write(KeyEntry written) {
             latestTimestamp = Math.max(latestTimestamp, written.version().timestamp());
-            Entry known = changed.get(written.key());
+            KeyEntry known = changed.get(written.key());
             if (known == null) {
                 replace(null, written);
                 return;
             }
             boolean isWinner = written.version().compareTo(known.version()) > 0;
-            Entry winner = isWinner ? written : known;
-            Entry loser = isWinner ? known : written;
+            KeyEntry winner = isWinner ? written : known;
+            KeyEntry loser = isWinner ? known : written;
             if (winner.conflictsWith(loser)) {
                 events.add(new StateEvent.Conflict(loser, winner));
             }
@@ -191,8 +191,8 @@ public final class StateMap {
         }
 
         /// Replaces an entry, unless its lifetime has ended.
-        void replace(Entry before, Entry after) {
-            Entry valid = applyLifetime(after);
+        void replace(KeyEntry before, KeyEntry after) {
+            KeyEntry valid = applyLifetime(after);
             boolean wasVisible = before != null && before.isVisible();
             boolean isSame = wasVisible == valid.isVisible()
                     && (!wasVisible || before.version().equals(valid.version()));
@@ -203,7 +203,7 @@ public final class StateMap {
             changed = changed.with(valid);
         }
 
-        void remove(Entry entry) {
+        void remove(KeyEntry entry) {
             if (entry.isVisible()) {
                 events.add(new StateEvent.Changed(entry, entry.toTombstone()));
             }
@@ -219,7 +219,7 @@ public final class StateMap {
 
     // --- lifetimes
 
-    private Entry applyLifetime(Entry entry) {
+    private KeyEntry applyLifetime(KeyEntry entry) {
         Lifetime lifetime = entry.lifetime();
         if (lifetime.expiresMillis() <= wallMillis) {
             return entry.toTombstone();
@@ -228,7 +228,7 @@ public final class StateMap {
             return entry;
         }
         Origin writer = entry.version().id().origin();
-        return switch (presences.getOrDefault(writer, Presence.REACHABLE)) {
+        return switch (presences.getOrDefault(writer, WriterState.REACHABLE)) {
             case REACHABLE -> entry.withHidden(false);
             case UNREACHABLE -> entry.withHidden(true);
             case REMOVED, COMPLETE -> entry.toTombstone();
@@ -238,7 +238,7 @@ public final class StateMap {
     private List<StateEvent> applyLifetimes(List<String> keys) {
         Update update = new Update();
         for (String key : keys) {
-            Entry entry = update.changed.get(key);
+            KeyEntry entry = update.changed.get(key);
             update.replace(entry, entry);
         }
         return update.publish();
@@ -259,7 +259,7 @@ public final class StateMap {
 
     /// Call this for each member, including this node, and for each removed member: after the start, and when
     /// something has changed.
-    public List<StateEvent> setPresence(Origin origin, Presence presence) {
+    public List<StateEvent> setPresence(Origin origin, WriterState presence) {
         presences.put(origin, presence);
         return applyLifetimes(index.whileUp(origin));
     }
@@ -285,16 +285,16 @@ public final class StateMap {
     /// removed members, until all members have received the same records of them.
     public void removeTombstones() {
         long complete = presences.isEmpty() ? 0 : Long.MAX_VALUE;
-        for (Map.Entry<Origin, Presence> each : presences.entrySet()) {
-            if (each.getValue() != Presence.COMPLETE) {
+        for (Map.Entry<Origin, WriterState> each : presences.entrySet()) {
+            if (each.getValue() != WriterState.COMPLETE) {
                 complete = Math.min(complete, progressOf(each.getKey()).timestamp());
             }
         }
         Update update = new Update();
         for (String key : index.tombstonesBefore(complete)) {
-            Entry tombstone = update.changed.get(key);
-            RecordId id = tombstone.version().id();
-            progress.merge(id.origin(), new Progress(0, 0, id.number()), Progress::merge);
+            KeyEntry tombstone = update.changed.get(key);
+            StateRecordId id = tombstone.version().id();
+            progress.merge(id.origin(), new OriginProgress(0, 0, id.number()), OriginProgress::merge);
             removedTimestamp = Math.max(removedTimestamp, tombstone.version().timestamp());
             update.remove(tombstone);
         }
@@ -305,7 +305,7 @@ public final class StateMap {
     /// writes of all keys.
     ///
     /// @param entry the stored entry of the key, or null if the key has no entry
-    Writes received(Entry entry) {
+    Writes received(KeyEntry entry) {
         Writes removed = new Writes(removedTimestamp, List.of());
         return entry == null ? removed : entry.writes().merge(removed);
     }
@@ -322,7 +322,7 @@ public final class StateMap {
 
     /// The entries that may have changed after this version vector: those that were written later, and all with a
     /// lifetime, which can have ended. An entry that is not visible is a deleted key.
-    public List<Entry> changesSince(SortedMap<Origin, Long> vector, String prefix) {
+    public List<KeyEntry> changesSince(SortedMap<Origin, Long> vector, String prefix) {
         return entries.get().list(prefix).stream()
                 .filter(entry -> !SystemKeys.contains(entry.key()))
                 .filter(entry -> isAfter(vector, entry.version().id())
@@ -330,7 +330,7 @@ public final class StateMap {
                 .toList();
     }
 
-    private static boolean isAfter(SortedMap<Origin, Long> vector, RecordId id) {
+    private static boolean isAfter(SortedMap<Origin, Long> vector, StateRecordId id) {
         return id.number() > vector.getOrDefault(id.origin(), 0L);
     }
 
@@ -352,16 +352,16 @@ public final class StateMap {
     ///
     /// @param other what the other map had applied before it sent this range
     List<StateEvent> merge(SyncMessage.Content content, MapProgress other) {
-        TreeMap<String, Entry> theirs = new TreeMap<>();
+        TreeMap<String, KeyEntry> theirs = new TreeMap<>();
         content.entries().forEach(entry -> theirs.put(entry.key(), entry));
         Update update = new Update();
-        for (Entry own : update.changed.list(content.from(), content.to())) {
+        for (KeyEntry own : update.changed.list(content.from(), content.to())) {
             if (!theirs.containsKey(own.key()) && other.includes(own.version().id())) {
                 update.replace(own, own.toTombstone());
             }
         }
-        for (Entry entry : content.entries()) {
-            RecordId id = entry.version().id();
+        for (KeyEntry entry : content.entries()) {
+            StateRecordId id = entry.version().id();
             if (update.changed.get(entry.key()) != null
                     || id.number() > progressOf(id.origin()).number()) {
                 update.write(entry);
@@ -374,7 +374,7 @@ public final class StateMap {
     }
 
     /// Applies the entries that a [MapAgreement] has accepted.
-    List<StateEvent> write(List<Entry> accepted) {
+    List<StateEvent> write(List<KeyEntry> accepted) {
         Update update = new Update();
         accepted.forEach(update::write);
         return update.publish();
@@ -390,19 +390,19 @@ public final class StateMap {
     ///
     /// @param after number of the last record that was not moved
     public void moveRecords(Origin from, long after, Origin to) {
-        Progress moved = progressOf(from);
+        OriginProgress moved = progressOf(from);
         if (moved.number() <= after) {
             return;
         }
         Update update = new Update();
-        for (Entry entry : update.changed.list("")) {
-            Entry renamed = entry.rename(
-                    id -> id.origin().equals(from) && id.number() > after ? new RecordId(to, id.number()) : id);
+        for (KeyEntry entry : update.changed.list("")) {
+            KeyEntry renamed = entry.rename(
+                    id -> id.origin().equals(from) && id.number() > after ? new StateRecordId(to, id.number()) : id);
             index.replace(entry, renamed);
             update.changed = update.changed.with(renamed);
         }
         update.publish();
         progress.put(to, moved);
-        progress.put(from, new Progress(after, 0, Math.min(after, moved.removed())));
+        progress.put(from, new OriginProgress(after, 0, Math.min(after, moved.removed())));
     }
 }

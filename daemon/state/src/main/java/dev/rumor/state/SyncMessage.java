@@ -32,7 +32,7 @@ sealed interface SyncMessage {
     record NotReady(long number) implements SyncMessage {}
 
     /// All entries between two keys, see [KeyRange].
-    record Content(String from, String to, List<Entry> entries) {}
+    record Content(String from, String to, List<KeyEntry> entries) {}
 
     default byte[] encode() {
         boolean isTagged = this instanceof Answer answer
@@ -111,7 +111,7 @@ sealed interface SyncMessage {
 
     private static MapProgress decodeProgress(Decoder decoder) throws InvalidStateException {
         long removedTimestamp = decoder.timestamp();
-        SortedMap<Origin, Progress> origins = new TreeMap<>();
+        SortedMap<Origin, OriginProgress> origins = new TreeMap<>();
         for (long count = decoder.number(); count > 0; count--) {
             origins.put(decoder.origin(), decoder.progress());
         }
@@ -123,7 +123,7 @@ sealed interface SyncMessage {
         for (long count = decoder.number(); count > 0; count--) {
             String from = decoder.text();
             String to = decoder.text();
-            List<Entry> entries = new ArrayList<>();
+            List<KeyEntry> entries = new ArrayList<>();
             for (long entryCount = decoder.number(); entryCount > 0; entryCount--) {
                 entries.add(decoder.entry());
             }

@@ -18,7 +18,7 @@ import java.util.function.UnaryOperator;
 /// @param newest the last write of each origin, the newest first, at most [#MAX_WRITERS]. If a key has more
 ///     writers, a late write of the others can be reported as a conflict that did not happen, but no conflict is
 ///     missed
-public record Writes(long upTo, List<Version> newest) {
+public record Writes(long upTo, List<WriteVersion> newest) {
 
     public static final int MAX_WRITERS = 32;
 
@@ -30,24 +30,24 @@ public record Writes(long upTo, List<Version> newest) {
     }
 
     /// Whether the node is known to have received this write.
-    public boolean covers(Version write) {
+    public boolean covers(WriteVersion write) {
         return write.timestamp() <= upTo
                 || newest.stream()
                         .anyMatch(each -> each.id().origin().equals(write.id().origin())
                                 && each.id().number() >= write.id().number());
     }
 
-    Writes with(Version write) {
+    Writes with(WriteVersion write) {
         return merge(new Writes(0, List.of(write)));
     }
 
     /// The result does not depend on the order in which lists are merged.
     Writes merge(Writes other) {
-        List<Version> all = new ArrayList<>(newest);
+        List<WriteVersion> all = new ArrayList<>(newest);
         all.addAll(other.newest);
         all.sort(Comparator.reverseOrder());
-        List<Version> merged = new ArrayList<>();
-        for (Version each : all) {
+        List<WriteVersion> merged = new ArrayList<>();
+        for (WriteVersion each : all) {
             if (merged.size() < MAX_WRITERS && !containsOrigin(merged, each.id().origin())) {
                 merged.add(each);
             }
@@ -55,19 +55,19 @@ public record Writes(long upTo, List<Version> newest) {
         return new Writes(Math.max(upTo, other.upTo), merged);
     }
 
-    Writes rename(UnaryOperator<RecordId> ids) {
+    Writes rename(UnaryOperator<StateRecordId> ids) {
         return new Writes(upTo, newest.stream().map(each -> each.rename(ids)).toList());
     }
 
     long hash() {
         long hash = upTo;
-        for (Version each : newest) {
+        for (WriteVersion each : newest) {
             hash = Hash.combine(hash, each.id().hash());
         }
         return hash;
     }
 
-    private static boolean containsOrigin(List<Version> writes, Origin origin) {
+    private static boolean containsOrigin(List<WriteVersion> writes, Origin origin) {
         return writes.stream().anyMatch(each -> each.id().origin().equals(origin));
     }
 }

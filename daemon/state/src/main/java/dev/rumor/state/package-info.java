@@ -4,9 +4,9 @@
 /// [apply][StateMap#apply] it to their [StateMap]. Records of one origin arrive in order, records of different
 /// origins in any order. Nodes that have applied the same records have the same values.
 ///
-/// **Which write wins.** Each write has a [Version] with a timestamp that is higher than all timestamps its node
-/// had seen. The highest version wins. A node can therefore always replace a value that it has received, even if
-/// its own clock is wrong. Each write also contains the [Writes] that its node had received. If a write replaces
+/// **Which write wins.** Each write has a [WriteVersion] with a timestamp that is higher than all timestamps its
+/// node had seen. The highest version wins. A node can therefore always replace a value that it has received, even
+/// if its own clock is wrong. Each write also contains the [Writes] that its node had received. If a write replaces
 /// another one that is not among them, watchers get a [StateEvent.Conflict].
 ///
 /// **Deleted keys** leave a tombstone, because an older write can still arrive. The timestamps of an origin only

@@ -11,21 +11,21 @@ import org.junit.jupiter.api.Test;
 
 class EntriesTest {
 
-    private static Entry entry(String key, int number) {
-        Version version = new Version(number, new RecordId(new Origin("a", 1), number));
-        return new Entry(
+    private static KeyEntry entry(String key, int number) {
+        WriteVersion version = new WriteVersion(number, new StateRecordId(new Origin("a", 1), number));
+        return new KeyEntry(
                 key, version, 0, new byte[number % 10], Lifetime.PERMANENT, false, new Writes(0, List.of(version)));
     }
 
     @Test
     void it_behaves_like_a_tree_map() {
         Random random = new Random(1);
-        TreeMap<String, Entry> expected = new TreeMap<>();
+        TreeMap<String, KeyEntry> expected = new TreeMap<>();
         Entries entries = Entries.EMPTY;
         for (int k = 0; k < 20_000; k++) {
             String key = Integer.toString(random.nextInt(500), 36);
             if (random.nextInt(5) < 3) {
-                Entry entry = entry(key, k);
+                KeyEntry entry = entry(key, k);
                 entries = entries.with(entry);
                 expected.put(key, entry);
             } else {
@@ -41,7 +41,7 @@ class EntriesTest {
                 assertThat(entries.size()).isEqualTo(expected.size());
                 assertThat(entries.cost())
                         .isEqualTo(expected.values().stream()
-                                .mapToLong(Entry::cost)
+                                .mapToLong(KeyEntry::cost)
                                 .sum());
             }
         }

@@ -73,10 +73,10 @@ class LifetimeTest {
     void a_value_is_hidden_while_its_writer_is_unreachable() {
         b.receive(a.write(put("k", Lifetime.WHILE_UP)), a.put("l", "x"));
         b.takeChanges();
-        b.events.addAll(b.map.setPresence(a.origin, Presence.UNREACHABLE));
+        b.events.addAll(b.map.setPresence(a.origin, WriterState.UNREACHABLE));
         assertThat(b.values()).containsExactly("l=x");
-        b.events.addAll(b.map.setPresence(a.origin, Presence.UNREACHABLE));
-        b.events.addAll(b.map.setPresence(a.origin, Presence.REACHABLE));
+        b.events.addAll(b.map.setPresence(a.origin, WriterState.UNREACHABLE));
+        b.events.addAll(b.map.setPresence(a.origin, WriterState.REACHABLE));
         assertThat(b.values()).containsExactly("k=x", "l=x");
         assertThat(b.takeChanges()).containsExactly("k: x -> null", "k: null -> x");
     }
@@ -84,8 +84,8 @@ class LifetimeTest {
     @Test
     void a_value_is_deleted_when_its_writer_is_removed() {
         b.receive(a.write(put("k", Lifetime.WHILE_UP)));
-        Version version = b.map.find("k").version();
-        b.map.setPresence(a.origin, Presence.REMOVED);
+        WriteVersion version = b.map.find("k").version();
+        b.map.setPresence(a.origin, WriterState.REMOVED);
         assertThat(b.get("k")).isNull();
         assertThat(b.map.find("k").version()).isEqualTo(version);
         assertThat(b.map.find("k").value()).isNull();
@@ -93,7 +93,7 @@ class LifetimeTest {
 
     @Test
     void a_value_of_a_removed_writer_is_not_visible_when_it_arrives_late() {
-        b.map.setPresence(a.origin, Presence.REMOVED);
+        b.map.setPresence(a.origin, WriterState.REMOVED);
         b.receive(a.write(put("k", Lifetime.WHILE_UP)));
         assertThat(b.get("k")).isNull();
     }
@@ -102,7 +102,7 @@ class LifetimeTest {
     void another_writer_takes_over_the_key() {
         b.receive(a.write(put("k", Lifetime.WHILE_UP)));
         b.write(put("k", Lifetime.WHILE_UP));
-        b.map.setPresence(a.origin, Presence.REMOVED);
+        b.map.setPresence(a.origin, WriterState.REMOVED);
         assertThat(b.get("k")).isEqualTo("x");
     }
 
@@ -114,7 +114,7 @@ class LifetimeTest {
         a.put("permanent", "x");
         a.map.expire(5_000);
         assertThat(a.map.changesSince(a.map.versionVector(), ""))
-                .extracting(Entry::key, Entry::isVisible)
+                .extracting(KeyEntry::key, KeyEntry::isVisible)
                 .containsExactly(tuple("expired", false), tuple("valid", true));
     }
 }

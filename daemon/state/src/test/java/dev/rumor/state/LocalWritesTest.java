@@ -69,7 +69,7 @@ class LocalWritesTest {
     void a_returning_member_repeats_its_changes() {
         TestNode b = new TestNode("b");
         b.receive(a.put("newer", "0"), a.put("deleted", "0"), a.put("kept", "0"));
-        Map<RecordId, StateRecord> unsent = new TreeMap<>();
+        Map<StateRecordId, StateRecord> unsent = new TreeMap<>();
         for (String key : List.of("newer", "deleted", "kept")) {
             Logged write = a.put(key, "a");
             unsent.put(write.id(), write.record());

@@ -134,7 +134,7 @@ class MapSyncTest {
         c.receiveAll(a);
         a.removeTombstones(a, b);
         c.receiveAll(a);
-        c.map.setPresence(a.origin, Presence.REACHABLE);
+        c.map.setPresence(a.origin, WriterState.REACHABLE);
         c.map.removeTombstones();
         c.receiveAll(b);
         assertThat(c.map.versionVector()).isEqualTo(a.map.versionVector());

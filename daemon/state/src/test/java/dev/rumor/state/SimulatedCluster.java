@@ -98,7 +98,7 @@ final class SimulatedCluster {
             }
             List<Logged> log = logs.computeIfAbsent(origin, any -> new ArrayList<>());
             long number = Math.max(time, log.isEmpty() ? 0 : log.getLast().id().number() + 1);
-            RecordId id = new RecordId(origin, number);
+            StateRecordId id = new StateRecordId(origin, number);
             log.add(new Logged(id, now() << Run.CLOCK_COUNTER_BITS, record));
             known.put(id, knowledge.getOrDefault(record, new TreeMap<>()));
             receive(origin, log.size());
@@ -120,7 +120,7 @@ final class SimulatedCluster {
     private final Map<StateRecord, SortedMap<Origin, Long>> knowledge = new IdentityHashMap<>();
 
     /// What the writer of a record had received before.
-    private final Map<RecordId, SortedMap<Origin, Long>> known = new TreeMap<>();
+    private final Map<StateRecordId, SortedMap<Origin, Long>> known = new TreeMap<>();
 
     /// The reported conflicts as `key id`.
     private final Set<String> lost = new HashSet<>();
@@ -163,8 +163,8 @@ final class SimulatedCluster {
     /// Each reported conflict must be one: the winner did not know the lost write.
     private void check(List<StateEvent> events) {
         for (StateEvent event : events) {
-            if (event instanceof StateEvent.Conflict(Entry loser, Entry winner)) {
-                RecordId id = loser.version().id();
+            if (event instanceof StateEvent.Conflict(KeyEntry loser, KeyEntry winner)) {
+                StateRecordId id = loser.version().id();
                 lost.add(loser.key() + " " + id);
                 long seen = known.get(winner.version().id()).getOrDefault(id.origin(), 0L);
                 assertThat(seen).as("%s knew %s", winner, loser).isLessThan(id.number());
@@ -180,9 +180,9 @@ final class SimulatedCluster {
     }
 
     private void describeMembers(Node node) {
-        members.forEach(member -> check(node.map.setPresence(member.origin, Presence.REACHABLE)));
+        members.forEach(member -> check(node.map.setPresence(member.origin, WriterState.REACHABLE)));
         for (Origin origin : removedOrigins) {
-            check(node.map.setPresence(origin, isComplete(origin) ? Presence.COMPLETE : Presence.REMOVED));
+            check(node.map.setPresence(origin, isComplete(origin) ? WriterState.COMPLETE : WriterState.REMOVED));
         }
     }
 
@@ -214,7 +214,7 @@ final class SimulatedCluster {
     private void returnRemoved() {
         Node node = removed.remove(random.nextInt(removed.size()));
         Node source = randomMember();
-        Map<RecordId, StateRecord> unsent = new TreeMap<>();
+        Map<StateRecordId, StateRecord> unsent = new TreeMap<>();
         for (Origin log : removedOrigins) {
             for (int k = source.received(log); k < node.received(log); k++) {
                 Logged each = logs.get(log).get(k);
@@ -280,7 +280,7 @@ final class SimulatedCluster {
             case 6 -> node.restart();
             case 7, 8, 9 -> node.copyState(randomMember());
             case 10 -> check(node.map.expire(node.now()));
-            default -> check(node.map.setPresence(randomMember().origin, Presence.UNREACHABLE));
+            default -> check(node.map.setPresence(randomMember().origin, WriterState.UNREACHABLE));
         }
     }
 
@@ -333,9 +333,9 @@ final class SimulatedCluster {
     }
 
     void checkResult() {
-        TreeMap<String, Entry> expected = new TreeMap<>();
-        List<Entry> writes = availableWrites();
-        for (Entry write : writes) {
+        TreeMap<String, KeyEntry> expected = new TreeMap<>();
+        List<KeyEntry> writes = availableWrites();
+        for (KeyEntry write : writes) {
             expected.merge(write.key(), write, (a, b) -> a.version().compareTo(b.version()) > 0 ? a : b);
         }
         expected.values()
@@ -352,25 +352,25 @@ final class SimulatedCluster {
                     .isEqualTo(values);
             assertThat(node.map.entries().size()).as("no tombstones").isEqualTo(values.size());
         }
-        for (Entry write : writes) {
+        for (KeyEntry write : writes) {
             assertThat(!write.isTombstone() && write.lifetime().isPermanent() && isLostSilently(write, writes))
                     .as("%s %s was lost and not reported", write.key(), write.version())
                     .isFalse();
         }
     }
 
-    private static String describe(Entry entry) {
+    private static String describe(KeyEntry entry) {
         return entry.key() + " " + entry.version() + " " + new String(entry.value(), UTF_8);
     }
 
     /// All writes that any member has received.
-    private List<Entry> availableWrites() {
-        List<Entry> writes = new ArrayList<>();
+    private List<KeyEntry> availableWrites() {
+        List<KeyEntry> writes = new ArrayList<>();
         members.getFirst().received.forEach((log, count) -> {
             for (Logged each : count == 0 ? List.<Logged>of() : logs.get(log).subList(0, count)) {
-                Version version = new Version(each.record().timestamp(), each.id());
+                WriteVersion version = new WriteVersion(each.record().timestamp(), each.id());
                 for (Change change : each.record().changes()) {
-                    writes.add(new Entry(
+                    writes.add(new KeyEntry(
                             change.key(), version, 0, change.value(), change.lifetime(), false, change.seen()));
                 }
             }
@@ -378,12 +378,12 @@ final class SimulatedCluster {
         return writes;
     }
 
-    private boolean isLostSilently(Entry write, List<Entry> writes) {
-        List<Entry> newer = writes.stream()
+    private boolean isLostSilently(KeyEntry write, List<KeyEntry> writes) {
+        List<KeyEntry> newer = writes.stream()
                 .filter(other ->
                         other.key().equals(write.key()) && other.version().compareTo(write.version()) > 0)
                 .toList();
-        RecordId id = write.version().id();
+        StateRecordId id = write.version().id();
         return !newer.isEmpty()
                 && !lost.contains(write.key() + " " + id)
                 && newer.stream()

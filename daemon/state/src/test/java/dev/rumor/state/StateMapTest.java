@@ -81,7 +81,7 @@ class StateMapTest {
     @Test
     void a_record_changes_several_keys() {
         b.receive(a.write(Draft.put("y", new byte[1]), Draft.put("x", new byte[1])));
-        assertThat(b.map.list("")).extracting(Entry::key).containsExactly("x", "y");
+        assertThat(b.map.list("")).extracting(KeyEntry::key).containsExactly("x", "y");
         assertThat(b.takeChanges()).hasSize(2);
     }
 
@@ -90,7 +90,7 @@ class StateMapTest {
         AtomicReference<String> problem = new AtomicReference<>();
         Thread reader = new Thread(() -> {
             while (problem.get() == null) {
-                List<Entry> entries = a.map.list("");
+                List<KeyEntry> entries = a.map.list("");
                 if (entries.size() == 2
                         && !entries.getFirst()
                                 .version()
@@ -113,7 +113,7 @@ class StateMapTest {
         for (String key : new String[] {"a", "a/", "a/1", "a/2", "a0", "b"}) {
             a.put(key, key);
         }
-        assertThat(a.map.list("a/")).extracting(Entry::key).containsExactly("a/", "a/1", "a/2");
+        assertThat(a.map.list("a/")).extracting(KeyEntry::key).containsExactly("a/", "a/1", "a/2");
     }
 
     // --- conflicts
@@ -168,7 +168,7 @@ class StateMapTest {
         Logged winner = b.put("k", "2");
         a.receive(winner);
         assertThat(a.map.get("k").writes().newest())
-                .extracting(Version::id)
+                .extracting(WriteVersion::id)
                 .containsExactlyInAnyOrder(lost.id(), winner.id());
     }
 
@@ -191,10 +191,10 @@ class StateMapTest {
 
     @Test
     void the_list_of_writers_keeps_the_latest_writes_even_if_their_record_numbers_are_low() {
-        Version latest = new Version(100, new RecordId(new Origin("a", 1), 1));
+        WriteVersion latest = new WriteVersion(100, new StateRecordId(new Origin("a", 1), 1));
         Writes writes = new Writes(0, List.of(latest));
         for (int k = 1; k <= Writes.MAX_WRITERS; k++) {
-            writes = writes.with(new Version(k, new RecordId(new Origin("n" + k, 1), 1_000)));
+            writes = writes.with(new WriteVersion(k, new StateRecordId(new Origin("n" + k, 1), 1_000)));
         }
         assertThat(writes.covers(latest)).isTrue();
         assertThat(writes.newest()).hasSize(Writes.MAX_WRITERS);
@@ -280,11 +280,11 @@ class StateMapTest {
 
     @Test
     void the_records_of_a_removed_member_must_be_complete_before_tombstones_are_removed() {
-        a.map.setPresence(b.origin, Presence.REMOVED);
+        a.map.setPresence(b.origin, WriterState.REMOVED);
         a.delete("k");
         a.removeTombstones(a);
         assertThat(a.map.find("k")).isNotNull();
-        a.map.setPresence(b.origin, Presence.COMPLETE);
+        a.map.setPresence(b.origin, WriterState.COMPLETE);
         a.map.removeTombstones();
         assertThat(a.map.find("k")).isNull();
     }
@@ -307,7 +307,7 @@ class StateMapTest {
         a.delete("x/1");
         a.put("y", "");
         assertThat(a.map.canResume(vector)).isTrue();
-        assertThat(a.map.changesSince(vector, "x/")).extracting(Entry::key).containsExactly("x/1", "x/3");
+        assertThat(a.map.changesSince(vector, "x/")).extracting(KeyEntry::key).containsExactly("x/1", "x/3");
     }
 
     @Test
@@ -337,7 +337,7 @@ class StateMapTest {
         Origin target = new Origin("a", 2);
         b.map.moveRecords(a.origin, common.id().number(), target);
         b.receive(other);
-        c.receive(new Logged(new RecordId(target, moved.id().number()), moved.clock(), moved.record()));
+        c.receive(new Logged(new StateRecordId(target, moved.id().number()), moved.clock(), moved.record()));
         assertThat(b.get("k")).isEqualTo("original");
         assertThat(c.get("k")).isEqualTo("original");
         assertThat(b.map.hash()).isEqualTo(c.map.hash());

@@ -18,8 +18,8 @@ class StateRecordTest {
     private static final Writes SEEN = new Writes(
             3,
             List.of(
-                    new Version(7, new RecordId(new Origin("web-2", 300), 400)),
-                    new Version(6, new RecordId(new Origin("web-1", 1), 5))));
+                    new WriteVersion(7, new StateRecordId(new Origin("web-2", 300), 400)),
+                    new WriteVersion(6, new StateRecordId(new Origin("web-1", 1), 5))));
 
     private static final StateRecord RECORD = new StateRecord(
             1L << 40,

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class TaggedFormatTest {
 
-    private static final RecordId ID = new RecordId(new Origin("a", 1), 1);
+    private static final StateRecordId ID = new StateRecordId(new Origin("a", 1), 1);
     private static final Writes NOTHING = new Writes(0, List.of());
     private static final Attributes.Author AUTHOR = new Attributes.Author("ops", true);
     private static final Attributes OF_RECORD =
@@ -82,7 +82,7 @@ class TaggedFormatTest {
         assertThat(attributes.author()).contains(AUTHOR);
         assertThat(attributes.message()).isEqualTo("why");
         assertThat(attributes.flags()).isEqualTo(-2);
-        assertThat(map.listSystem("")).extracting(Entry::attributes).containsExactly(OF_RECORD);
+        assertThat(map.listSystem("")).extracting(KeyEntry::attributes).containsExactly(OF_RECORD);
     }
 
     @Test
@@ -97,9 +97,11 @@ class TaggedFormatTest {
     @Test
     void clients_do_not_see_system_keys() throws InvalidStateException {
         StateMap map = apply(RECORD.encode());
-        assertThat(map.list("")).extracting(Entry::key).containsExactly("k");
-        assertThat(map.stream("")).extracting(Entry::key).containsExactly("k");
-        assertThat(map.changesSince(new TreeMap<>(), "")).extracting(Entry::key).containsExactly("k");
+        assertThat(map.list("")).extracting(KeyEntry::key).containsExactly("k");
+        assertThat(map.stream("")).extracting(KeyEntry::key).containsExactly("k");
+        assertThat(map.changesSince(new TreeMap<>(), ""))
+                .extracting(KeyEntry::key)
+                .containsExactly("k");
         assertThat(map.list(SystemKeys.of(""))).isEmpty();
         assertThat(map.get(SystemKeys.of("s"))).isNull();
     }

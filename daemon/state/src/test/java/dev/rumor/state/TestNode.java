@@ -11,7 +11,7 @@ import java.util.List;
 final class TestNode {
 
     /// A record in a log.
-    record Logged(RecordId id, long clock, StateRecord record) {}
+    record Logged(StateRecordId id, long clock, StateRecord record) {}
 
     static final Limits LIMITS = new Limits(10_000, 10 << 20, 1_000);
 
@@ -47,7 +47,7 @@ final class TestNode {
     Logged append(StateRecord record) {
         // Like those of a real node, the numbers grow with time, also if a node does not write.
         long number = log.isEmpty() ? now : Math.max(now, log.getLast().id().number() + 1);
-        Logged logged = new Logged(new RecordId(origin, number), now << Run.CLOCK_COUNTER_BITS, record);
+        Logged logged = new Logged(new StateRecordId(origin, number), now << Run.CLOCK_COUNTER_BITS, record);
         log.add(logged);
         receive(logged);
         return logged;
@@ -99,7 +99,7 @@ final class TestNode {
         return text(map.get(key));
     }
 
-    static String text(Entry entry) {
+    static String text(KeyEntry entry) {
         return entry == null || !entry.isVisible() ? null : new String(entry.value(), UTF_8);
     }
 
@@ -133,7 +133,7 @@ final class TestNode {
     /// Describes the members, announces a timestamp if necessary, and removes tombstones.
     void removeTombstones(TestNode... members) {
         for (TestNode each : members) {
-            events.addAll(map.setPresence(each.origin, Presence.REACHABLE));
+            events.addAll(map.setPresence(each.origin, WriterState.REACHABLE));
         }
         writes.announce(origin, now).ifPresent(this::append);
         map.removeTombstones();

@@ -99,7 +99,7 @@ class UndecodableRecordTest {
             long number = log.size() + 1;
             Change change = new Change(key, key.getBytes(UTF_8), Lifetime.PERMANENT, new Writes(0, List.of()));
             StateRecord record = new StateRecord(number, List.of(change));
-            newerMap.apply(new RecordId(NEWER, number), number, record);
+            newerMap.apply(new StateRecordId(NEWER, number), number, record);
             log.add(new LoggedRecord(number, number, number == 2 ? inUnknownFormat(record.encode()) : record.encode()));
         }
         replica.effectPerformed(new Effect.Deliver(NEWER, 0, log.size()));
@@ -118,7 +118,7 @@ class UndecodableRecordTest {
     }
 
     private static List<String> keys(StateMap map) {
-        return map.list("").stream().map(Entry::key).toList();
+        return map.list("").stream().map(KeyEntry::key).toList();
     }
 
     @Test

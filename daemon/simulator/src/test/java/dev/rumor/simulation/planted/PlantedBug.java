@@ -68,13 +68,13 @@ record PlantedBug(String description, long seed, String file, String original, S
             new PlantedBug(
                     "half of the members count as a majority",
                     1,
-                    "protocol/Receipts.java",
+                    "protocol/ReceiptTracker.java",
                     "int majority = stored.size() / 2 + 1;",
                     "int majority = (stored.size() + 1) / 2;"),
             new PlantedBug(
                     "a member that has just become active counts as if it had stored all committed records",
                     13,
-                    "protocol/Receipts.java",
+                    "protocol/ReceiptTracker.java",
                     "<= log.committedVersion ? log.committed : 0;",
                     "<= log.committedVersion ? log.committed : log.committed;"),
             new PlantedBug(
@@ -159,7 +159,7 @@ record PlantedBug(String description, long seed, String file, String original, S
             new PlantedBug(
                     "a client gets its confirmation as soon as one member has stored the records",
                     1,
-                    "protocol/Receipts.java",
+                    "protocol/ReceiptTracker.java",
                     "stored.get(stored.size() - size)",
                     "stored.getLast()"),
             new PlantedBug(

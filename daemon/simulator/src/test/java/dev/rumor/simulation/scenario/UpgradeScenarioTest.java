@@ -9,7 +9,7 @@ import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.SimulationOptions;
 import dev.rumor.state.Attributes;
 import dev.rumor.state.Draft;
-import dev.rumor.state.Entry;
+import dev.rumor.state.KeyEntry;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,7 +60,7 @@ class UpgradeScenarioTest {
     }
 
     private static List<String> keys(SimulatedHost host) {
-        return host.replica().map().list("").stream().map(Entry::key).toList();
+        return host.replica().map().list("").stream().map(KeyEntry::key).toList();
     }
 
     private List<String> warnings() {

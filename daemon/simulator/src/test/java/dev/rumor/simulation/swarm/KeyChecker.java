@@ -11,12 +11,12 @@ import dev.rumor.simulation.invariant.Violation;
 import dev.rumor.state.Attributes;
 import dev.rumor.state.Change;
 import dev.rumor.state.Draft;
-import dev.rumor.state.Entry;
-import dev.rumor.state.RecordId;
+import dev.rumor.state.KeyEntry;
 import dev.rumor.state.Replica;
 import dev.rumor.state.StateEvent;
 import dev.rumor.state.StateRecord;
-import dev.rumor.state.Version;
+import dev.rumor.state.StateRecordId;
+import dev.rumor.state.WriteVersion;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -38,7 +38,7 @@ final class KeyChecker implements SimulationObserver {
 
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
-    private record Write(Version version, Change change) {}
+    private record Write(WriteVersion version, Change change) {}
 
     private final Simulation simulation;
     private final SplittableRandom random;
@@ -98,7 +98,8 @@ final class KeyChecker implements SimulationObserver {
                 requested.remove(reject.request());
             } else if (effect instanceof Effect.Acknowledge done && requested.containsKey(done.request())) {
                 StateRecord record = requested.remove(done.request());
-                Version version = new Version(record.timestamp(), new RecordId(done.origin(), done.first()));
+                WriteVersion version =
+                        new WriteVersion(record.timestamp(), new StateRecordId(done.origin(), done.first()));
                 for (Change change : record.changes()) {
                     acknowledged
                             .computeIfAbsent(change.key(), any -> new ArrayList<>())
@@ -111,7 +112,7 @@ final class KeyChecker implements SimulationObserver {
     @Override
     public void keysChanged(SimulatedHost host, List<StateEvent> events) {
         for (StateEvent event : events) {
-            if (event instanceof StateEvent.Conflict(Entry lost, Entry _)) {
+            if (event instanceof StateEvent.Conflict(KeyEntry lost, KeyEntry _)) {
                 reported.add(lost.key() + " " + lost.version().id());
             }
         }
@@ -159,7 +160,7 @@ final class KeyChecker implements SimulationObserver {
     }
 
     private void checkWrites(String key, List<Write> writes) {
-        Entry current = simulation.host(0).replica().map().get(key);
+        KeyEntry current = simulation.host(0).replica().map().get(key);
         Write newest = writes.getFirst();
         for (Write write : writes) {
             newest = write.version().compareTo(newest.version()) > 0 ? write : newest;

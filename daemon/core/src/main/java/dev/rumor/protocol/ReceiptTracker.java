@@ -25,7 +25,7 @@ import java.util.function.Predicate;
 ///
 /// A receipt is a statement about one member, and only the newest one counts. It remains valid if the link that
 /// has delivered it is lost, and it cannot count twice.
-final class Receipts {
+final class ReceiptTracker {
 
     /// Receipts for which a client waits are sent at once, but not more often than this.
     private static final long URGENT_NANOS = Duration.ofMillis(5).toNanos();
@@ -126,7 +126,7 @@ final class Receipts {
     private final Context context;
     private final Directory directory;
     private final Logs logs;
-    private final Routes routes;
+    private final Routing routes;
     private final Membership membership;
     private final Map<Origin, LogReceipts> receipts = new LinkedHashMap<>();
 
@@ -167,7 +167,7 @@ final class Receipts {
     private final Map<Long, Question> questions = new LinkedHashMap<>();
     private long lastQuestion;
 
-    Receipts(Context context, Directory directory, Logs logs, Routes routes, Membership membership) {
+    ReceiptTracker(Context context, Directory directory, Logs logs, Routing routes, Membership membership) {
         this.context = context;
         this.directory = directory;
         this.logs = logs;

@@ -6,7 +6,7 @@ import dev.rumor.protocol.message.Message.TreeLink;
 import java.util.List;
 
 /// Decides how records and receipts travel through the cluster. No other component knows the topology.
-interface Routes {
+interface Routing {
 
     interface Listener {
 

@@ -10,9 +10,9 @@ import java.util.function.UnaryOperator;
 /// @param isHidden whether the value is hidden because its writer is unreachable, see [Lifetime]
 /// @param writes the latest writes of this key, including those that lost a conflict. A host can find their
 ///     values in the log while they are retained
-public record Entry(
+public record KeyEntry(
         String key,
-        Version version,
+        WriteVersion version,
         long wallMillis,
         byte[] value,
         Lifetime lifetime,
@@ -23,9 +23,9 @@ public record Entry(
     /// The memory that an entry needs in addition to its key and value.
     private static final int OVERHEAD_BYTES = 400;
 
-    public Entry(
+    public KeyEntry(
             String key,
-            Version version,
+            WriteVersion version,
             long wallMillis,
             byte[] value,
             Lifetime lifetime,
@@ -53,38 +53,38 @@ public record Entry(
 
     /// Whether this write replaced `other` without knowing it. Nothing is lost if both have the same value, or
     /// if the other value had expired.
-    boolean conflictsWith(Entry other) {
+    boolean conflictsWith(KeyEntry other) {
         boolean isExpired = other.isTombstone() && !other.lifetime.isPermanent();
         return !writes.covers(other.version) && !isExpired && !Arrays.equals(value, other.value);
     }
 
     /// Returns the entry with the higher version, with the writes of both.
-    Entry merge(Entry other) {
+    KeyEntry merge(KeyEntry other) {
         int order = version.compareTo(other.version);
         boolean isWinner = order > 0 || order == 0 && isTombstone();
         return (isWinner ? this : other).with(writes.merge(other.writes));
     }
 
-    private Entry with(Writes newWrites) {
+    private KeyEntry with(Writes newWrites) {
         return newWrites.equals(writes)
                 ? this
-                : new Entry(key, version, wallMillis, value, lifetime, isHidden, newWrites, attributes);
+                : new KeyEntry(key, version, wallMillis, value, lifetime, isHidden, newWrites, attributes);
     }
 
     /// Returns this entry with other record ids.
-    Entry rename(UnaryOperator<RecordId> ids) {
-        return new Entry(
+    KeyEntry rename(UnaryOperator<StateRecordId> ids) {
+        return new KeyEntry(
                 key, version.rename(ids), wallMillis, value, lifetime, isHidden, writes.rename(ids), attributes);
     }
 
     /// The value has expired, or its writer was removed. The version remains, so an older value cannot return.
-    Entry toTombstone() {
-        return isTombstone() ? this : new Entry(key, version, wallMillis, null, lifetime, false, writes, attributes);
+    KeyEntry toTombstone() {
+        return isTombstone() ? this : new KeyEntry(key, version, wallMillis, null, lifetime, false, writes, attributes);
     }
 
-    Entry withHidden(boolean hidden) {
+    KeyEntry withHidden(boolean hidden) {
         return hidden == isHidden
                 ? this
-                : new Entry(key, version, wallMillis, value, lifetime, hidden, writes, attributes);
+                : new KeyEntry(key, version, wallMillis, value, lifetime, hidden, writes, attributes);
     }
 }

@@ -6,16 +6,16 @@ import java.util.function.UnaryOperator;
 ///
 /// @param timestamp see [StateRecord]
 /// @param id the record that contains the write
-public record Version(long timestamp, RecordId id) implements Comparable<Version> {
+public record WriteVersion(long timestamp, StateRecordId id) implements Comparable<WriteVersion> {
 
     @Override
-    public int compareTo(Version other) {
+    public int compareTo(WriteVersion other) {
         int byTime = Long.compare(timestamp, other.timestamp);
         int byOrigin = byTime != 0 ? byTime : id.origin().compareTo(other.id.origin());
         return byOrigin != 0 ? byOrigin : Long.compare(id.number(), other.id.number());
     }
 
-    Version rename(UnaryOperator<RecordId> ids) {
-        return new Version(timestamp, ids.apply(id));
+    WriteVersion rename(UnaryOperator<StateRecordId> ids) {
+        return new WriteVersion(timestamp, ids.apply(id));
     }
 }

@@ -1,7 +1,7 @@
 package dev.rumor.state;
 
 /// What a host knows about the node that writes an origin.
-public enum Presence {
+public enum WriterState {
     /// A member that some node can reach.
     REACHABLE,
     /// A member that was unreachable for some time. Its values with the lifetime [Lifetime#WHILE_UP] are hidden.

@@ -4,10 +4,10 @@ import dev.rumor.protocol.log.Hash;
 import dev.rumor.protocol.log.Origin;
 
 /// The id of a record: its origin, and its number in the log of this origin.
-public record RecordId(Origin origin, long number) implements Comparable<RecordId> {
+public record StateRecordId(Origin origin, long number) implements Comparable<StateRecordId> {
 
     @Override
-    public int compareTo(RecordId other) {
+    public int compareTo(StateRecordId other) {
         int byOrigin = origin.compareTo(other.origin);
         return byOrigin != 0 ? byOrigin : Long.compare(number, other.number);
     }
