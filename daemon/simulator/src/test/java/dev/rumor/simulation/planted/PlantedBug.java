@@ -118,8 +118,8 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "a node mistakes a second connection to a process for another process with the same name",
                     2,
                     "protocol/Links.java",
-                    "known.hello.process() != hello.process()",
-                    "known.hello.process() == hello.process()"),
+                    "known.hello.process() != link.hello.process()",
+                    "known.hello.process() == link.hello.process()"),
             new PlantedBug(
                     "a node appends an early run that it has stored in the meantime",
                     103,
