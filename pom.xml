@@ -80,7 +80,12 @@
     <test.jvm>-Xmx1g --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${test.fuzzer}</test.jvm>
     <!-- Jazzer's agent is needed only for fuzzing. The other two options prevent warnings of the JVM about it. -->
     <test.fuzzer>-Djazzer.hooks=false -XX:+EnableDynamicAgentLoading -Xshare:off</test.fuzzer>
-    <test.options/>
+    <!-- A test JVM runs for a minute or less. The optimizing compiler would use more CPU time than it saves. -->
+    <test.options>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.options>
+    <!-- The number of JVMs that run the test classes of a module. Modules whose tests mostly wait use several. -->
+    <test.forks>1</test.forks>
+    <!-- The integration tests to run. The profile `slow` selects all others. -->
+    <test.tags>!slow</test.tags>
     <!-- -DskipTests skips all tests, -DskipITs only the integration tests. Failsafe itself ignores the first option. -->
     <skipTests>false</skipTests>
     <!-- Modules that other projects do not use set this to true. They are not published to Maven Central. -->
@@ -356,7 +361,8 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>${test.jvm} ${test.options}</argLine>
+            <argLine>${test.jvm} ${test.options} -Dtest.fork=${surefire.forkNumber}</argLine>
+            <forkCount>${test.forks}</forkCount>
             <trimStackTrace>false</trimStackTrace>
             <!-- Ends a test that hangs. The configuration parameter interrupts a single method. -->
             <forkedProcessTimeoutInSeconds>1200</forkedProcessTimeoutInSeconds>
@@ -370,7 +376,9 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>${test.jvm} ${test.options}</argLine>
+            <argLine>${test.jvm} ${test.options} -Dtest.fork=${surefire.forkNumber}</argLine>
+            <forkCount>${test.forks}</forkCount>
+            <groups>${test.tags}</groups>
             <trimStackTrace>false</trimStackTrace>
             <forkedProcessTimeoutInSeconds>3600</forkedProcessTimeoutInSeconds>
             <properties>
@@ -641,6 +649,40 @@
       </build>
     </profile>
     <profile>
+      <!-- `mvn verify -Pslow` runs the tests that `mvn verify` omits, and no others. See docs/testing.md. -->
+      <id>slow</id>
+      <modules>
+        <!-- Must be the last module, because it tests the output of the others. -->
+        <module>compatibility</module>
+      </modules>
+      <properties>
+        <test.tags>slow | earlier-releases</test.tags>
+        <checkstyle.skip>true</checkstyle.skip>
+        <spotless.check.skip>true</spotless.check.skip>
+      </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-surefire-plugin</artifactId>
+              <configuration>
+                <skipTests>true</skipTests>
+              </configuration>
+            </plugin>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-failsafe-plugin</artifactId>
+              <configuration>
+                <!-- Keeps the reports of both runs apart, so that .ci/check-reports can count them. -->
+                <reportNameSuffix>slow</reportNameSuffix>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
+    <profile>
       <!-- Adds the tests that need the builds of earlier releases. See docs/testing.md. -->
       <id>compatibility</id>
       <modules>
@@ -657,6 +699,7 @@
       </activation>
       <properties>
         <test.fuzzer>-Djazzer.instrument=dev.rumor.**,com.google.protobuf.** -XX:+EnableDynamicAgentLoading -Xshare:off</test.fuzzer>
+        <test.options/>
       </properties>
     </profile>
     <profile>

@@ -15,6 +15,7 @@
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <module.name>dev.rumor.client</module.name>
+    <test.forks>2</test.forks>
   </properties>
 
   <dependencies>
@@ -49,11 +50,7 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- Unit tests here mostly wait for the network. -->
-          <forkCount>2</forkCount>
-        </configuration>
+        <artifactId>maven-failsafe-plugin</artifactId>
       </plugin>
     </plugins>
   </build>
@@ -76,6 +73,13 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <jvm>${env.JAVA17_HOME}/bin/java</jvm>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
             <configuration>
               <jvm>${env.JAVA17_HOME}/bin/java</jvm>
             </configuration>

@@ -14,6 +14,7 @@
 
   <properties>
     <module.name>dev.rumor</module.name>
+    <test.forks>4</test.forks>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
@@ -223,8 +224,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- Unit tests here mostly wait for the network. -->
-          <forkCount>2</forkCount>
           <environmentVariables>
             <!-- A test fails if its node would store data in the home directory. -->
             <XDG_STATE_HOME>/dev/null</XDG_STATE_HOME>

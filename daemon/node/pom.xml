@@ -15,6 +15,7 @@
 
   <properties>
     <module.name>dev.rumor.node</module.name>
+    <test.forks>3</test.forks>
   </properties>
 
   <!-- Individual modules of Netty, and neither a logging backend nor a command line: an application that embeds a node
@@ -133,8 +134,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- Unit tests here mostly wait for the network. -->
-          <forkCount>2</forkCount>
           <environmentVariables>
             <!-- A test fails if its node would store data in the home directory. -->
             <XDG_STATE_HOME>/dev/null</XDG_STATE_HOME>

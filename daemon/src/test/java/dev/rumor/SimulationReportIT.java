@@ -7,9 +7,11 @@ import dev.rumor.client.cli.Stdio;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class SimulationReportIT {
 
     @Test

@@ -23,6 +23,11 @@ public final class DaemonProcess implements AutoCloseable {
     /// A port remains free until its daemon has started, so another call must not return it again.
     private static final Set<Integer> RETURNED_PORTS = ConcurrentHashMap.newKeySet();
 
+    /// For the same reason, each of the test JVMs that run at the same time has its own range of ports.
+    private static final int RANGE_SIZE = 2_750;
+
+    private static final int RANGE_START = 10_000 + Integer.getInteger("test.fork", 0) % 8 * RANGE_SIZE;
+
     private final Path directory;
     private final String name;
     private final int port;
@@ -68,13 +73,18 @@ public final class DaemonProcess implements AutoCloseable {
     /// Returns different free ports. They are below the range from which systems choose ports for clients, so
     /// that no other process takes them before the daemon does.
     public static List<Integer> freePorts(int count) {
-        return ThreadLocalRandom.current()
-                .ints(10_000, 32_000)
+        // The end of the range is left for the ports that follow those of firstOfConsecutiveFreePorts.
+        List<Integer> ports = ThreadLocalRandom.current()
+                .ints(100_000, RANGE_START, RANGE_START + RANGE_SIZE - 200)
                 .filter(RETURNED_PORTS::add)
                 .filter(DaemonProcess::isFree)
                 .limit(count)
                 .boxed()
                 .toList();
+        if (ports.size() < count) {
+            throw new AssertionError("this JVM has used all of its " + RANGE_SIZE + " ports");
+        }
+        return ports;
     }
 
     /// Returns the first of `count` consecutive free ports. The ports 100 above them are also free, for HTTP.

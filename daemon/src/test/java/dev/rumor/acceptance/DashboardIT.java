@@ -21,11 +21,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests the dashboard in a browser, with five nodes of which one is absent. The screenshots are in
 /// `target/page`.
+@Tag("slow")
 class DashboardIT {
 
     private static final Path SCREENSHOTS = Checkout.ROOT.resolve("daemon/target/page");

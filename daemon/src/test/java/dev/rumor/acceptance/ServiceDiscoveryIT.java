@@ -21,10 +21,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs the example in `docs/service-discovery.md` with two daemons, a web server and nginx.
+@Tag("slow")
 class ServiceDiscoveryIT {
 
     private static final DocumentationPage PAGE = DocumentationPage.read("docs/service-discovery.md");

@@ -3,11 +3,13 @@ package dev.rumor.containers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// Adds ten daemons to a cluster while clients broadcast, and evicts one.
 @ExtendWith({Docker.class, RumorImage.Builder.class})
+@Tag("slow")
 class ClusterSizeIT {
 
     @Test

@@ -27,6 +27,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Runs all queries of the Grafana dashboards while clients broadcast and one daemon is stopped.
 @ExtendWith({Docker.class, RumorImage.Builder.class})
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class ComposeIT {
 
     private static final int DAEMONS = 5;

@@ -17,6 +17,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -27,6 +28,7 @@ import org.testcontainers.containers.Network;
 /// this takes. They share a cluster until one of them fails.
 @ExtendWith({Docker.class, RumorImage.Builder.class})
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class ContainerFailureIT {
 
     private static final Duration PARTITION = Duration.ofMinutes(1);

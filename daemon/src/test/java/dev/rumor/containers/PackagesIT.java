@@ -9,11 +9,13 @@ import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// Installs the Debian package and the archives in a minimal Debian without Java.
 @ExtendWith({Docker.class, RumorImage.Builder.class})
+@Tag("slow")
 class PackagesIT {
 
     /// Backups that `useradd` creates. They remain, because removing the package does not delete its user.

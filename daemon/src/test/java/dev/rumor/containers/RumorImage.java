@@ -1,5 +1,14 @@
 package dev.rumor.containers;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import dev.rumor.deploy.Checkout;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -7,18 +16,65 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
-/// The container image of this build. The module `deploy` builds it, together with the other packages, once for
-/// all tests. It is removed after the last test.
-record RumorImage(String name) implements AutoCloseable {
+/// The container image of this build. The module `deploy` builds it, together with the other packages.
+///
+/// Several test JVMs run at the same time and share the image: the first one builds it, and the last one removes
+/// it. They use two locks in one file, which the system also releases if a JVM is killed.
+record RumorImage(String name) {
 
     /// A minimal Debian without Java.
     static final String DEBIAN =
             Optional.ofNullable(System.getenv("DEBIAN_IMAGE")).orElse("debian:stable-slim");
 
-    private static final ExtensionContext.Namespace NAMESPACE = ExtensionContext.Namespace.create(RumorImage.class);
+    /// A JVM holds this lock while it builds or removes the image.
+    private static final long CHANGE = 0;
 
-    private static RumorImage build() {
-        RumorImage image = new RumorImage("rumor-it-" + ProcessHandle.current().pid());
+    /// Each JVM that uses the image has a share of this lock.
+    private static final long USE = 1;
+
+    private static RumorImage shared;
+
+    private static synchronized RumorImage shared() {
+        if (shared == null) {
+            RumorImage image = new RumorImage("rumor-it-" + Integer.toHexString(Checkout.ROOT.hashCode()));
+            try {
+                image.acquire(FileChannel.open(Checkout.ROOT.resolve("daemon/target/image.lock"), CREATE, READ, WRITE));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            shared = image;
+        }
+        return shared;
+    }
+
+    private void acquire(FileChannel locks) throws IOException {
+        try (var _ = locks.lock(CHANGE, 1, false)) {
+            if (isUnused(locks)) {
+                build();
+            }
+            FileLock use = locks.lock(USE, 1, true);
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> release(locks, use)));
+        }
+    }
+
+    private void release(FileChannel locks, FileLock use) {
+        try (var _ = locks.lock(CHANGE, 1, false)) {
+            use.release();
+            if (isUnused(locks)) {
+                remove();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static boolean isUnused(FileChannel locks) throws IOException {
+        try (FileLock exclusive = locks.tryLock(USE, 1, false)) {
+            return exclusive != null;
+        }
+    }
+
+    private void build() {
         long start = System.nanoTime();
         String repository = System.getProperty("localRepository", System.getProperty("user.home") + "/.m2/repository");
         Docker.execute(
@@ -26,13 +82,12 @@ record RumorImage(String name) implements AutoCloseable {
                         "mvn",
                         "-B",
                         "-Dmaven.repo.local=" + repository,
-                        "-Dimage=" + image.name,
+                        "-Dimage=" + name,
                         "-f",
                         "deploy/pom.xml",
                         "package"),
                 Map.of());
         System.out.printf("packages built in %d ms%n", (System.nanoTime() - start) / 1_000_000);
-        return image;
     }
 
     /// Returns the result of a template for `docker image inspect`.
@@ -40,8 +95,7 @@ record RumorImage(String name) implements AutoCloseable {
         return Docker.run("image", "inspect", "--format", template, name);
     }
 
-    @Override
-    public void close() {
+    private void remove() {
         Docker.execute(
                 List.of("sh", "-c", "docker rmi $(docker images --quiet --no-trunc " + name + " | uniq) --force"),
                 Map.of());
@@ -56,9 +110,7 @@ record RumorImage(String name) implements AutoCloseable {
 
         @Override
         public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
-            return context.getRoot()
-                    .getStore(NAMESPACE)
-                    .computeIfAbsent(RumorImage.class, absent -> build(), RumorImage.class);
+            return shared();
         }
     }
 }

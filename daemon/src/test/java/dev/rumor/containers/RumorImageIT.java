@@ -7,11 +7,13 @@ import static org.awaitility.Awaitility.await;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// Tests size, user, start-up and volumes of the container image.
 @ExtendWith({Docker.class, RumorImage.Builder.class})
+@Tag("slow")
 class RumorImageIT {
 
     private static final long MAX_BYTES = 150_000_000;

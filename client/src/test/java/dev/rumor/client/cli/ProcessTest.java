@@ -2,16 +2,13 @@ package dev.rumor.client.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.rumor.client.FakeDaemon;
 import dev.rumor.client.RumorClient;
 import java.io.File;
-import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.lang.ProcessBuilder.Redirect;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -22,7 +19,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.io.TempDir;
 
 /// Runs commands in a separate process, because the tests need real pipes, environment variables and locales.
 class ProcessTest {
@@ -50,30 +46,6 @@ class ProcessTest {
         }
         assertThat(new String(read.getErrorStream().readAllBytes(), UTF_8)).isEmpty();
         assertThat(read.waitFor()).isZero();
-    }
-
-    @Test
-    @EnabledOnOs(value = OS.LINUX, disabledReason = "localedef is a program of glibc")
-    void readEndsSilentlyInAFrenchLocaleWhenThePipeIsClosed(@TempDir Path locales) throws Exception {
-        assumeThat(compilesFrenchLocale(locales))
-                .as("the package `locales` is installed")
-                .isTrue();
-        ProcessBuilder rumor = rumor("read");
-        rumor.environment().putAll(Map.of("LOCPATH", locales.toString(), "LC_ALL", "fr_FR.UTF-8"));
-        Process read = rumor.start();
-        read.getInputStream().close();
-        assertThat(new String(read.getErrorStream().readAllBytes(), UTF_8)).isEmpty();
-        assertThat(read.waitFor()).isZero();
-    }
-
-    private static boolean compilesFrenchLocale(Path directory) throws Exception {
-        String locale = directory.resolve("fr_FR.UTF-8").toString();
-        return new ProcessBuilder("localedef", "-i", "fr_FR", "-f", "UTF-8", locale)
-                        .redirectErrorStream(true)
-                        .redirectOutput(Redirect.DISCARD)
-                        .start()
-                        .waitFor()
-                == 0;
     }
 
     @Test
@@ -145,13 +117,18 @@ class ProcessTest {
         assertThat(daemon.payloads().get(daemon.payloads().size() - 1)).isEqualTo("日本".getBytes(UTF_8));
     }
 
+    private ProcessBuilder rumor(String... command) {
+        return rumor(daemon, command);
+    }
+
     /// Uses the locale C, and the address of the daemon from the environment.
-    private ProcessBuilder rumor(String... command) throws IOException {
+    static ProcessBuilder rumor(FakeDaemon daemon, String... command) {
         List<String> line = new ArrayList<>(List.of(
                 System.getProperty("java.home") + "/bin/java",
                 "-cp",
                 System.getProperty("java.class.path"),
-                "-Xshare:auto"));
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC"));
         if (Runtime.version().feature() >= 24) {
             // Otherwise Java prints a warning about protobuf on standard error.
             line.add("--sun-misc-unsafe-memory-access=allow");

@@ -18,10 +18,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Reads the metrics and health checks of running nodes over HTTP.
+@Tag("slow")
 class MetricsIT {
 
     private final HttpTestClient http = new HttpTestClient();

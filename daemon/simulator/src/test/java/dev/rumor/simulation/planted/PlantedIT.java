@@ -6,11 +6,13 @@ import dev.rumor.simulation.swarm.Swarm;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// To save time, this test runs only one seed for each bug. Run `daemon/simulator/src/test/swarm --planted` to
 /// find the seeds again.
+@Tag("slow")
 class PlantedIT {
 
     private static final Path DAEMON = Path.of("..");

@@ -7,11 +7,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests `deploy/prometheus` with promtool (Debian: package prometheus).
-class PrometheusTest {
+@Tag("slow")
+class PrometheusIT {
 
     private static final String ALERTS = "deploy/prometheus/alerts.yaml";
     private static final String EXAMPLES = "deploy/prometheus/alerts_test.yaml";

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Checks the units in `deploy/systemd` with `systemd-analyze`, which does not need a running systemd.
-class SystemdTest {
+@Tag("slow")
+class SystemdIT {
 
     /// The rating of `systemd-analyze security`, from 0 (fully restricted) to 100 (no restrictions).
     private static final int MAX_EXPOSURE = 15;
