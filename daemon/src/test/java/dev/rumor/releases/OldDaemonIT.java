@@ -1,0 +1,178 @@
+package dev.rumor.releases;
+
+import static dev.rumor.releases.Release.CURRENT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.rumor.node.TestTimeout;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Daemons of 0.2 meet current daemons, before and after the cluster version has risen.
+@Tag(Release.NEEDS_EARLIER)
+class OldDaemonIT {
+
+    private static final String REFUSAL = "the cluster version is 0.3";
+
+    private final Release old = Release.of("0.2");
+    private SecuredCluster cluster;
+
+    @BeforeEach
+    void createSecret(@TempDir Path directory) throws IOException {
+        cluster = new SecuredCluster(directory, old);
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        cluster.close();
+    }
+
+    @Test
+    void afterTheRiseOldDaemonsAreRefusedAndChangeNothing() throws Exception {
+        List<Host> members = List.of(cluster.addHost("n1"), cluster.addHost("n2"));
+        Host evicted = cluster.addHost("evicted");
+        Host withKeys = cluster.addHost("with-keys").start(old);
+        Host empty = cluster.addHost("empty");
+        riseByEvicting(evicted, members);
+        cluster.use(CURRENT, members.getFirst(), client -> {
+            client.set("changed", "after the rise");
+            client.set("added", "after the rise");
+            client.delete("deleted");
+        });
+        Map<String, String> keys =
+                Map.of("kept", "before the rise", "changed", "after the rise", "added", "after the rise");
+        awaitKeys(members, keys);
+        // These writes are the newest, so they would win.
+        cluster.use(old, withKeys.awaitReady(), client -> {
+            client.set("own", "old daemon");
+            client.set("changed", "old daemon");
+            client.delete("kept");
+        });
+        withKeys.daemon().stop();
+
+        List<Host> refused = List.of(evicted, withKeys, empty);
+        refused.forEach(host -> host.start(old, "--seeds", Host.addresses(members)));
+        for (Host host : refused) {
+            members.forEach(member -> awaitLogLine(member, REFUSAL, host.name()));
+            awaitLogLine(host, REFUSAL);
+        }
+
+        // When all members have stored these records, each has also received the earlier records of the other.
+        members.forEach(
+                host -> cluster.run(old, host, "broadcast", "last", "--wait=all", "--within", TestTimeout.OPTION));
+        for (Host member : members) {
+            assertThat(cluster.query(CURRENT, member, JavaClient::keys))
+                    .as(member.name())
+                    .isEqualTo(keys);
+        }
+        cluster.awaitMembers(members);
+        cluster.awaitVersion(members, "0.3", List.of());
+        String before = "before the rise";
+        awaitKeys(List.of(evicted.awaitReady()), Map.of("kept", before, "changed", before, "deleted", before));
+        awaitKeys(List.of(withKeys.awaitReady()), Map.of("own", "old daemon", "changed", "old daemon"));
+
+        assertOldDaemonRefusesDirectoryOf(members.getLast());
+        members.getLast().start(CURRENT).awaitReady();
+        awaitKeys(members, keys);
+    }
+
+    /// The old member holds the version back, also while it is absent.
+    private void riseByEvicting(Host oldMember, List<Host> others) {
+        List<Host> all = Stream.concat(Stream.of(oldMember), others.stream()).toList();
+        oldMember.start(old).awaitReady();
+        others.forEach(host -> host.start(CURRENT, "--seeds", oldMember.address()));
+        others.forEach(Host::awaitReady);
+        cluster.awaitMembers(all);
+        String value = "before the rise";
+        Map<String, String> keys = Map.of("kept", value, "changed", value, "deleted", value);
+        cluster.use(old, oldMember, client -> keys.forEach(client::set));
+        awaitKeys(all, keys);
+
+        oldMember.daemon().stop();
+        cluster.awaitVersion(others, "0.2", List.of(oldMember));
+        cluster.run(CURRENT, others.getFirst(), "evict", oldMember.name(), "--yes");
+        cluster.awaitVersion(others, "0.3", List.of());
+    }
+
+    private void assertOldDaemonRefusesDirectoryOf(Host host) throws Exception {
+        host.daemon().stop();
+        Map<Path, String> before = checksums(cluster.dataDirectory(host));
+
+        host.start(old);
+
+        assertThat(host.daemon().exitCode()).isEqualTo(1);
+        assertThat(host.log()).anyMatch(line -> line.contains("was written by a newer version of Rumor"));
+        assertThat(checksums(cluster.dataDirectory(host))).isEqualTo(before);
+    }
+
+    /// Omits the file `lock`, into which each daemon writes its process id before it reads the directory.
+    private static Map<Path, String> checksums(Path directory) throws Exception {
+        Map<Path, String> checksums = new TreeMap<>();
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                byte[] hash = MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(file));
+                checksums.put(directory.relativize(file), HexFormat.of().formatHex(hash));
+            }
+        }
+        checksums.remove(Path.of("lock"));
+        return checksums;
+    }
+
+    @Test
+    void aLoneCurrentNodeLaterJoinsAnOldCluster() {
+        Host lone = cluster.addHost("lone").start(CURRENT);
+        Host n1 = cluster.addHost("n1").start(old);
+        Host n2 = cluster.addHost("n2").start(old, "--seeds", n1.address());
+        List<Host> all = List.of(lone.awaitReady(), n1.awaitReady(), n2.awaitReady());
+        cluster.use(CURRENT, lone, client -> {
+            client.set("lone", "1");
+            client.set("deleted", "1");
+            client.delete("deleted");
+        });
+        cluster.use(old, n1, client -> client.set("cluster", "2"));
+        List<String> records = List.of(
+                cluster.query(CURRENT, lone, client -> client.broadcast("first")) + " first",
+                cluster.query(old, n2, client -> client.broadcast("second")) + " second");
+        cluster.awaitMembers(List.of(n1, n2));
+        cluster.awaitVersion(List.of(lone), "0.2", List.of());
+        lone.daemon().stop();
+
+        lone.start(CURRENT, "--seeds", n1.address()).awaitReady();
+
+        cluster.awaitMembers(all);
+        cluster.awaitVersion(List.of(lone), "0.2", List.of(n1, n2));
+        cluster.use(CURRENT, lone, client -> client.set("joined", "3"));
+        awaitKeys(all, Map.of("lone", "1", "cluster", "2", "joined", "3"));
+        for (Host host : all) {
+            await("records at " + host)
+                    .untilAsserted(() -> assertThat(cluster.query(old, host, JavaClient::records))
+                            .containsExactlyInAnyOrderElementsOf(records));
+        }
+    }
+
+    private void awaitKeys(List<Host> hosts, Map<String, String> keys) {
+        for (Host host : hosts) {
+            await("keys at " + host)
+                    .untilAsserted(() -> assertThat(cluster.query(old, host, JavaClient::keys))
+                            .isEqualTo(keys));
+        }
+    }
+
+    private static void awaitLogLine(Host host, String... parts) {
+        await("log of " + host)
+                .untilAsserted(() ->
+                        assertThat(host.log()).anyMatch(line -> Stream.of(parts).allMatch(line::contains)));
+    }
+}

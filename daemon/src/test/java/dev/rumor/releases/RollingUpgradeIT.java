@@ -1,0 +1,216 @@
+package dev.rumor.releases;
+
+import static dev.rumor.releases.Release.CURRENT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.rumor.acceptance.Program;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Upgrades five daemons of 0.2 one at a time, while clients of 0.2 and of this version use all of them.
+@Tag(Release.NEEDS_EARLIER)
+class RollingUpgradeIT {
+
+    private static final String HOLD = "--max-cluster-version=0.2";
+
+    private final Release old = Release.of("0.2");
+    private final Map<Host, List<Writer>> writers = new HashMap<>();
+    private final List<Program> watchers = new ArrayList<>();
+    private final List<Program> tails = new ArrayList<>();
+    private SecuredCluster cluster;
+    private List<Host> hosts;
+
+    @BeforeEach
+    void startOldCluster(@TempDir Path directory) throws IOException {
+        cluster = new SecuredCluster(directory, old);
+        hosts = Stream.of("n1", "n2", "n3", "n4", "n5").map(cluster::addHost).toList();
+        hosts.forEach(host -> host.start(old, "--seeds", Host.addresses(hosts)));
+        hosts.forEach(Host::awaitReady);
+        cluster.awaitMembers(hosts);
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        cluster.close();
+        allWriters().forEach(Writer::close);
+    }
+
+    @Test
+    void anUpgradeAndADowngradeLoseNothingAndRefuseNoWrite() {
+        startClients();
+        awaitWrites(hosts);
+
+        hosts.forEach(host -> restart(host, CURRENT, HOLD));
+        cluster.awaitVersion(hosts, "0.2", hosts);
+
+        Host downgraded = hosts.get(1);
+        restart(downgraded, old);
+        for (Host host : without(downgraded)) {
+            restart(host, CURRENT);
+        }
+        cluster.awaitVersion(without(downgraded), "0.2", List.of(downgraded));
+        Set<String> recordsSoFar = acknowledgedRecords();
+        await("all records on the downgraded host")
+                .until(() ->
+                        new HashSet<>(cluster.query(old, downgraded, JavaClient::records)).containsAll(recordsSoFar));
+
+        restart(downgraded, CURRENT);
+        cluster.awaitVersion(hosts, "0.3", List.of());
+        awaitWrites(hosts);
+
+        allWriters().forEach(Writer::close);
+        allWriters().forEach(Writer::assertNoFailure);
+        assertAllHaveTheKeys();
+        assertAllHaveTheRecords();
+    }
+
+    private void startClients() {
+        // The readers of all hosts move to the next host at each restart. The others wait for their host.
+        List<Host> one = List.of(hosts.get(2));
+        watchers.add(cluster.startCommand(old, hosts, "watch", "--json"));
+        watchers.add(cluster.startCommand(old, one, "watch", "--json"));
+        watchers.add(cluster.startCommand(CURRENT, hosts, "watch", "--json"));
+        tails.add(cluster.startCommand(old, hosts, "tail", "--json", "--from=start"));
+        tails.add(cluster.startCommand(CURRENT, one, "tail", "--json", "--from=start"));
+        for (Host host : hosts) {
+            writers.put(
+                    host,
+                    Stream.of(old, CURRENT)
+                            .map(release -> new Writer(host + "/" + release, () -> cluster.connect(release, host)))
+                            .toList());
+        }
+        await("the first output of each reader")
+                .failFast(this::assertClientsWork)
+                .until(() -> readers().noneMatch(each -> each.outputLines().isEmpty()));
+    }
+
+    /// The other hosts, including the one that was restarted before, accept writes while this one is stopped.
+    private void restart(Host host, Release release, String... options) {
+        writers.get(host).forEach(Writer::daemonStops);
+        host.daemon().stop();
+        awaitWrites(without(host));
+
+        Stream<String> seeds = Stream.of("--seeds", Host.addresses(hosts));
+        host.start(release, Stream.concat(seeds, Stream.of(options)).toArray(String[]::new));
+        host.awaitReady();
+        writers.get(host).forEach(Writer::daemonIsReady);
+        cluster.awaitMembers(hosts);
+        await("readiness of " + host).until(() -> host.get("/ready").statusCode() == 200);
+    }
+
+    /// Waits until each writer of these hosts has begun and completed a round.
+    private void awaitWrites(List<Host> running) {
+        Map<Writer, Integer> goals = new HashMap<>();
+        running.forEach(host -> writers.get(host).forEach(each -> goals.put(each, each.completedRounds() + 2)));
+        await("writes on " + running)
+                .failFast(this::assertClientsWork)
+                .until(() -> goals.keySet().stream().allMatch(each -> each.completedRounds() >= goals.get(each)));
+    }
+
+    private void assertClientsWork() {
+        allWriters().forEach(Writer::assertNoFailure);
+        readers()
+                .forEach(reader -> assertThat(reader.isAlive())
+                        .withFailMessage(() -> "a reader has ended: " + reader.errorLines())
+                        .isTrue());
+    }
+
+    private void assertAllHaveTheKeys() {
+        Map<String, String> expected = new TreeMap<>();
+        Set<String> uncertain = new HashSet<>();
+        allWriters().forEach(each -> {
+            expected.putAll(each.keys());
+            uncertain.addAll(each.uncertainKeys());
+        });
+        expected.keySet().removeAll(uncertain);
+        await("the same keys everywhere").failFast(this::assertClientsWork).untilAsserted(() -> {
+            Map<String, String> keys = cluster.query(CURRENT, hosts.getFirst(), JavaClient::keys);
+            for (Host host : hosts) {
+                assertThat(cluster.query(old, host, JavaClient::keys))
+                        .as(host.name())
+                        .isEqualTo(keys);
+            }
+            watchers.forEach(watcher -> assertThat(watchedKeys(watcher)).isEqualTo(keys));
+            keys.keySet().removeAll(uncertain);
+            assertThat(keys).isEqualTo(expected);
+        });
+    }
+
+    /// Applies only the changes that the watcher has printed. A reset would hide a change that it has missed.
+    private static Map<String, String> watchedKeys(Program watcher) {
+        Map<String, String> keys = new TreeMap<>();
+        for (JsonNode event : events(watcher)) {
+            assertThat(event.has("reset") && !keys.isEmpty())
+                    .as("reset of a watcher")
+                    .isFalse();
+            if (event.has("deleted")) {
+                keys.remove(event.get("key").asString());
+            } else if (event.has("key")) {
+                keys.put(event.get("key").asString(), event.get("value").asString());
+            }
+        }
+        return keys;
+    }
+
+    private void assertAllHaveTheRecords() {
+        Set<String> acknowledged = acknowledgedRecords();
+        await("each record once everywhere").failFast(this::assertClientsWork).untilAsserted(() -> {
+            List<String> records = cluster.query(CURRENT, hosts.getFirst(), JavaClient::records);
+            assertThat(records).doesNotHaveDuplicates().containsAll(acknowledged);
+            for (Host host : hosts) {
+                assertThat(cluster.query(old, host, JavaClient::records))
+                        .as(host.name())
+                        .isEqualTo(records);
+            }
+            for (Program tail : tails) {
+                assertThat(events(tail))
+                        .map(event -> event.path("id").asString() + " "
+                                + event.path("payload").asString())
+                        .containsExactlyInAnyOrderElementsOf(records);
+            }
+        });
+    }
+
+    /// Omits a last line that the command is still writing.
+    private static List<JsonNode> events(Program command) {
+        List<String> lines = command.outputLines();
+        boolean isComplete = lines.isEmpty() || lines.getLast().endsWith("}");
+        return lines.subList(0, lines.size() - (isComplete ? 0 : 1)).stream()
+                .map(JsonMapper.shared()::readTree)
+                .toList();
+    }
+
+    private Set<String> acknowledgedRecords() {
+        Set<String> records = new HashSet<>();
+        allWriters().forEach(each -> records.addAll(each.records()));
+        return records;
+    }
+
+    private Stream<Writer> allWriters() {
+        return writers.values().stream().flatMap(List::stream);
+    }
+
+    private Stream<Program> readers() {
+        return Stream.concat(watchers.stream(), tails.stream());
+    }
+
+    private List<Host> without(Host excluded) {
+        return hosts.stream().filter(host -> host != excluded).toList();
+    }
+}

@@ -1,0 +1,137 @@
+package dev.rumor.releases;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+
+/// Sets, overwrites and deletes keys and broadcasts records on one host, several times per second. It keeps writing
+/// while the daemon stops and starts, and remembers which writes the daemon has acknowledged.
+final class Writer implements AutoCloseable {
+
+    private static final long PAUSE_MILLIS = 400;
+
+    private final String name;
+    private final Supplier<JavaClient> connect;
+    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
+    private final Map<String, String> keys = new ConcurrentHashMap<>();
+    private final Set<String> uncertainKeys = ConcurrentHashMap.newKeySet();
+    private final Set<String> records = ConcurrentHashMap.newKeySet();
+    private final List<Throwable> failures = new CopyOnWriteArrayList<>();
+    private final AtomicInteger completedRounds = new AtomicInteger();
+
+    /// Odd from before the daemon stops until its successor is ready.
+    private final AtomicInteger restarts = new AtomicInteger();
+
+    private JavaClient client;
+    private int restartsAtConnect;
+    private int round;
+
+    /// @param name the prefix of its keys and payloads
+    Writer(String name, Supplier<JavaClient> connect) {
+        this.name = name;
+        this.connect = connect;
+        thread.scheduleWithFixedDelay(this::tryRound, 0, PAUSE_MILLIS, MILLISECONDS);
+    }
+
+    /// From now on, requests may fail.
+    void daemonStops() {
+        restarts.incrementAndGet();
+    }
+
+    /// From now on, each request must succeed.
+    void daemonIsReady() {
+        restarts.incrementAndGet();
+    }
+
+    private void tryRound() {
+        int restartsBefore = restarts.get();
+        try {
+            // The old connection may belong to the daemon that has stopped.
+            if (restartsBefore != restartsAtConnect && restartsBefore % 2 == 0) {
+                disconnect();
+            }
+            if (client == null) {
+                restartsAtConnect = restartsBefore;
+                client = connect.get();
+            }
+            writeRound(round++);
+            completedRounds.incrementAndGet();
+        } catch (RuntimeException | Error e) {
+            if (restartsBefore % 2 == 0 && restartsBefore == restarts.get()) {
+                failures.add(e);
+            }
+            disconnect();
+        }
+    }
+
+    private void writeRound(int number) {
+        String payload = name + "/" + number;
+        records.add(client.broadcast(payload) + " " + payload);
+        change(payload, "value " + number);
+        change(name + "/latest", "value " + number);
+        if (number % 4 == 3) {
+            change(name + "/" + (number - 2), null);
+        }
+    }
+
+    /// @param value null to delete the key
+    private void change(String key, String value) {
+        uncertainKeys.add(key);
+        if (value == null) {
+            client.delete(key);
+            keys.remove(key);
+        } else {
+            client.set(key, value);
+            keys.put(key, value);
+        }
+        uncertainKeys.remove(key);
+    }
+
+    private void disconnect() {
+        if (client != null) {
+            client.close();
+            client = null;
+        }
+    }
+
+    int completedRounds() {
+        return completedRounds.get();
+    }
+
+    void assertNoFailure() {
+        assertThat(failures)
+                .as("errors of %s while its daemon was running", name)
+                .isEmpty();
+    }
+
+    /// The result of the acknowledged changes.
+    Map<String, String> keys() {
+        return keys;
+    }
+
+    /// The keys whose last change failed. The daemon may have stored this change.
+    Set<String> uncertainKeys() {
+        return uncertainKeys;
+    }
+
+    /// The acknowledged records, in the form of [JavaClient#records].
+    Set<String> records() {
+        return records;
+    }
+
+    /// Completes the current round.
+    @Override
+    public void close() {
+        thread.close();
+        disconnect();
+    }
+}
