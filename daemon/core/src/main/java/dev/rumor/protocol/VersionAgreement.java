@@ -49,7 +49,9 @@ final class VersionAgreement {
     /// Call this after the member list was loaded.
     void start(ClusterVersion saved) {
         current = saved;
-        knowsCluster = !settings.hasSeeds() || !membership.others().isEmpty();
+        boolean wasInOlderCluster =
+                !membership.others().isEmpty() && !membersBefore(allowed).isEmpty();
+        knowsCluster = !settings.hasSeeds() || wasInOlderCluster || ClusterVersion.V0_2.isBefore(saved);
         if (allowed.isBefore(current)) {
             context.warn("the cluster version is already " + current + " and never falls; remove"
                     + " --max-cluster-version " + allowed);
@@ -157,7 +159,7 @@ final class VersionAgreement {
     /// Notes the version of a peer. Returns why this node cannot use it too, or an empty string.
     ///
     /// The member list of this node can be outdated, so it believes its own members. A stranger must not cut the
-    /// older members off, and with security, a single member must not either.
+    /// older members off. With security, a single member must not either, unless they are absent anyway.
     String considerNewerPeer(Hello peer) {
         ClusterVersion version = peer.clusterVersion();
         if (!current.isBefore(version)) {
@@ -176,9 +178,14 @@ final class VersionAgreement {
         long witnesses = ahead.values().stream()
                 .filter(each -> membership.get(each.origin()) != null)
                 .count();
-        return older.isEmpty() || witnesses >= (context.hasSecurity() ? 2 : 1)
+        boolean needsSecond = context.hasSecurity() && !older.stream().allMatch(this::isAbsent);
+        return older.isEmpty() || witnesses >= (needsSecond ? 2 : 1)
                 ? ""
                 : "the cluster version is " + version + " on '" + name + "' and never falls, but it is " + current
                         + " on '" + settings.name() + "': " + advice(older);
+    }
+
+    private boolean isAbsent(String name) {
+        return membership.named(name).stream().allMatch(membership::isAbsent);
     }
 }

@@ -118,8 +118,8 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "a node mistakes a second connection to a process for another process with the same name",
                     2,
                     "protocol/Links.java",
-                    "known.hello.process() != hello.process()",
-                    "known.hello.process() == hello.process()"),
+                    "known.hello.process() != link.hello.process()",
+                    "known.hello.process() == link.hello.process()"),
             new PlantedBug(
                     "a node appends an early run that it has stored in the meantime",
                     103,
@@ -243,5 +243,17 @@ record PlantedBug(String description, long seed, String file, String original, S
                     16,
                     "state/MapSync.java",
                     "differing.addAll(answer.differing());",
-                    "map.advance(progress);"));
+                    "map.advance(progress);"),
+            new PlantedBug(
+                    "a node accepts peers of an older release after the cluster version has risen",
+                    147,
+                    "protocol/VersionAgreement.java",
+                    "return peer.clusterVersion().isBefore(current)",
+                    "return current.isBefore(ClusterVersion.V0_2)"),
+            new PlantedBug(
+                    "a node does not announce on its open links that the cluster version has risen",
+                    57,
+                    "protocol/Links.java",
+                    "if (!link.isHelloSent || link.statedVersion.isBefore(versions.current())) {",
+                    "if (!link.isHelloSent) {"));
 }

@@ -122,6 +122,20 @@ class UpgradeScenarioTest {
                 .allSatisfy(host -> assertThat(keys(host)).containsExactly("new", "old"));
     }
 
+    @Test
+    void aSecuredMemberThatHasMissedTheRemovalOfTheLastOldMemberReturns() {
+        start(true, NEW, NEW, OLD);
+        cluster.host(1).kill();
+        cluster.host(2).kill();
+        cluster.host(0).evict(cluster.host(2), true);
+        cluster.run(5);
+        writeWithMessage(0, "k");
+        assertThat(versions()).containsExactly("0.3", "0.2", "0.2");
+        cluster.host(1).start();
+        cluster.run(60);
+        assertThat(keys(cluster.host(1))).containsExactly("k");
+    }
+
     /// n3 is cut off while the version rises, and the old n4 joins through it.
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
@@ -151,6 +165,7 @@ class UpgradeScenarioTest {
         cluster.host(1).start();
         cluster.host(2).start();
         cluster.run(60);
+        restart(1, NEW);
         assertThat(TestCluster.members(cluster.host(1))).containsExactly("n2", "n3");
         cluster.host(0).start();
         cluster.run(30);
