@@ -191,21 +191,15 @@ public final class ProtobufMapper {
 
     /// @throws IllegalArgumentException if a value is out of range; the message is for users
     public static KeyChange fromProtobuf(dev.rumor.proto.client.v2.KeyChange change) {
-        checkTtl(Duration.ofMillis(change.getTtlMs()));
+        if (change.getTtlMs() < 0 || change.getTtlMs() > MAX_TTL.toMillis()) {
+            throw new IllegalArgumentException("the lifetime of a value must be at most " + MAX_TTL.toDays() + " days");
+        }
         return new KeyChange(
                 change.getKey(),
                 change.hasValue() ? change.getValue().toByteArray() : null,
                 Duration.ofMillis(change.getTtlMs()),
                 change.getWhileUp(),
                 change.hasExpected() ? Optional.of(change.getExpected()) : Optional.empty());
-    }
-
-    /// @throws IllegalArgumentException with a sentence for the user if no value can have this lifetime
-    public static void checkTtl(Duration ttl) {
-        if (ttl.isNegative() || ttl.compareTo(MAX_TTL) > 0) {
-            throw new IllegalArgumentException(
-                    "the lifetime of a value must be at most " + MAX_TTL.toDays() + " days, and not negative");
-        }
     }
 
     public static dev.rumor.proto.client.v2.KeyValue toProtobuf(KeyValue value) {

@@ -3,7 +3,6 @@ package dev.rumor.host;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
-import dev.rumor.client.protocol.ProtobufMapper;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.state.Change;
 import dev.rumor.state.Draft;
@@ -13,18 +12,18 @@ import dev.rumor.state.RecordId;
 import dev.rumor.state.StateEvent;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /// Converts the types of `dev.rumor.state` to the public types of `dev.rumor.client`, and back.
 public final class KeyMapper {
 
     /// @param nowMillis milliseconds since 1970
-    /// @throws IllegalArgumentException with a sentence for the user if the key or the lifetime is invalid
+    /// @throws IllegalArgumentException with a sentence for the user if the key is invalid
     static Draft draft(KeyChange change, long nowMillis) {
         checkKey(change.key());
-        ProtobufMapper.checkTtl(change.ttl());
-        long expires = change.ttl().isZero()
-                ? Lifetime.NEVER
-                : nowMillis + change.ttl().toMillis();
+        // An embedded node accepts any duration, but a record can contain only a time that is not negative.
+        long millis = Math.clamp(TimeUnit.MILLISECONDS.convert(change.ttl()), -nowMillis, Lifetime.NEVER - nowMillis);
+        long expires = change.ttl().isZero() ? Lifetime.NEVER : nowMillis + millis;
         return new Draft(
                 change.key(),
                 change.value(),

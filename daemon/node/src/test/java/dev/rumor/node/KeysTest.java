@@ -107,13 +107,12 @@ class KeysTest {
 
     @ParameterizedTest
     @ValueSource(longs = {-1, -100_000_000_000L, Long.MAX_VALUE / 1_000, Long.MAX_VALUE})
-    void aLifetimeOutOfRangeIsRefused(long seconds) throws IOException {
+    void aWriteWithAnExtremeLifetimeIsApplied(long seconds) throws IOException {
         Rumor node = nodes.start("n1");
-        KeyChange change = KeyChange.set("k", new byte[1]).ttl(Duration.ofSeconds(seconds));
-        assertThat(node.write(List.of(change), Wait.local()))
-                .failsWithin(TestTimeout.LIMIT)
-                .withThrowableThat()
-                .withMessageContaining("the lifetime of a value must be at most 36500 days, and not negative");
+        set(node, "k", "old");
+        KeyChange change = KeyChange.set("k", "new".getBytes(UTF_8)).ttl(Duration.ofSeconds(seconds));
+        assertThat(node.write(List.of(change), Wait.local())).succeedsWithin(TestTimeout.LIMIT);
+        await().until(() -> get(node, "k").equals(seconds < 0 ? "" : "new"));
     }
 
     // --- the log

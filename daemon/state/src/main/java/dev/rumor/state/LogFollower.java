@@ -11,7 +11,8 @@ import java.util.TreeSet;
 /// Applies the records of all logs to the map, in the order of each log.
 ///
 /// A record that cannot be decoded never counts as applied, and its log stops there. Otherwise, a member that can
-/// decode it would conclude from this map that its keys were deleted, see [StateMap#merge].
+/// decode it would conclude from this map that its keys were deleted, see [StateMap#merge]. Only a record that no
+/// release can decode is skipped, as release 0.2 has done.
 final class LogFollower {
 
     private static final class Log {
@@ -116,6 +117,10 @@ final class LogFollower {
             }
             return true;
         } catch (InvalidStateException e) {
+            if (logged.isInvalidInAllReleases()) {
+                host.undecodable("the record " + id + " is invalid, and no node applies it: " + e.getMessage());
+                return true;
+            }
             log.undecodable = id.number();
             log.problem = e.getMessage();
             report(id.origin(), log);

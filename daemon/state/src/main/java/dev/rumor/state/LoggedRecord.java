@@ -17,4 +17,10 @@ public record LoggedRecord(long number, long clock, byte[] content, String probl
         }
         return StateRecord.decode(content);
     }
+
+    /// Whether a failure of [#decode] means that no release can decode the record. All of them know the first
+    /// format completely.
+    boolean isInvalidInAllReleases() {
+        return content.length > 0 && content[0] == Format.POSITIONAL.number;
+    }
 }

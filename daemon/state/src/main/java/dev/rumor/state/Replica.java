@@ -285,10 +285,15 @@ public final class Replica {
     }
 
     /// Does not remove records that the map has not applied yet. The host must save the map before it removes the
-    /// others. A stopped log is an exception: it would fill the disk, and its changes can be copied from another
-    /// map.
+    /// others. The stopped log of a removed member is an exception, because it would fill the disk forever.
     public Effect.Trim limit(Effect.Trim trim) {
-        return trim.limitedTo(origin -> follower.isStopped(origin) ? Long.MAX_VALUE : map.applied(origin));
+        return trim.limitedTo(
+                origin -> follower.isStopped(origin) && !isMember(origin) ? Long.MAX_VALUE : map.applied(origin));
+    }
+
+    private boolean isMember(Origin origin) {
+        return host.status().members().stream()
+                .anyMatch(each -> each.member().origin().equals(origin));
     }
 
     private void publish(List<StateEvent> events) {

@@ -14,7 +14,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// A newer member writes a record that this node cannot decode.
@@ -30,6 +29,7 @@ class UndecodableRecordTest {
     private final List<String> reports = new ArrayList<>();
     private final ArrayDeque<byte[]> answers = new ArrayDeque<>();
     private UnaryOperator<byte[]> answerFormat = UnaryOperator.identity();
+    private List<Origin> origins = List.of(NEWER, OWN);
     private boolean isTrimmed;
     private long nanos;
 
@@ -56,7 +56,7 @@ class UndecodableRecordTest {
 
         @Override
         public Status status() {
-            List<Status.MemberStatus> members = Stream.of(NEWER, OWN)
+            List<Status.MemberStatus> members = origins.stream()
                     .map(origin -> new Member(origin, 1, true, 0, false, List.of(), "1"))
                     .map(member -> new Status.MemberStatus(member, Status.Reachability.CONNECTED))
                     .toList();
@@ -159,9 +159,20 @@ class UndecodableRecordTest {
     }
 
     @Test
-    void the_record_does_not_fill_the_log() {
+    void an_invalid_record_of_release_0_2_is_reported_and_skipped() {
+        Change overflow = new Change("k", new byte[0], Lifetime.until(-1), new Writes(0, List.of()));
+        log.add(new LoggedRecord(1, 1, new StateRecord(1, List.of(overflow)).encode()));
+        replica.effectPerformed(new Effect.Deliver(NEWER, 0, 1));
+        assertThat(replica.map().applied(NEWER)).isEqualTo(1);
+        assertThat(reports).singleElement().asString().contains("is invalid, and no node applies it");
+    }
+
+    @Test
+    void the_record_remains_in_the_log_until_its_origin_is_removed() {
         receiveRecords();
         Effect.Trim trim = new Effect.Trim(List.of(new Effect.Removable(NEWER, 3)), 0, 0);
+        assertThat(replica.limit(trim).removable()).containsExactly(new Effect.Removable(NEWER, 1));
+        origins = List.of(OWN);
         assertThat(replica.limit(trim)).isEqualTo(trim);
     }
 
