@@ -63,7 +63,11 @@ class SampleDataTest {
         List<JsonNode> expected = expected("read.jsonl");
         assertThat(expected).hasSize(300);
         for (String name : order.split(" ")) {
-            assertOldRecords(print(start(name), "read", "--json"), expected);
+            Rumor node = start(name);
+            assertOldRecords(print(node, "read", "--json"), expected);
+            assertThat(node.versions().cluster())
+                    .as("0.2 refuses migrated records")
+                    .isEqualTo("0.3");
         }
         awaitCommitted();
         for (Rumor node : nodes.all()) {

@@ -29,13 +29,16 @@ final class DirectoryFormat {
         this.disk = disk;
     }
 
-    ClusterVersion load() throws IOException {
+    /// Returns the saved version, after raising it to the one that the stored records need.
+    ClusterVersion load(ClusterVersion needed) throws IOException {
         if (hasNodeFile()) {
             try (Disk.File file = disk.open(DataDirectory.NODE_FILE)) {
                 saved = saved.max(
                         new ClusterVersion(0, Integer.parseInt(findLine(file).group(1))));
             }
         }
+        require(needed);
+        save();
         return saved;
     }
 

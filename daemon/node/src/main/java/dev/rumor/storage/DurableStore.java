@@ -140,7 +140,8 @@ public final class DurableStore implements Store {
         try {
             Format1Migration.runIfNeeded(options, Runtime.getRuntime().maxMemory());
             Recovery recovery = Recovery.run(options.disk());
-            Event.Started event = recovery.describe(wallMillis).with(format.load());
+            Event.Started found = recovery.describe(wallMillis);
+            Event.Started event = found.with(format.load(Format1Migration.clusterVersion(found.logs())));
             index = recovery.index();
             logRecovery(recovery, event);
             SegmentWriter segmentWriter = recovery.openWriter(options.saltSource());

@@ -4,6 +4,7 @@ import dev.rumor.protocol.Event;
 import dev.rumor.protocol.log.Gap;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
+import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.storage.Format1Sequences.Range;
 import dev.rumor.wire.Format1Stream;
 import java.io.IOException;
@@ -72,6 +73,15 @@ final class Format1Migration {
         if (!segments.isEmpty()) {
             migration.migrate(segments, maxHeapBytes);
         }
+    }
+
+    /// Release 0.2 refuses migrated runs from its peers, so their cluster needs a newer version. This is derived
+    /// from the logs at each start, because a crash can follow the migration at once.
+    static ClusterVersion clusterVersion(List<Event.StoredLog> logs) {
+        boolean hasMigratedRuns = logs.stream()
+                .anyMatch(log -> !log.runEnds().isEmpty()
+                        && Format1Stream.isMigrated(log.runEnds().getLast()));
+        return hasMigratedRuns ? ClusterVersion.V0_3 : ClusterVersion.V0_2;
     }
 
     private void migrate(SortedSet<Long> segments, long maxHeapBytes) throws IOException {

@@ -63,7 +63,7 @@ public record Format1Stream(String node, long epoch, int tag) {
         return run.count() == 1 && isMigrated(run.end());
     }
 
-    private static boolean isMigrated(Position position) {
+    public static boolean isMigrated(Position position) {
         return Format1Id.isMigrated(position.number()) && position.equals(position(tag(position), position.number()));
     }
 
