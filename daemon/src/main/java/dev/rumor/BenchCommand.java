@@ -7,7 +7,6 @@ import dev.rumor.bench.BenchReport;
 import dev.rumor.bench.Benchmark;
 import dev.rumor.bench.Benchmark.Round;
 import dev.rumor.bench.DeliveryException;
-import dev.rumor.bench.IdleDaemon;
 import dev.rumor.bench.LoadType;
 import dev.rumor.bench.NettyCluster;
 import dev.rumor.bench.Processes;
@@ -53,6 +52,9 @@ import picocli.CommandLine.Spec;
             "'idle' starts a daemon with the default settings. It reports the memory of the daemon, and the response "
                     + "time of commands. An empty Java program shows the share of the JVM.",
             "",
+            "'http' reads and writes keys over HTTP on one daemon of a cluster. A bare Netty server that sends the "
+                    + "same bytes shows the limit. This load is not part of 'all'.",
+            "",
             "'security' runs 'paced', 'flood' and 'catch-up' on nodes with and without a secret. "
                     + "'idle-security' does the same for 'idle'. These two are not part of 'all'.",
             "",
@@ -75,13 +77,13 @@ final class BenchCommand implements Callable<Integer> {
 
     private static final Setting<Integer> NODES = OPTIONS.add(Setting.number("nodes", 2, 64, 5, "Number of nodes."));
 
-    private static final Setting<Long> PAYLOAD =
-            OPTIONS.add(Setting.size("payload", BenchPlan.MIN_PAYLOAD + "B", "1MiB", "100B", "Size of each record."));
+    private static final Setting<Long> PAYLOAD = OPTIONS.add(
+            Setting.size("payload", BenchPlan.MIN_PAYLOAD + "B", "1MiB", "100B", "Size of each record or value."));
 
     private static final Setting<String> LOAD = OPTIONS.add(Setting.choice(
             "load",
             "LOAD",
-            List.of("paced", "quiet", "flood", "catch-up", "keys", "idle", SECURITY, IDLE_SECURITY, ALL),
+            List.of("paced", "quiet", "flood", "catch-up", "keys", "idle", "http", SECURITY, IDLE_SECURITY, ALL),
             ALL,
             "Loads to measure."));
 
@@ -170,7 +172,7 @@ final class BenchCommand implements Callable<Integer> {
             Consumer<String> progress = showsProgress ? step -> stdio.writeError(ERASE_LINE + step) : step -> {};
             BenchCluster.Starter measured = starter(plan, processes, plan.security());
             BenchCluster.Starter reference = plan.security() ? starter(plan, processes, false) : netty;
-            return new Benchmark(plan, measured, reference, new IdleDaemon(processes), progress).run();
+            return new Benchmark(plan, measured, reference, processes, progress).run();
         } finally {
             if (showsProgress) {
                 stdio.writeError(ERASE_LINE);
@@ -196,7 +198,7 @@ final class BenchCommand implements Callable<Integer> {
         boolean security = load.equals(SECURITY) || load.equals(IDLE_SECURITY);
         List<LoadType> loads = Stream.of(LoadType.values())
                 .filter(each -> switch (load) {
-                    case ALL -> true;
+                    case ALL -> each != LoadType.HTTP;
                     case SECURITY -> SECURITY_LOADS.contains(each);
                     case IDLE_SECURITY -> each == LoadType.IDLE;
                     default -> load.equals(each.option());
@@ -219,7 +221,7 @@ final class BenchCommand implements Callable<Integer> {
                 loads,
                 options.get(DISK),
                 security,
-                options.get(PROCESSES),
+                options.get(PROCESSES) || loads.contains(LoadType.HTTP),
                 (int) Math.ceilDiv(options.get(BACKLOG), options.get(PAYLOAD)));
     }
 

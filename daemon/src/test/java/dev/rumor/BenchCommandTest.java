@@ -78,7 +78,8 @@ class BenchCommandTest {
         --nodes 1     | --nodes: must be 2 to 64, not '1'
         --payload 15  | --payload: must be 16B to 1MiB, in B, KiB, MiB, GiB or TiB, not '15'
         --rate 0      | --rate: must be 1 to 100000, not '0'
-        --load x | --load: must be paced, quiet, flood, catch-up, keys, idle, security, idle-security or all, not 'x'
+        --load x | --load: must be paced, quiet, flood, catch-up, keys, idle, http, security, idle-security or all, \
+        not 'x'
         --duration 2m | --duration: must be 100ms to 1m, in ms, s, m, h or d, not '2m'
         --rounds 0    | --rounds: must be 1 to 100, not '0'
         """)
@@ -94,6 +95,7 @@ class BenchCommandTest {
         JsonNode json = new ObjectMapper().readTree(out.toByteArray());
         assertThat(json.at("/environment/cores").asInt()).isPositive();
         assertThat(json.at("/settings/nodes").asInt()).isEqualTo(2);
+        assertThat(json.has("http")).isFalse();
         for (String metric : METRICS) {
             for (String each : List.of("/rumor", "/netty", "/ratio")) {
                 assertThat(json.at(metric + each + "/rounds")).as(metric + each).hasSize(1);
@@ -119,6 +121,22 @@ class BenchCommandTest {
             assertThat(json.at(figure + "/empty_jvm/median").asDouble())
                     .as(figure)
                     .isPositive();
+        }
+    }
+
+    @Test
+    void measuresKeysOverHttpBesideBareNetty() throws IOException {
+        assertThat(run(NettyCluster::start, SMALL + " --load http --json"))
+                .as(err())
+                .isZero();
+        JsonNode json = new ObjectMapper().readTree(out.toByteArray());
+        for (String metric :
+                List.of("gets_per_second", "get_p99_ms", "puts_per_second", "puts_per_second_of_one_client")) {
+            for (String each : List.of("rumor", "netty", "ratio")) {
+                assertThat(json.at("/http/" + metric + "/" + each + "/median").asDouble())
+                        .as(metric + " " + each)
+                        .isPositive();
+            }
         }
     }
 

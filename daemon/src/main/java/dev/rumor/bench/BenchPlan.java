@@ -83,7 +83,9 @@ public record BenchPlan(
                 .multipliedBy(2L * (clusterLoads().size() + (loads.contains(LoadType.CATCH_UP) ? 1 : 0)));
         Duration keys = loads.contains(LoadType.KEYS) ? warmUp.plus(duration).multipliedBy(2) : Duration.ZERO;
         Duration idle = loads.contains(LoadType.IDLE) ? duration.multipliedBy(2) : Duration.ZERO;
-        return clusters.plus(keys).plus(idle).multipliedBy(1L + rounds);
+        Duration http =
+                warmUp.plus(duration).multipliedBy(loads.contains(LoadType.HTTP) ? HttpComparison.MEASUREMENTS : 0);
+        return clusters.plus(keys).plus(idle).plus(http).multipliedBy(1L + rounds);
     }
 
     /// The largest number of records that have been sent and have not reached every member.

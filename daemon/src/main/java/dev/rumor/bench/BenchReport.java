@@ -49,8 +49,11 @@ public final class BenchReport {
     }
 
     private String cluster() {
+        String daemons = plan.loads().contains(LoadType.HTTP)
+                ? " daemons (bare Netty: one process)"
+                : " daemons (bare Netty: nodes in this process)";
         return plan.nodes()
-                + (plan.processes() ? " daemons (bare Netty: nodes in this process)" : " nodes in this process")
+                + (plan.processes() ? daemons : " nodes in this process")
                 + ", connected over loopback; each node of Rumor stores up to "
                 + Quantity.bytes(plan.retainBytes()) + " of records "
                 + (plan.disk() ? "in " + DIRECTORY + " (" + Environment.fileSystem(DIRECTORY) + ")" : "in memory");
@@ -66,6 +69,7 @@ public final class BenchReport {
                 "a new member fetches " + Quantity.number(plan.backlog()) + " records, which all nodes keep";
             case KEYS -> Quantity.number(plan.rate()) + " changes per second, " + plan.payload() + " B each";
             case IDLE -> "a daemon with the default settings and one command at a time, in separate processes";
+            case HTTP -> "requests to one daemon, one at a time from each client, values of " + plan.payload() + " B";
         };
     }
 
@@ -100,6 +104,9 @@ public final class BenchReport {
                 + (plan.security() ? "secured divided by insecure." : "Rumor divided by the other program."));
         if (!plan.clusterLoads().isEmpty()) {
             out.println("Each record arrived exactly once at each node, in the order of its origin.");
+        }
+        if (plan.loads().contains(LoadType.HTTP)) {
+            out.println("Each GET returned the right value, and each daemon received the last PUT of each client.");
         }
     }
 

@@ -15,21 +15,24 @@ public final class Benchmark {
     private final BenchPlan plan;
     private final BenchCluster.Starter rumor;
     private final BenchCluster.Starter netty;
-    private final IdleDaemon idle;
+    private final Processes processes;
     private final Consumer<String> progress;
     private Duration remaining;
+
+    /// Null until the first round of the load `http`.
+    private HttpComparison http;
 
     /// @param progress receives a line for the user before each step
     public Benchmark(
             BenchPlan plan,
             BenchCluster.Starter rumor,
             BenchCluster.Starter netty,
-            IdleDaemon idle,
+            Processes processes,
             Consumer<String> progress) {
         this.plan = plan;
         this.rumor = rumor;
         this.netty = netty;
-        this.idle = idle;
+        this.processes = processes;
         this.progress = progress;
         this.remaining = plan.total();
     }
@@ -39,7 +42,8 @@ public final class Benchmark {
     /// @param reference the figures of the program that Rumor is compared with, see [LoadType]
     public record Round(Map<Metric, Double> rumor, Map<Metric, Double> reference) {}
 
-    /// @throws IOException with a sentence for the user if a cluster or a process cannot start
+    /// @throws IOException with a sentence for the user if a cluster or a process cannot start, or if an
+    ///     HTTP response is wrong
     /// @throws DeliveryException if a record was lost, duplicated or delivered out of order
     public List<Round> run() throws IOException, InterruptedException {
         List<Round> rounds = new ArrayList<>();
@@ -63,12 +67,26 @@ public final class Benchmark {
         }
         if (plan.loads().contains(LoadType.IDLE)) {
             progress.accept(name + ": " + LoadType.IDLE.key() + remainingTime());
-            Round measured = idle.measure(plan);
+            Round measured = new IdleDaemon(processes).measure(plan);
             round.rumor().putAll(measured.rumor());
             round.reference().putAll(measured.reference());
             remaining = remaining.minus(plan.duration().multipliedBy(2));
         }
+        if (plan.loads().contains(LoadType.HTTP)) {
+            measureHttp(round, name + ": ");
+        }
         return round;
+    }
+
+    private void measureHttp(Round round, String name) throws IOException, InterruptedException {
+        if (http == null) {
+            progress.accept(name + "start" + remainingTime());
+            http = new HttpComparison(plan, processes);
+        }
+        http.measure(round, step -> {
+            progress.accept(name + step + remainingTime());
+            remaining = remaining.minus(plan.warmUp()).minus(plan.duration());
+        });
     }
 
     private void compare(BenchPlan part, List<LoadType> loads, Round round, String name)

@@ -15,7 +15,9 @@ public enum LoadType {
     /// Changes of keys at the same fixed rate, compared with broadcasts in the same cluster.
     KEYS("broadcast", "BROADCAST"),
     /// A daemon without records, and commands of a client.
-    IDLE("empty_jvm", "EMPTY JVM");
+    IDLE("empty_jvm", "EMPTY JVM"),
+    /// `GET` and `PUT` of keys over HTTP, as fast as a daemon answers.
+    HTTP("netty", "BARE NETTY");
 
     /// The key in JSON of the program that Rumor is compared with.
     final String referenceKey;

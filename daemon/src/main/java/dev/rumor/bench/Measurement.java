@@ -46,7 +46,7 @@ public final class Measurement {
             case QUIET -> measureQuiet();
             case FLOOD -> measureFlood();
             case CATCH_UP -> measureCatchUp();
-            case KEYS, IDLE -> throw new IllegalArgumentException(load + " does not run on all clusters");
+            case KEYS, IDLE, HTTP -> throw new IllegalArgumentException(load + " does not run on all clusters");
         };
     }
 

@@ -25,7 +25,12 @@ public enum Metric {
     MEMORY(LoadType.IDLE, "resident memory, MiB", "resident_memory_bytes", 1 << 20),
     IDLE_CPU(LoadType.IDLE, "CPU, % of a core", "cpu_percent_of_core", 1),
     STATUS(LoadType.IDLE, "rumor status, ms", "status_ms", 1),
-    BROADCAST(LoadType.IDLE, "rumor broadcast, ms", "broadcast_ms", 1);
+    BROADCAST(LoadType.IDLE, "rumor broadcast, ms", "broadcast_ms", 1),
+    GETS(LoadType.HTTP, "GET/s, 32 clients", "gets_per_second", 1),
+    GET_P99(LoadType.HTTP, "GET p99, ms", "get_p99_ms", 1),
+    CPU_PER_GET(LoadType.HTTP, "CPU per GET, µs", "cpu_us_per_get", 1),
+    SINGLE_PUTS(LoadType.HTTP, "PUT/s, 1 client", "puts_per_second_of_one_client", 1),
+    PUTS(LoadType.HTTP, "PUT/s, 32 clients", "puts_per_second", 1);
 
     final LoadType load;
     public final String label;

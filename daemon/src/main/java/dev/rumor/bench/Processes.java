@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -16,9 +17,9 @@ import java.util.stream.Stream;
 
 /// Starts the processes of a benchmark, and stops them.
 public final class Processes implements AutoCloseable {
-    private static final Pattern READY = Pattern.compile("rumor \\S+ ready on (\\S+) .*");
+    private static final Pattern READY = Pattern.compile("rumor \\S+ ready on (\\S+) .*?(?:, HTTP on (\\S+)\\))?");
 
-    public record Daemon(Process process, Address address) {}
+    public record Daemon(Process process, Address address, Optional<Address> http) {}
 
     private final List<String> rumor;
     private final Path directory;
@@ -33,7 +34,7 @@ public final class Processes implements AutoCloseable {
         this.directory = directory;
     }
 
-    List<String> rumor() {
+    public List<String> rumor() {
         return rumor;
     }
 
@@ -55,7 +56,10 @@ public final class Processes implements AutoCloseable {
         if (!ready.matches()) {
             throw new IOException("the daemon did not start: " + lastError(process));
         }
-        return new Daemon(process, Address.parse(ready.group(1)));
+        return new Daemon(
+                process,
+                Address.parse(ready.group(1)),
+                Optional.ofNullable(ready.group(2)).map(Address::parse));
     }
 
     /// Runs a program until its end.
@@ -68,7 +72,7 @@ public final class Processes implements AutoCloseable {
         running.remove(process);
     }
 
-    Process start(List<String> program, Redirect output, String... arguments) throws IOException {
+    public Process start(List<String> program, Redirect output, String... arguments) throws IOException {
         Path errors = Files.createTempFile(directory, "process", ".err");
         ProcessBuilder builder = new ProcessBuilder(Stream.concat(program.stream(), Arrays.stream(arguments))
                         .toList())
@@ -81,7 +85,7 @@ public final class Processes implements AutoCloseable {
         return process;
     }
 
-    private String lastError(Process process) throws IOException {
+    public String lastError(Process process) throws IOException {
         Path errors = running.get(process);
         List<String> lines = errors == null ? List.of() : Files.readAllLines(errors);
         return lines.isEmpty() ? "no error message" : lines.getLast();

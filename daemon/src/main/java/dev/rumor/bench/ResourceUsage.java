@@ -30,6 +30,10 @@ record ResourceUsage(long nanos, long cpuNanos, long allocated, long delivered, 
     }
 
     static long cpuNanos(Process process) {
+        return cpuNanos(process.toHandle());
+    }
+
+    static long cpuNanos(ProcessHandle process) {
         return process.info().totalCpuDuration().orElse(Duration.ZERO).toNanos();
     }
 

@@ -2,6 +2,6 @@
 /// It also measures an idle daemon.
 ///
 /// [Benchmark] runs the rounds, [Measurement] puts the load on one cluster, and [DeliveryChecker] checks that
-/// each record arrives exactly once. [IdleDaemon] starts a daemon in a separate process. The command starts the
-/// nodes of the cluster, so this package does not depend on them.
+/// each record arrives exactly once. [IdleDaemon] and [HttpComparison] start daemons in separate processes. The
+/// command starts the nodes of the cluster, so this package does not depend on them.
 package dev.rumor.bench;

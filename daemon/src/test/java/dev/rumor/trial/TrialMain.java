@@ -1,6 +1,7 @@
 package dev.rumor.trial;
 
 import dev.rumor.node.TestTimeout;
+import dev.rumor.trial.consul.ConsulTrial;
 import dev.rumor.trial.micro.MicroTrial;
 import dev.rumor.trial.peers.PeersTrial;
 import picocli.CommandLine;
@@ -28,6 +29,7 @@ import picocli.CommandLine.Spec;
             CatchUpTrial.class,
             ThroughputTrial.class,
             PeersTrial.class,
+            ConsulTrial.class,
             MicroTrial.class,
             SlowMembersTrial.class,
             MemoryTrial.class,

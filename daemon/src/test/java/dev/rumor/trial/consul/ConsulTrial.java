@@ -1,0 +1,267 @@
+package dev.rumor.trial.consul;
+
+import dev.rumor.bench.HttpDaemons;
+import dev.rumor.bench.KeyServer;
+import dev.rumor.bench.Processes;
+import dev.rumor.trial.MachineDescription;
+import dev.rumor.trial.ScratchDirectory;
+import dev.rumor.trial.consul.Row.Target;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/// Prints the table of keys over HTTP for docs/performance.md.
+@Command(
+        name = "consul",
+        description = "Compare keys over HTTP with Consul and bare Netty. Fails if a target is missed.")
+public final class ConsulTrial implements Callable<Integer> {
+
+    static final int CLIENTS = 32;
+    static final int VALUE_BYTES = 100;
+
+    private static final int SERVERS = 3;
+    private static final Duration IDLE = Duration.ofSeconds(5);
+
+    /// In the order of the run. Memory comes first, because a load enlarges the heap.
+    private enum Part {
+        IDLE,
+        WATCHER_MEMORY,
+        GET,
+        PUT,
+        WATCH,
+        WATCHER_CHANGE,
+        WATCHER_WRITE,
+        LIST;
+
+        boolean needsConsul() {
+            return this == IDLE || this == GET || this == PUT || this == WATCH;
+        }
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
+
+    @Option(names = "--rows", split = ",", paramLabel = "NAME", description = "Any of ${COMPLETION-CANDIDATES} (all).")
+    private Set<Part> parts = EnumSet.allOf(Part.class);
+
+    @Option(names = "--rumor", paramLabel = "FILE", description = "The launcher of Rumor (that of this checkout).")
+    private Path launcher = Path.of("rumor");
+
+    @Option(
+            names = "--consul",
+            paramLabel = "FILE",
+            defaultValue = "${env:CONSUL}",
+            description = "The program of Consul (the variable CONSUL, or consul in the PATH).")
+    private Path consulProgram;
+
+    @Option(names = "--set", paramLabel = "NAME=VALUE", description = "One more setting for the daemons.")
+    private Map<String, String> settings = new HashMap<>();
+
+    @Option(names = "--rounds", paramLabel = "N", description = "Number of measured rounds (${DEFAULT-VALUE}).")
+    private int roundCount = 5;
+
+    @Option(
+            names = "--seconds",
+            paramLabel = "S",
+            description = "Duration of each measurement; the warm-up grows with it (${DEFAULT-VALUE}).")
+    private double seconds = 1;
+
+    @Option(names = "--watchers", paramLabel = "N", description = "Number of watchers (${DEFAULT-VALUE}).")
+    private int watchers = 10_000;
+
+    @Option(names = "--keys", paramLabel = "N", description = "Number of keys for the list (${DEFAULT-VALUE}).")
+    private int keys = 1_000_000;
+
+    @Spec
+    private CommandSpec spec;
+
+    private Processes processes;
+    private ConsulServers consulServers;
+    private List<KeyServer> rumor;
+    private List<KeyServer> consul;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        checkOptions();
+        long start = System.nanoTime();
+        ScratchDirectory scratch = ScratchDirectory.of("consul");
+        processes = new Processes(List.of(launcher.toAbsolutePath().toString()), scratch.path());
+        // The hook also runs after Ctrl-C.
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(scratch)));
+        PrintWriter out = spec.commandLine().getOut();
+        try {
+            out.println(versions() + "; " + MachineDescription.of(scratch.path()));
+        } catch (IOException failed) {
+            spec.commandLine().getErr().println("trial: " + failed.getMessage());
+            return 1;
+        }
+        out.printf(
+                "%nMedian (range) of %d rounds of %s s, or of the %d servers for memory.%n%n",
+                roundCount, seconds, SERVERS);
+        out.println(Row.HEADER);
+        List<Row> rows = new ArrayList<>();
+        for (Part part : EnumSet.copyOf(parts)) {
+            List<Row> measured = measureOrExplain(part);
+            measured.forEach(row -> out.println(row.text()));
+            rows.addAll(measured);
+        }
+        long met = rows.stream().filter(Row::isMet).count();
+        long elapsed = Duration.ofNanos(System.nanoTime() - start).toSeconds();
+        out.printf("%n%d of %d rows meet their target. The run took %d s.%n", met, rows.size(), elapsed);
+        return met == rows.size() ? 0 : 1;
+    }
+
+    private void checkOptions() {
+        if (roundCount < 1 || watchers < 1 || keys < 1 || !(seconds > 0)) {
+            throw usage("--rounds, --seconds, --watchers and --keys must be greater than 0");
+        }
+        if (!ConsulServers.isProgram(launcher)) {
+            throw usage("--rumor: " + launcher.toAbsolutePath() + " is not a program");
+        }
+        if (parts.stream().anyMatch(Part::needsConsul)) {
+            String missing = consulProgram == null ? "consul is not in the PATH" : consulProgram + " is not a program";
+            consulProgram = Optional.ofNullable(consulProgram)
+                    .or(ConsulServers::inPath)
+                    .filter(ConsulServers::isProgram)
+                    .map(Path::toAbsolutePath)
+                    .orElseThrow(() -> usage(missing + "; install Consul, for example with 'micromamba create -p DIR"
+                            + " -c conda-forge consul', and use --consul DIR/bin/consul"));
+        }
+    }
+
+    private ParameterException usage(String problem) {
+        return new ParameterException(spec.commandLine(), problem);
+    }
+
+    /// The first command also lets the launcher build the program.
+    private String versions() throws IOException {
+        Process process = processes.start(processes.rumor(), Redirect.PIPE, "--version");
+        String version =
+                process.inputReader().readAllAsString().lines().findFirst().orElse("");
+        if (version.isEmpty()) {
+            throw new IOException(launcher + " does not start: " + processes.lastError(process));
+        }
+        if (parts.stream().noneMatch(Part::needsConsul)) {
+            return version;
+        }
+        consulServers = ConsulServers.of(consulProgram, processes);
+        return version + ", Consul " + consulServers.version();
+    }
+
+    private void stop(ScratchDirectory scratch) {
+        processes.close();
+        try {
+            scratch.close();
+        } catch (IOException failed) {
+            System.err.println("trial: cannot delete " + scratch.path() + ": " + failed);
+        }
+    }
+
+    private List<Row> measureOrExplain(Part part) throws InterruptedException {
+        try {
+            return measure(part);
+        } catch (InterruptedException interrupted) {
+            throw interrupted;
+        } catch (Exception failed) {
+            Throwable cause = failed instanceof ExecutionException ? failed.getCause() : failed;
+            String reason = cause instanceof IOException ? cause.getMessage() : null;
+            if (!isRunning(rumor) || (part.needsConsul() && !isRunning(consul))) {
+                stopServers();
+            }
+            return List.of(Row.failed(part.toString(), Objects.requireNonNullElse(reason, cause.toString())));
+        }
+    }
+
+    private static boolean isRunning(List<KeyServer> servers) {
+        return servers != null
+                && servers.stream().allMatch(each -> each.process().isAlive());
+    }
+
+    /// The next measurement starts new servers.
+    private void stopServers() {
+        processes.close();
+        rumor = null;
+        consul = null;
+    }
+
+    private List<Row> measure(Part part) throws Exception {
+        Rounds rounds = new Rounds(roundCount, Duration.ofNanos((long) (seconds * 1e9)));
+        return switch (part) {
+            case IDLE -> idle();
+            case WATCHER_MEMORY -> new WatcherRows(rumor(), watchers, rounds).memory(processes);
+            case GET -> new RequestRows(rumor(), consul(), rounds).get(processes);
+            case PUT -> new RequestRows(rumor(), consul(), rounds).put();
+            case WATCH -> new RequestRows(rumor(), consul(), rounds).watch();
+            case WATCHER_CHANGE -> new WatcherRows(rumor(), watchers, rounds).change();
+            case WATCHER_WRITE -> new WatcherRows(rumor(), watchers, rounds).otherPrefixes(parts.contains(Part.PUT));
+            case LIST -> list(rounds);
+        };
+    }
+
+    private List<KeyServer> rumor() throws IOException, InterruptedException {
+        if (rumor == null) {
+            Path directory = Files.createTempDirectory(processes.directory(), "rumor");
+            rumor = HttpDaemons.start(processes, SERVERS, name -> daemonSettings(directory.resolve(name)));
+        }
+        return rumor;
+    }
+
+    private Map<String, String> daemonSettings(Path data) {
+        Map<String, String> all = new HashMap<>(settings);
+        all.putAll(Map.of("data-dir", data.toString(), "listen", "127.0.0.1:0"));
+        return all;
+    }
+
+    private List<KeyServer> consul() throws IOException, InterruptedException {
+        if (consul == null) {
+            consul = consulServers.start(processes, SERVERS);
+        }
+        return consul;
+    }
+
+    private List<Row> idle() throws IOException, InterruptedException {
+        double[] ofRumor = idleMebibytes(rumor());
+        double[] ofConsul = idleMebibytes(consul());
+        String name = "idle memory with HTTP, " + IDLE.toSeconds() + " s after the start, MiB";
+        return List.of(Row.of(name, ofRumor, "Consul", ofConsul, Target.atMost(85, "MiB")));
+    }
+
+    /// @param servers a cluster that has just become ready
+    private static double[] idleMebibytes(List<KeyServer> servers) throws IOException, InterruptedException {
+        Thread.sleep(IDLE);
+        double[] sizes = new double[servers.size()];
+        for (int k = 0; k < sizes.length; k++) {
+            sizes[k] = servers.get(k).residentBytes() / (1 << 20);
+        }
+        return sizes;
+    }
+
+    /// Uses one new daemon, because the list must contain only its own keys.
+    private List<Row> list(Rounds rounds) throws Exception {
+        stopServers();
+        Processes.Daemon daemon =
+                processes.startDaemon(daemonSettings(processes.directory().resolve("list")));
+        return new ListRows(processes, daemon.address(), keys).measure(rounds);
+    }
+}
