@@ -27,16 +27,16 @@ final class Branches {
     private final Directory directory;
     private final Logs logs;
     private final Membership membership;
-    private final ReceiptTracker receipts;
+    private final QuorumWaits waits;
     private final Map<Origin, Long> comparedAt = new LinkedHashMap<>();
     private final Set<Branch> applied = new LinkedHashSet<>();
 
-    Branches(Context context, Directory directory, Logs logs, Membership membership, ReceiptTracker receipts) {
+    Branches(Context context, Directory directory, Logs logs, Membership membership, QuorumWaits waits) {
         this.context = context;
         this.directory = directory;
         this.logs = logs;
         this.membership = membership;
-        this.receipts = receipts;
+        this.waits = waits;
     }
 
     /// The peer has other records than this node at the same position.
@@ -104,7 +104,7 @@ final class Branches {
         } else if (applied.add(branch)) {
             OriginLog moved = logs.move(branch);
             if (moved != null) {
-                receipts.moved(log, moved);
+                waits.moved(log, moved);
                 applyAgain(branch);
             }
             if (directory.isOwn(branch.origin())) {

@@ -24,6 +24,10 @@ import java.util.Set;
 /// all records that a node has of an origin, and a run that arrives too early waits in memory.
 final class Logs {
 
+    // The numbers of steps in a full log, see hasGrownOneStep.
+    private static final int SMALL_STEPS_PER_LOG = 32;
+    private static final int LARGE_STEPS_PER_LOG = 8;
+
     /// A version vector of this length fits into a frame of 9 MiB, even if all names are long.
     private static final int MAX_ORIGINS = 65_536;
 
@@ -226,9 +230,14 @@ final class Logs {
         return writtenBytes;
     }
 
-    /// Whether the logs have grown by more than `maxBytes / parts` since this value of [#writtenBytes].
-    boolean hasGrownSince(long earlierBytes, int parts) {
-        return writtenBytes - earlierBytes > settings.retention().maxBytes() / parts;
+    /// Whether the logs have grown by more than one step since this value of [#writtenBytes]. At each hop, receipts
+    /// and commits wait for one step at most. Members trim only committed records, so in a flood their logs would
+    /// be full before the usual delays end.
+    ///
+    /// @param isForwarding a tree needs small steps, because it has several hops
+    boolean hasGrownOneStep(long earlierBytes, boolean isForwarding) {
+        int steps = isForwarding || isAlmostFull() ? SMALL_STEPS_PER_LOG : LARGE_STEPS_PER_LOG;
+        return writtenBytes - earlierBytes > settings.retention().maxBytes() / steps;
     }
 
     // --- records of this node

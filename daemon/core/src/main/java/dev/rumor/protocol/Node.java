@@ -29,7 +29,11 @@ public final class Node implements Links.Listener, Routing.Listener {
     private final Presence presence;
     private final Sender sender;
     private final Fetcher fetcher;
-    private final ReceiptTracker receipts;
+    private final ReceiptSender receiptSender;
+    private final ReceiptCollector receipts;
+    private final CommitAnnouncer announcer;
+    private final QuorumWaits waits;
+    private final StatusQueries statusQueries;
     private final AntiEntropy antiEntropy;
     private final Branches branches;
     private final Publisher publisher;
@@ -60,9 +64,14 @@ public final class Node implements Links.Listener, Routing.Listener {
         this.presence = new Presence(context, settings, random, directory, routes, membership);
         this.sender = new Sender(context, directory, links, logs, routes);
         this.fetcher = new Fetcher(context, settings, random, links, logs, routes, membership);
-        this.receipts = new ReceiptTracker(context, directory, logs, routes, membership);
+        ReceiptTable table = new ReceiptTable(directory, membership);
+        this.receiptSender = new ReceiptSender(context, directory, logs, routes, membership, table);
+        this.announcer = new CommitAnnouncer(context, directory, logs, routes);
+        this.waits = new QuorumWaits(context, membership);
+        this.receipts = new ReceiptCollector(context, logs, routes, membership, table, receiptSender, announcer, waits);
+        this.statusQueries = new StatusQueries(context, logs, routes, membership, table);
         this.antiEntropy = new AntiEntropy(context, settings, random, logs, membership, fetcher, routes);
-        this.branches = new Branches(context, directory, logs, membership, receipts);
+        this.branches = new Branches(context, directory, logs, membership, waits);
         this.publisher = new Publisher(context, settings, directory, logs, receipts, links::requireVersion);
         this.retention = new Retention(context, settings, logs, membership);
         this.departures = new Departures(context, links, logs, presence, publisher, antiEntropy);
@@ -130,9 +139,9 @@ public final class Node implements Links.Listener, Routing.Listener {
             case Event.ChangesApplied applied -> directory.applied(applied);
             case Event.StoreFailed failed -> context.stop(failed.reason());
             case Event.BroadcastRequested request -> publisher.requested(request);
-            case Event.WaitCancelled cancelled -> receipts.cancel(cancelled.request());
+            case Event.WaitCancelled cancelled -> waits.cancel(cancelled.request());
             case Event.StatusRequested request ->
-                receipts.requestStatus(null, request.request(), request.origin(), request.number());
+                statusQueries.requested(null, request.request(), request.origin(), request.number());
             case Event.LeaveRequested request -> departures.requested(request);
             case Event.EvictRequested request -> presence.requested(request);
         }
@@ -219,8 +228,8 @@ public final class Node implements Links.Listener, Routing.Listener {
             case Message.Receipts message -> receipts.received(link, message.receipts());
             case Message.Commits commits -> receipts.receivedCommits(commits.commits());
             case Message.StatusQuery query ->
-                receipts.requestStatus(link, query.number(), query.origin(), query.record());
-            case Message.StatusAnswer answer -> receipts.received(answer);
+                statusQueries.requested(link, query.number(), query.origin(), query.record());
+            case Message.StatusAnswer answer -> statusQueries.received(answer);
             case Message.StateSync sync -> context.add(new Effect.ReceiveState(link.id, sync));
             case Message.DirectoryQuery _, Message.DirectoryStatus _, Message.Hello _, Message.Refusal _ -> {}
         }
@@ -287,7 +296,7 @@ public final class Node implements Links.Listener, Routing.Listener {
         }
         antiEntropy.received(link, vector);
         if (vector.isAnswerRequired() && !vector.isComplete()) {
-            receipts.queried(vector.stored());
+            receiptSender.queried(vector.stored());
         }
         Member member = membership.get(link.hello.origin());
         if (member != null) {
@@ -297,7 +306,7 @@ public final class Node implements Links.Listener, Routing.Listener {
                 .map(each ->
                         new Message.Commit(each.origin(), each.committed(), each.members(), each.activeHash(), true))
                 .toList());
-        receipts.sendCommits(link, vector.stored());
+        announcer.sendCommits(link, vector.stored());
         if (vector.isComplete() && !link.isPositionKnown) {
             sender.positionsKnown(link, vector.stored());
         }
@@ -327,7 +336,9 @@ public final class Node implements Links.Listener, Routing.Listener {
         sender.expired();
         fetcher.expired();
         antiEntropy.expired();
+        announcer.expired();
         receipts.expired();
+        statusQueries.expired();
         departures.expired();
     }
 
@@ -384,10 +395,12 @@ public final class Node implements Links.Listener, Routing.Listener {
             fetcher.damaged(log);
         }
         receipts.finish();
+        announcer.finish();
+        receiptSender.finish();
         Set<Link> receivers = sender.send();
         if (!receivers.isEmpty()) {
             antiEntropy.recordsSent(receivers);
-            receipts.recordsSent();
+            receiptSender.recordsSent();
         }
         retention.check();
     }
@@ -396,6 +409,8 @@ public final class Node implements Links.Listener, Routing.Listener {
         long next = Math.min(directory.alarm(), links.alarm());
         next = Math.min(next, Math.min(presence.alarm(), fetcher.alarm()));
         next = Math.min(next, Math.min(antiEntropy.alarm(), receipts.alarm()));
+        next = Math.min(next, Math.min(receiptSender.alarm(), announcer.alarm()));
+        next = Math.min(next, statusQueries.alarm());
         next = Math.min(next, Math.min(departures.alarm(), routes.alarm()));
         next = Math.min(next, Math.min(membership.alarm(), sender.alarm()));
         if (next != alarm && next != Context.NEVER) {
@@ -421,7 +436,7 @@ public final class Node implements Links.Listener, Routing.Listener {
         OriginLog log = logs.get(directory.origin());
         return log == null || log.committed >= log.stored().number()
                 ? List.of()
-                : receipts.status(0, log.origin, log.committed + 1).missing();
+                : statusQueries.status(0, log.origin, log.committed + 1).missing();
     }
 
     public Status status() {

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /// The log of one origin: what this node has stored of it, and what other members have stored. [Logs] adds and
-/// removes records, and [ReceiptTracker] determines which ones are committed.
+/// removes records, and [ReceiptCollector] determines which ones are committed.
 final class OriginLog {
 
     /// If there are more damaged ranges, they are merged, and the intact records between them are requested

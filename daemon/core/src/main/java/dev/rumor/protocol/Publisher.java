@@ -29,7 +29,7 @@ final class Publisher {
     private final Settings settings;
     private final Directory directory;
     private final Logs logs;
-    private final ReceiptTracker receipts;
+    private final ReceiptCollector receipts;
     private final Function<ClusterVersion, String> requireVersion;
     private final ArrayDeque<Event.BroadcastRequested> waiting = new ArrayDeque<>();
 
@@ -51,7 +51,7 @@ final class Publisher {
             Settings settings,
             Directory directory,
             Logs logs,
-            ReceiptTracker receipts,
+            ReceiptCollector receipts,
             Function<ClusterVersion, String> requireVersion) {
         this.requireVersion = requireVersion;
         this.context = context;

@@ -13,9 +13,9 @@
 /// that collects them (`Hub`), and in a large cluster the neighbours in a tree (`Tree`). Whatever is lost on the
 /// way, `AntiEntropy` finds by comparing the records with random members, and `Fetcher` requests it.
 ///
-/// **Receipts.** Each member reports how far it has stored each log. One member, the collector, counts these
-/// reports and announces which records all members, or a majority, have stored. `ReceiptTracker` confirms the
-/// requests of clients, and `Retention` removes old records.
+/// **Receipts.** Each member reports how far it has stored each log (`ReceiptSender`). One member counts these
+/// reports (`ReceiptCollector`), and announces which records all members, or a majority, have stored
+/// (`CommitAnnouncer`). `QuorumWaits` and `StatusQueries` answer the clients, and `Retention` removes old records.
 ///
 /// **Members.** All nodes merge the same entries about members into one list, `Membership`. `Presence` publishes
 /// the entry of this node, and announces and removes members that are unreachable. `Directory` gives a data

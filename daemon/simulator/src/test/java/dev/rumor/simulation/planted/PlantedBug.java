@@ -68,13 +68,13 @@ record PlantedBug(String description, long seed, String file, String original, S
             new PlantedBug(
                     "half of the members count as a majority",
                     1,
-                    "protocol/ReceiptTracker.java",
+                    "protocol/ReceiptCollector.java",
                     "int majority = stored.size() / 2 + 1;",
                     "int majority = (stored.size() + 1) / 2;"),
             new PlantedBug(
                     "a member that has just become active counts as if it had stored all committed records",
                     13,
-                    "protocol/ReceiptTracker.java",
+                    "protocol/ReceiptTable.java",
                     "<= log.committedVersion ? log.committed : 0;",
                     "<= log.committedVersion ? log.committed : log.committed;"),
             new PlantedBug(
@@ -159,7 +159,7 @@ record PlantedBug(String description, long seed, String file, String original, S
             new PlantedBug(
                     "a client gets its confirmation as soon as one member has stored the records",
                     1,
-                    "protocol/ReceiptTracker.java",
+                    "protocol/QuorumWaits.java",
                     "stored.get(stored.size() - size)",
                     "stored.getLast()"),
             new PlantedBug(
@@ -227,14 +227,14 @@ record PlantedBug(String description, long seed, String file, String original, S
             new PlantedBug(
                     "a lost update is not reported",
                     8,
-                    "state/Entry.java",
+                    "state/KeyEntry.java",
                     "return !writes.covers(other.version) && !isExpired",
                     "return writes.covers(other.version) && !isExpired"),
             new PlantedBug(
                     "a write names only the write that it replaces, and a conflict is reported only if two"
                             + " writes name the same one",
                     8,
-                    "state/Entry.java",
+                    "state/KeyEntry.java",
                     "return !writes.covers(other.version) && !isExpired",
                     "return writes.newest().stream().skip(1).findFirst()"
                             + ".equals(other.writes.newest().stream().skip(1).findFirst()) && !isExpired"),

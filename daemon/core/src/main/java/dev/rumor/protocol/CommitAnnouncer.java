@@ -1,0 +1,134 @@
+package dev.rumor.protocol;
+
+import dev.rumor.protocol.message.Message;
+import dev.rumor.protocol.message.Message.Commit;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+
+/// Announces which records all members have stored, and which a majority has stored.
+@NullMarked
+final class CommitAnnouncer {
+
+    private static final long COMMIT_NANOS = Duration.ofSeconds(5).toNanos();
+
+    private final Context context;
+    private final Directory directory;
+    private final Logs logs;
+    private final Routing routes;
+
+    /// The logs whose commits were not announced yet.
+    private final Set<OriginLog> unannounced = new LinkedHashSet<>();
+
+    private long announceAt = Context.NEVER;
+
+    /// The value of [Logs#writtenBytes] when this node last announced commits.
+    private long bytesAtAnnouncement;
+
+    /// The value of [Logs#writtenBytes] at the oldest commit that was not announced yet.
+    private long bytesAtCommit;
+
+    /// Whether the next announcement contains records that all members have stored. A majority is announced early
+    /// only if an almost full log keeps growing, because members trim such records while a slower member still
+    /// fetches them.
+    private boolean hasCompleteCommit;
+
+    /// The logs whose commits the origin has to know immediately, because its clients wait for them.
+    private final Set<OriginLog> awaited = new LinkedHashSet<>();
+
+    CommitAnnouncer(Context context, Directory directory, Logs logs, Routing routes) {
+        this.context = context;
+        this.directory = directory;
+        this.logs = logs;
+        this.routes = routes;
+    }
+
+    /// All active members have stored more records of this log.
+    void scheduleComplete(OriginLog log) {
+        schedule(log);
+        hasCompleteCommit |= unannounced.contains(log);
+    }
+
+    /// A majority has stored more records of this log.
+    void schedule(OriginLog log) {
+        boolean isForwarding = routes.isForwarding();
+        List<Link> receivers = isForwarding ? routes.commitLinks() : List.of();
+        if (isForwarding && receivers.isEmpty()) {
+            return; // if this member of a tree gets a child, it sends the commits with its version vector
+        }
+        bytesAtCommit = unannounced.isEmpty() ? logs.writtenBytes() : bytesAtCommit;
+        unannounced.add(log);
+        announceAt = Math.min(announceAt, context.now() + COMMIT_NANOS);
+        if (log.isReceiptUrgent() && log.linkToOrigin != null && receivers.contains(log.linkToOrigin)) {
+            awaited.add(log);
+        }
+    }
+
+    /// Sends the commits that clients wait for, and shortens the delay of the others in a flood. Called after each
+    /// event.
+    void finish() {
+        awaited.forEach(log -> context.send(log.linkToOrigin, new Message.Commits(commits(log))));
+        awaited.clear();
+        boolean isForwarding = routes.isForwarding();
+        boolean isFilling =
+                !unannounced.isEmpty() && logs.isAlmostFull() && logs.hasGrownOneStep(bytesAtCommit, isForwarding);
+        if (isFilling || hasCompleteCommit && logs.hasGrownOneStep(bytesAtAnnouncement, isForwarding)) {
+            announceAt = Math.min(announceAt, context.now() + ReceiptSender.URGENT_NANOS);
+        }
+    }
+
+    private void announce() {
+        announceAt = Context.NEVER;
+        hasCompleteCommit = false;
+        bytesAtAnnouncement = logs.writtenBytes();
+        List<Commit> commits = new ArrayList<>();
+        unannounced.stream().filter(this::canAnnounce).forEach(log -> commits.addAll(commits(log)));
+        unannounced.clear();
+        if (!commits.isEmpty()) {
+            context.send(routes.commitLinks(), new Message.Commits(commits));
+        }
+    }
+
+    /// The peer can lack committed records if its disk was restored from a backup. It does not know yet that the
+    /// records before them are committed too, and could not trim them to make room for the others.
+    void sendCommits(Link link, List<Message.Stored> vector) {
+        List<Commit> commits = new ArrayList<>();
+        for (Message.Stored each : vector) {
+            OriginLog log = logs.get(each.origin());
+            if (log != null
+                    && canAnnounce(log)
+                    && each.committed().number() < each.upTo().number()
+                    && each.upTo().number() < log.committed
+                    && log.positions.contains(each.upTo())) {
+                commits.add(new Commit(log.origin, each.upTo(), log.committedMembers, log.committedHash, true));
+            }
+        }
+        if (!commits.isEmpty()) {
+            context.send(link, new Message.Commits(commits));
+        }
+    }
+
+    private boolean canAnnounce(OriginLog log) {
+        return routes.trustsForwardedReceipts() || directory.isOwn(log.origin);
+    }
+
+    private static List<Commit> commits(OriginLog log) {
+        Commit all = new Commit(log.origin, log.committedPosition(), log.committedMembers, log.committedHash, true);
+        return log.majority > log.committed
+                ? List.of(all, new Commit(log.origin, log.positionAt(log.majority), log.majorityMembers, 0, false))
+                : List.of(all);
+    }
+
+    void expired() {
+        if (context.now() >= announceAt) {
+            announce();
+        }
+    }
+
+    long alarm() {
+        return announceAt;
+    }
+}

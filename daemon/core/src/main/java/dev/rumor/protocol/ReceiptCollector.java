@@ -1,0 +1,329 @@
+package dev.rumor.protocol;
+
+import dev.rumor.protocol.cluster.Entry;
+import dev.rumor.protocol.cluster.Member;
+import dev.rumor.protocol.cluster.Removal;
+import dev.rumor.protocol.log.Position;
+import dev.rumor.protocol.message.Message;
+import dev.rumor.protocol.message.Message.Commit;
+import dev.rumor.protocol.message.Message.Receipt;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// Receives receipts and commits, and determines which records are committed.
+///
+/// Each log has one collector: the origin, or the root of the tree. The collector counts the receipts. The other
+/// members pass them on, and take over the commits of the collector.
+@NullMarked
+final class ReceiptCollector {
+
+    /// If a record is not committed after this time, the collector asks the members. Their receipts can be lost.
+    private static final long QUERY_NANOS = Duration.ofSeconds(10).toNanos();
+
+    private final Context context;
+    private final Logs logs;
+    private final Routing routes;
+    private final Membership membership;
+    private final ReceiptTable table;
+    private final ReceiptSender sender;
+    private final CommitAnnouncer announcer;
+    private final QuorumWaits waits;
+
+    /// The collected logs that have new receipts.
+    private final Set<OriginLog> changed = new LinkedHashSet<>();
+
+    private long queryAt = Context.NEVER;
+    private int activeVersion;
+
+    ReceiptCollector(
+            Context context,
+            Logs logs,
+            Routing routes,
+            Membership membership,
+            ReceiptTable table,
+            ReceiptSender sender,
+            CommitAnnouncer announcer,
+            QuorumWaits waits) {
+        this.context = context;
+        this.logs = logs;
+        this.routes = routes;
+        this.membership = membership;
+        this.table = table;
+        this.sender = sender;
+        this.announcer = announcer;
+        this.waits = waits;
+    }
+
+    // --- changes of this node
+
+    /// This node has stored more records of this log, or has lost some.
+    void stored(OriginLog log) {
+        if (!log.announcements.isEmpty()) {
+            List<Commit> announcements = log.announcements;
+            log.announcements = List.of();
+            receivedCommits(announcements);
+        }
+        if (routes.collects(log.origin)) {
+            changed.add(log);
+        }
+        sender.stored(log);
+    }
+
+    /// Receipts take another way now. Those for records that are not committed are sent again.
+    void rerouted() {
+        for (OriginLog log : logs.all()) {
+            if (log.stored().number() > log.committed) {
+                stored(log);
+            }
+            sender.forwardAgain(log);
+        }
+        sender.sendSoon();
+    }
+
+    /// The entry of this node in the member list has another version. Its receipts contain the version, but those of
+    /// other members do not.
+    void republished() {
+        logs.all().stream().filter(this::needsReceipts).forEach(this::stored);
+        sender.sendSoon();
+    }
+
+    /// Records that were committed with other active members cannot be trimmed until they are committed again.
+    private boolean needsReceipts(OriginLog log) {
+        return log.stored().number() > log.committed
+                || log.isInVector() && log.committedHash != membership.activeHash();
+    }
+
+    /// Confirms the request when the quorum has stored the records up to this number.
+    void await(long request, OriginLog log, long number, Quorum quorum) {
+        if (waits.add(request, log, number, quorum)) {
+            changed.add(log);
+        }
+    }
+
+    /// The number of requests that wait for their confirmation.
+    int waits() {
+        return waits.size();
+    }
+
+    // --- receipts of other members
+
+    /// @param child the connection to the child that has sent them; null if they are part of a comparison
+    void received(@Nullable Link child, List<Receipt> message) {
+        for (Receipt receipt : message) {
+            OriginLog log = logs.getOrCreate(receipt.origin());
+            if (child != null && log != null && receipt.member().equals(receipt.origin())) {
+                log.linkToOrigin = child;
+            }
+            if (log == null || !table.add(log, receipt, child)) {
+                continue;
+            }
+            if (routes.collects(receipt.origin())) {
+                log.newestReceipt = Math.max(log.newestReceipt, receipt.upTo().number());
+                changed.add(log);
+            }
+            sender.forward(log, receipt);
+        }
+    }
+
+    /// A peer has sent its version vector. This replaces receipts that were lost.
+    void received(Member member, List<Message.Stored> vector) {
+        List<Receipt> message = new ArrayList<>();
+        for (Message.Stored each : vector) {
+            Receipt known = table.newest(member.origin(), each.origin());
+            // After a branch, the known receipt can be one for records that were moved.
+            OriginLog log = logs.get(each.origin());
+            if (known != null
+                    && log != null
+                    && (!routes.trustsForwardedReceipts() || logs.isMoved(log.origin, known.upTo()))
+                    && !log.positions.contains(known.upTo())) {
+                table.remove(known);
+                known = null;
+            }
+            if (routes.collects(each.origin())
+                    && !logs.isMoved(each.origin(), each.upTo())
+                    && (known == null || known.upTo().number() < each.upTo().number())) {
+                long version = known == null ? 0 : known.version();
+                long number = known == null ? 0 : known.number();
+                message.add(new Receipt(member.origin(), version, number, each.origin(), each.upTo()));
+            }
+        }
+        received(null, message);
+    }
+
+    /// The version vector of a member does not contain the logs that the member has closed. If this node does not
+    /// believe that all members have stored such a log, the removal still counts as a receipt of this member.
+    void receivedRemovals(Member member, List<Entry> entries) {
+        for (Entry entry : entries) {
+            OriginLog log = logs.get(entry.origin());
+            if (entry instanceof Removal removal && log != null && removal.storedUpTo() > log.committed) {
+                Position upTo = log.positionAt(removal.storedUpTo());
+                received(member, List.of(new Message.Stored(log.origin, upTo, Position.START, 0, 0)));
+            }
+        }
+    }
+
+    /// The member has stored the same records as this node. This replaces receipts that were lost.
+    void hasSameRecords(Member member) {
+        List<Message.Stored> vector = new ArrayList<>();
+        for (OriginLog log : logs.all()) {
+            if (needsReceipts(log)) {
+                vector.add(new Message.Stored(log.origin, log.stored(), Position.START, 0, 0));
+            }
+        }
+        received(member, vector);
+    }
+
+    // --- commits
+
+    /// Determines which records of the changed logs are committed. Called after each event.
+    void finish() {
+        if (activeVersion != membership.activeVersion()) {
+            activeVersion = membership.activeVersion();
+            table.activeMembersChanged();
+            for (OriginLog log : logs.all()) {
+                if (routes.collects(log.origin)) {
+                    changed.add(log);
+                }
+            }
+        }
+        if (!changed.isEmpty()) {
+            List<OriginLog> evaluated = List.copyOf(changed);
+            changed.clear();
+            evaluated.forEach(this::evaluate);
+        }
+    }
+
+    private void evaluate(OriginLog log) {
+        if (log.waits == 0 && log.committedVersion == membership.activeVersion() && !table.hasEnoughReceipts(log)) {
+            scheduleQuery(log);
+            return;
+        }
+        List<Long> stored = table.storedByActiveMembers(log);
+        while (stored.size() < membership.activeMembers()) {
+            stored.add(0L); // a member whose entry has not arrived yet
+        }
+        if (stored.isEmpty()) {
+            return;
+        }
+        stored.sort(null);
+        if (stored.getFirst() >= log.committed) {
+            log.committedVersion = membership.activeVersion();
+        }
+        int majority = stored.size() / 2 + 1;
+        commitAll(log, stored.getFirst(), stored.size(), membership.activeHash(), true);
+        commitMajority(log, stored.get(stored.size() - majority), majority, true);
+        waits.confirm(log, stored);
+        scheduleQuery(log);
+    }
+
+    /// All active members have stored the records up to this number. If these are not the active members that
+    /// this node knows, some of the latter may lack the records.
+    ///
+    /// @param activeHash see [Membership#activeHash]
+    /// @param isAnnounced whether to send this to other members
+    private void commitAll(OriginLog log, long upTo, int members, int activeHash, boolean isAnnounced) {
+        boolean isCurrent = activeHash == membership.activeHash();
+        boolean isConfirmed = upTo == log.committed && isCurrent && log.committedHash != activeHash;
+        if (upTo == 0 || upTo <= log.committed && !isConfirmed) {
+            return;
+        }
+        if (isAnnounced) {
+            announcer.scheduleComplete(log);
+        }
+        log.commit(upTo);
+        log.committedMembers = members;
+        log.committedHash = activeHash;
+        log.committedVersion = isCurrent ? membership.activeVersion() : -1;
+        table.removeImplied(log);
+    }
+
+    /// This number of members, which are a majority, has stored the records up to this number.
+    private void commitMajority(OriginLog log, long upTo, int members, boolean isAnnounced) {
+        boolean isLarger = upTo == log.majority && members > log.majorityMembers;
+        if (upTo > log.majority || upTo > 0 && isLarger) {
+            log.majority = upTo;
+            log.majorityMembers = members;
+            if (isAnnounced) {
+                announcer.schedule(log);
+            }
+        }
+    }
+
+    /// The collector has announced commits, or another member knows them.
+    void receivedCommits(List<Commit> commits) {
+        for (Commit commit : commits) {
+            OriginLog log = logs.getOrCreate(commit.origin());
+            if (log != null && commit.upTo().number() > log.received().number()) {
+                log.announcements = newest(log.announcements, commit);
+            } else if (log != null && log.positions.contains(commit.upTo())) {
+                commit(log, commit);
+                if (routes.collects(log.origin)) {
+                    changed.add(log);
+                } else {
+                    waits.confirm(log, null);
+                }
+            }
+        }
+    }
+
+    private void commit(OriginLog log, Commit commit) {
+        long upTo = commit.upTo().number();
+        if (commit.isComplete()) {
+            commitAll(log, upTo, commit.members(), commit.activeHash(), routes.isForwarding());
+        } else {
+            commitMajority(log, upTo, commit.members(), routes.isForwarding());
+        }
+    }
+
+    private static List<Commit> newest(List<Commit> known, Commit commit) {
+        List<Commit> newest = new ArrayList<>(known);
+        newest.removeIf(each -> each.isComplete() == commit.isComplete());
+        newest.add(commit);
+        return newest;
+    }
+
+    // --- lost receipts
+
+    /// Asks the members that have not confirmed records for a long time.
+    private void query() {
+        queryAt = Context.NEVER;
+        Map<Link, List<Message.Stored>> messages = new LinkedHashMap<>();
+        for (OriginLog log : logs.all()) {
+            if (routes.collects(log.origin) && log.committed < log.expected) {
+                for (Link link : routes.commitLinks()) {
+                    Member member = membership.get(link.hello.origin());
+                    if (member == null || table.storedBy(member, log) < log.expected) {
+                        messages.computeIfAbsent(link, any -> new ArrayList<>())
+                                .add(new Message.Stored(log.origin, log.stored(), Position.START, 0, 0));
+                    }
+                }
+            }
+            log.expected = log.stored().number();
+            scheduleQuery(log);
+        }
+        messages.forEach((link, stored) -> context.send(link, new Message.Vector(stored, false, true, false)));
+    }
+
+    private void scheduleQuery(OriginLog log) {
+        if (queryAt == Context.NEVER && log.committed < log.stored().number()) {
+            queryAt = context.now() + QUERY_NANOS;
+        }
+    }
+
+    void expired() {
+        if (context.now() >= queryAt) {
+            query();
+        }
+    }
+
+    long alarm() {
+        return queryAt;
+    }
+}

@@ -1,0 +1,115 @@
+package dev.rumor.protocol;
+
+import dev.rumor.protocol.cluster.Member;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.message.Message;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// Answers the question which members have stored a record, for clients and for other members.
+@NullMarked
+final class StatusQueries {
+
+    private static final int MAX_NAMES = 1_000;
+
+    /// How long other members can take to answer a question.
+    private static final long ANSWER_NANOS = Duration.ofSeconds(2).toNanos();
+
+    private static final int MAX_QUESTIONS = 1_000;
+
+    /// A question that was forwarded towards the collector.
+    ///
+    /// @param from the peer that has asked; null for a client of this node
+    /// @param number the number of the question at the peer or client
+    private record Question(@Nullable Link from, long number, long deadline) {}
+
+    private final Context context;
+    private final Logs logs;
+    private final Routing routes;
+    private final Membership membership;
+    private final ReceiptTable table;
+
+    private final Map<Long, Question> questions = new LinkedHashMap<>();
+    private long lastQuestion;
+
+    StatusQueries(Context context, Logs logs, Routing routes, Membership membership, ReceiptTable table) {
+        this.context = context;
+        this.logs = logs;
+        this.routes = routes;
+        this.membership = membership;
+        this.table = table;
+    }
+
+    /// Finds out which members have stored a record. If this node does not know it, it asks the collector.
+    ///
+    /// @param from the peer that has asked; null for a client of this node
+    void requested(@Nullable Link from, long number, Origin origin, long record) {
+        Message.StatusAnswer answer = status(number, origin, record);
+        Link next = routes.receiptLink(origin);
+        if (answer.isKnown() || next == null || next == from || questions.size() >= MAX_QUESTIONS) {
+            answer(from, answer);
+        } else {
+            questions.put(++lastQuestion, new Question(from, number, context.now() + ANSWER_NANOS));
+            context.send(next, new Message.StatusQuery(lastQuestion, origin, record));
+        }
+    }
+
+    private void answer(@Nullable Link from, Message.StatusAnswer answer) {
+        if (from == null) {
+            context.add(new Effect.ReportStatus(answer.number(), answer));
+        } else {
+            context.send(from, answer);
+        }
+    }
+
+    void received(Message.StatusAnswer answer) {
+        Question question = questions.remove(answer.number());
+        if (question != null) {
+            answer(
+                    question.from,
+                    new Message.StatusAnswer(question.number, answer.isKnown(), answer.stored(), answer.missing()));
+        }
+    }
+
+    /// Which members have stored this record, as far as this node knows.
+    Message.StatusAnswer status(long query, Origin origin, long number) {
+        OriginLog log = logs.get(origin);
+        boolean isCollected = routes.collects(origin);
+        if (log == null || !isCollected && number > log.committed) {
+            return new Message.StatusAnswer(query, false, 0, List.of());
+        }
+        List<String> missing = new ArrayList<>();
+        int stored = 0;
+        for (Member member : membership.all()) {
+            // The origin stores a record before it sends the record.
+            boolean isStored =
+                    number <= log.committed || member.origin().equals(origin) || table.storedBy(member, log) >= number;
+            if (isStored || !member.isActive()) {
+                stored += member.isActive() ? 1 : 0;
+            } else if (missing.size() < MAX_NAMES) {
+                missing.add(member.name());
+            }
+        }
+        return new Message.StatusAnswer(query, true, stored, missing);
+    }
+
+    /// Answers the questions to which the collector has not answered in time.
+    void expired() {
+        while (!questions.isEmpty() && context.now() >= firstQuestion().deadline) {
+            received(new Message.StatusAnswer(questions.keySet().iterator().next(), false, 0, List.of()));
+        }
+    }
+
+    long alarm() {
+        return questions.isEmpty() ? Context.NEVER : firstQuestion().deadline;
+    }
+
+    private Question firstQuestion() {
+        return questions.values().iterator().next();
+    }
+}
