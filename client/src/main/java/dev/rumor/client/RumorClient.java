@@ -29,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
@@ -283,14 +284,20 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     /// Returns all keys that begin with this text, and their values, sorted by key.
     public List<KeyValue> list(String prefix) {
         List<KeyValue> values = new ArrayList<>();
+        forEachKey(prefix, values::add);
+        return values;
+    }
+
+    /// Passes the values of [#list] to the action as they arrive, so that they need not fit into memory together. If
+    /// the connection is lost, the method throws an exception, and the action has received only the first values.
+    public void forEachKey(String prefix, Consumer<? super KeyValue> action) {
         try (KeyReader reader = KeyReader.start(Connection.open(address, options), prefix, "", false)) {
             while (reader.hasNext()) {
                 if (reader.next() instanceof KeyEvent.Changed changed) {
-                    values.add(changed.value());
+                    action.accept(changed.value());
                 }
             }
         }
-        return values;
     }
 
     /// Returns the current values, and then all changes. If the connection is lost, the watch continues at another

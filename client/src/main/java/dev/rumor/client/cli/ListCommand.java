@@ -4,7 +4,6 @@ import dev.rumor.client.KeyValue;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.text.JsonFormat;
 import dev.rumor.client.text.TerminalText;
-import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
@@ -14,6 +13,14 @@ public final class ListCommand implements Callable<Integer> {
     private static final String[] DESCRIPTION = {
         "Print all keys with their values, sorted by key.", "", "Exits with code 0 even if there are no keys.", ""
     };
+
+    // The command aligns and prints this much at a time, so that its memory does not depend on the number of keys.
+    static final int MAX_TABLE_ROWS = 10_000;
+    static final int MAX_TABLE_CHARACTERS = 8 << 20;
+
+    private final Table table = new Table();
+    private int tableRows;
+    private int tableCharacters;
 
     private String prefix = "";
     private boolean json;
@@ -39,18 +46,23 @@ public final class ListCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        List<KeyValue> values;
         try (RumorClient client = node.connect()) {
-            values = client.list(prefix);
-        }
-        if (json) {
-            values.forEach(value -> stdio.out().println(JsonFormat.value(value)));
-        } else {
-            Table table = new Table();
-            values.forEach(value -> table.row(TerminalText.escape(value.key()), TerminalText.escape(value.value())));
+            client.forEachKey(prefix, json ? value -> stdio.out().println(JsonFormat.value(value)) : this::addRow);
             table.print(stdio.out());
+        } finally {
+            stdio.out().flush(); // after a failure, the output must not end within a line
         }
-        stdio.out().flush();
         return ExitCode.DONE.number();
+    }
+
+    private void addRow(KeyValue value) {
+        String text = TerminalText.escape(value.value());
+        table.row(value.key(), text);
+        tableCharacters += value.key().length() + text.length();
+        if (++tableRows == MAX_TABLE_ROWS || tableCharacters >= MAX_TABLE_CHARACTERS) {
+            table.print(stdio.out());
+            tableRows = 0;
+            tableCharacters = 0;
+        }
     }
 }
