@@ -84,8 +84,10 @@
     <test.options>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.options>
     <!-- The number of JVMs that run the test classes of a module. Modules whose tests mostly wait use several. -->
     <test.forks>1</test.forks>
-    <!-- The integration tests to run. The profile `slow` selects all others. -->
+    <!-- The tests to run. The profile `slow` selects all others. -->
     <test.tags>!slow</test.tags>
+    <!-- The longest classes should start first, so that no JVM runs alone at the end. -->
+    <test.order>alphabetical</test.order>
     <!-- -DskipTests skips all tests, -DskipITs only the integration tests. Failsafe itself ignores the first option. -->
     <skipTests>false</skipTests>
     <!-- Modules that other projects do not use set this to true. They are not published to Maven Central. -->
@@ -363,6 +365,8 @@
           <configuration>
             <argLine>${test.jvm} ${test.options} -Dtest.fork=${surefire.forkNumber}</argLine>
             <forkCount>${test.forks}</forkCount>
+            <groups>${test.tags}</groups>
+            <runOrder>${test.order}</runOrder>
             <trimStackTrace>false</trimStackTrace>
             <!-- Ends a test that hangs. The configuration parameter interrupts a single method. -->
             <forkedProcessTimeoutInSeconds>1200</forkedProcessTimeoutInSeconds>
@@ -379,6 +383,7 @@
             <argLine>${test.jvm} ${test.options} -Dtest.fork=${surefire.forkNumber}</argLine>
             <forkCount>${test.forks}</forkCount>
             <groups>${test.tags}</groups>
+            <runOrder>${test.order}</runOrder>
             <trimStackTrace>false</trimStackTrace>
             <forkedProcessTimeoutInSeconds>3600</forkedProcessTimeoutInSeconds>
             <properties>
@@ -649,6 +654,18 @@
       </build>
     </profile>
     <profile>
+      <!-- A class that is named with -Dtest runs even if it is slow. -->
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <test.tags>any() | none()</test.tags>
+      </properties>
+    </profile>
+    <profile>
       <!-- `mvn verify -Pslow` runs the tests that `mvn verify` omits, and no others. See docs/testing.md. -->
       <id>slow</id>
       <modules>
@@ -674,6 +691,11 @@
               <groupId>org.apache.maven.plugins</groupId>
               <artifactId>maven-failsafe-plugin</artifactId>
               <configuration>
+                <!-- One plugin runs all slow classes, so that those that compute overlap with those that wait. -->
+                <includes>
+                  <include>**/*IT.java</include>
+                  <include>**/*Test.java</include>
+                </includes>
                 <!-- Keeps the reports of both runs apart, so that .ci/check-reports can count them. -->
                 <reportNameSuffix>slow</reportNameSuffix>
               </configuration>

@@ -16,6 +16,7 @@
   <properties>
     <module.name>dev.rumor.node</module.name>
     <test.forks>3</test.forks>
+    <test.order>reversealphabetical</test.order>
   </properties>
 
   <!-- Individual modules of Netty, and neither a logging backend nor a command line: an application that embeds a node

@@ -163,6 +163,7 @@ class DaemonIT {
                                 ProcessHandle.current().info().command().orElseThrow(),
                                 "--enable-native-access=ALL-UNNAMED",
                                 "--sun-misc-unsafe-memory-access=allow",
+                                "-XX:TieredStopAtLevel=1",
                                 "-XX:AOTCache=target/rumor.aot",
                                 "-Xlog:aot=off",
                                 "-Djava.io.tmpdir=" + temporary,

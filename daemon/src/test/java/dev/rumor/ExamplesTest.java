@@ -12,9 +12,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
+import javax.tools.JavaFileManager;
 import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,6 +49,12 @@ class ExamplesTest {
         }
         """;
 
+    private final JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
+
+    /// All examples share it, because opening the jars takes longer than compiling an example.
+    @AutoClose
+    private final JavaFileManager files = compiler.getStandardFileManager(null, null, null);
+
     @TempDir
     private Path classes;
 
@@ -67,7 +75,6 @@ class ExamplesTest {
     }
 
     private String errors(String example) throws IOException {
-        JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         List<String> options =
                 List.of("-proc:none", "-d", classes.toString(), "-classpath", System.getProperty("java.class.path"));
         JavaFileObject source =
@@ -78,7 +85,7 @@ class ExamplesTest {
                     }
                 };
         try (Writer messages = new StringWriter()) {
-            boolean compiled = compiler.getTask(messages, null, null, options, null, List.of(source))
+            boolean compiled = compiler.getTask(messages, files, null, options, null, List.of(source))
                     .call();
             return compiled ? "" : messages.toString();
         }

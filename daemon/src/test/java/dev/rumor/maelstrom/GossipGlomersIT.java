@@ -8,11 +8,13 @@ import dev.rumor.workbench.Workbench;
 import dev.rumor.workbench.WorkbenchSettings;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Runs the Gossip Glomers challenges with Rumor's Maelstrom host in virtual time.
+@Tag("slow")
 class GossipGlomersIT {
 
     private static RunResult run(String options, long budgetMillis, long seed) {

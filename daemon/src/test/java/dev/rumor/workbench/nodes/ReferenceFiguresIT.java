@@ -13,6 +13,7 @@ import dev.rumor.workbench.WorkbenchSettings;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /// Tests the workbench with simple protocols, for which the number of messages and the latency under Maelstrom
 /// are known.
+@Tag("slow")
 class ReferenceFiguresIT {
 
     private static final String CHALLENGE = "--nodes 25 --rate 100 --latency 100 ";
