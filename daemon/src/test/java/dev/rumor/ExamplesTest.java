@@ -21,7 +21,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Compiles the Java examples in the documentation and in the javadoc of public classes.
+/// Compiles the Java examples in the documentation and in the javadoc of public classes. [JavaProgramsTest]
+/// compiles and runs the complete programs.
 class ExamplesTest {
 
     /// The imports and variables that an example can use.
@@ -69,6 +70,7 @@ class ExamplesTest {
                         DocumentationPage.parse(source, Checkout.read(source).replaceAll("(?m)^ */// ?|^.*", "")));
         return Stream.concat(DocumentationPage.all().stream(), javadoc)
                 .flatMap(page -> page.blocks("java")
+                        .filter(example -> !JavaProgramsTest.isProgram(example))
                         .map(example -> DynamicTest.dynamicTest(
                                 page.name() + " line " + example.line(),
                                 () -> assertThat(errors(example.text())).isEmpty())));

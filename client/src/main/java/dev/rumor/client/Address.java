@@ -22,6 +22,7 @@ public record Address(String host, int port) {
     private static final Pattern HOST_AND_PORT = Pattern.compile("(?:\\[(.+)]|([\\w.-]+))(?::([0-9]{1,5}))?");
 
     public Address {
+        Arguments.required(host, "host");
         if (host.isEmpty()) {
             throw new IllegalArgumentException("an address needs a host");
         }
@@ -49,6 +50,7 @@ public record Address(String host, int port) {
     ///
     /// @throws IllegalArgumentException if the text is not an address; the message is for users
     public static Address parse(String text, int defaultPort) {
+        Arguments.required(text, "text");
         Matcher ambiguous = AMBIGUOUS.matcher(text);
         if (ambiguous.matches()) {
             throw new IllegalArgumentException("'" + text + "' is ambiguous: put the IPv6 address in brackets, as in ["

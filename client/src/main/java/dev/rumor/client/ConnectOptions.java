@@ -10,6 +10,7 @@ import java.time.Duration;
 public record ConnectOptions(Duration timeout, Credentials credentials) {
 
     public ConnectOptions {
+        Arguments.required(timeout, "timeout");
         if (timeout.toMillis() < 1 || timeout.compareTo(Duration.ofHours(24)) > 0) {
             throw new IllegalArgumentException("the timeout must be 1 ms to 24 h, not " + timeout);
         }

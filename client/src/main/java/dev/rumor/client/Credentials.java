@@ -35,6 +35,7 @@ public final class Credentials {
 
     /// @param file the output of `rumor token`, or the file `local.token` in the data directory of the node
     public static Credentials token(Path file) {
+        Arguments.required(file, "file");
         return new Credentials(() -> new Loaded(List.of(Token.read(file)), null, null), false);
     }
 
@@ -43,6 +44,9 @@ public final class Credentials {
     /// @param certificate has the subject alternative name `URI:rumor://CLUSTER/client/NAME`
     /// @param authorities the authorities that issue the certificates of the nodes
     public static Credentials certificate(Path certificate, Path key, Path authorities) {
+        Arguments.required(certificate, "certificate");
+        Arguments.required(key, "key");
+        Arguments.required(authorities, "authorities");
         return new Credentials(() -> readCertificate(certificate, key, authorities), false);
     }
 

@@ -18,6 +18,12 @@ import java.util.Optional;
 ///     and this text is empty
 public record KeyChange(String key, byte[] value, Duration ttl, boolean whileUp, Optional<String> expected) {
 
+    public KeyChange {
+        Arguments.required(key, "key");
+        Arguments.required(ttl, "ttl");
+        Arguments.required(expected, "expected");
+    }
+
     public static KeyChange set(String key, byte[] value) {
         return new KeyChange(key, value, Duration.ZERO, false, Optional.empty());
     }
@@ -26,8 +32,8 @@ public record KeyChange(String key, byte[] value, Duration ttl, boolean whileUp,
         return new KeyChange(key, null, Duration.ZERO, false, Optional.empty());
     }
 
-    public KeyChange ttl(Duration time) {
-        return new KeyChange(key, value, time, whileUp, expected);
+    public KeyChange ttl(Duration ttl) {
+        return new KeyChange(key, value, ttl, whileUp, expected);
     }
 
     public KeyChange whileUp(boolean isWhileUp) {
@@ -36,6 +42,7 @@ public record KeyChange(String key, byte[] value, Duration ttl, boolean whileUp,
 
     /// Writes the key only if its current value has this id.
     public KeyChange ifMatch(RecordId id) {
+        Arguments.required(id, "id");
         return new KeyChange(key, value, ttl, whileUp, Optional.of(id.toString()));
     }
 

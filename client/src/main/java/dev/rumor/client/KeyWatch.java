@@ -26,8 +26,8 @@ public final class KeyWatch implements Iterator<KeyEvent>, AutoCloseable {
     private KeyEvent received;
 
     private KeyWatch(String prefix, String cursor, List<Address> nodes, ConnectOptions connect, Consumer<String> log) {
-        this.prefix = prefix;
-        this.cursor = cursor;
+        this.prefix = Arguments.required(prefix, "prefix");
+        this.cursor = cursor == null ? "" : cursor;
         this.reconnector = new Reconnector<>(nodes, connect, log, this::start);
     }
 
@@ -36,7 +36,7 @@ public final class KeyWatch implements Iterator<KeyEvent>, AutoCloseable {
     /// @param cursor see [RumorClient#watch]
     /// @param nodes one or more nodes of the same cluster
     /// @param timeout as in [RumorClient#connect]
-    /// @param log called with a message when a connection is lost, and when the watch continues
+    /// @param log called with a message when a connection is lost, and when the watch continues; may be null
     /// @throws RumorException if no node can be reached, or if the cursor is invalid
     public static KeyWatch open(
             String prefix, String cursor, List<Address> nodes, Duration timeout, Consumer<String> log) {

@@ -15,6 +15,8 @@ import java.util.Optional;
 public record ReadOptions(String from, Optional<String> topic, long limit) implements Selection {
 
     public ReadOptions {
+        Arguments.required(from, "from");
+        Arguments.required(topic, "topic");
         if (limit < 0) {
             throw new IllegalArgumentException("the limit must be 0 or more, not " + limit);
         }
@@ -32,10 +34,12 @@ public record ReadOptions(String from, Optional<String> topic, long limit) imple
 
     /// Reads only the records after a cursor, see [ReadEvent#cursor].
     public static ReadOptions after(String cursor) {
+        Arguments.required(cursor, "cursor");
         return new ReadOptions(cursor, Optional.empty(), 0);
     }
 
     public ReadOptions topic(String topic) {
+        Arguments.required(topic, "topic");
         return new ReadOptions(from, Optional.of(topic), limit);
     }
 

@@ -25,9 +25,9 @@ final class Reconnector<R extends AutoCloseable> {
 
     /// @param start starts to read at the position of the application, and waits for the first reply
     Reconnector(List<Address> nodes, ConnectOptions options, Consumer<String> log, Function<Connection, R> start) {
-        this.nodes = List.copyOf(nodes);
-        this.options = options;
-        this.log = log;
+        this.nodes = List.copyOf(Arguments.allRequired(nodes, "nodes"));
+        this.options = Arguments.required(options, "connect");
+        this.log = log == null ? message -> {} : log;
         this.start = start;
     }
 

@@ -20,10 +20,15 @@ public record RecordId(String origin, long number) {
     private static final Pattern FORMAT =
             Pattern.compile("([A-Za-z0-9._-]{1,64}~[0-9a-z]{6})/([0-9a-z]{" + NUMBER_DIGITS + "})");
 
+    public RecordId {
+        Arguments.required(origin, "origin");
+    }
+
     /// Parses the result of [#toString]. For an id of release 0.1, returns the id of the migrated record.
     ///
     /// @throws IllegalArgumentException if the text is not a record id; the message is for users
     public static RecordId parse(String text) {
+        Arguments.required(text, "text");
         Matcher parts = FORMAT.matcher(text);
         if (parts.matches()) {
             // Twelve digits in base 36 always fit into a long.

@@ -21,6 +21,7 @@ import dev.rumor.proto.client.v2.StatusRequest;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Spliterator;
@@ -84,6 +85,8 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
 
     /// @throws RumorException if the daemon cannot be reached, is not trusted, or refuses the credentials
     public static RumorClient connect(Address address, ConnectOptions options) {
+        Arguments.required(address, "address");
+        Arguments.required(options, "options");
         return new RumorClient(address, options);
     }
 
@@ -105,6 +108,7 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     /// }
     /// ```
     public Acknowledgement broadcast(String topic, byte[] payload, Wait wait) {
+        Arguments.required(payload, "payload");
         ClientRequest.Builder request = broadcastRequest(topic, List.of(payload), wait);
         return acknowledgement(await(requests.call(request, wait.within())), 1, wait);
     }
@@ -129,6 +133,7 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     /// too. The daemon acknowledges requests in their order, so a request that waits delays the acknowledgements
     /// of later requests.
     public CompletableFuture<Acknowledgement> broadcastAsync(String topic, List<byte[]> payloads, Wait wait) {
+        Arguments.allRequired(payloads, "payloads");
         int count = payloads.size();
         // The thread that completes a future also runs the functions that were added to it. If this were the
         // thread that receives the replies, a function that waits for another reply would block forever.
@@ -138,6 +143,8 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     }
 
     private static ClientRequest.Builder broadcastRequest(String topic, List<byte[]> payloads, Wait wait) {
+        Arguments.required(topic, "topic");
+        Arguments.required(wait, "wait");
         checkLimits(topic, payloads);
         BroadcastRequest.Builder request = ProtobufMapper.toProtobuf(wait);
         for (byte[] each : payloads) {
@@ -191,6 +198,7 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
 
     /// Like [#read(String, long)], but can continue after a cursor, and also returns cursors and gaps.
     public Stream<ReadEvent> read(ReadOptions options) {
+        Arguments.required(options, "options");
         RecordReader reader = RecordReader.start(Connection.open(address, this.options), options, false);
         return StreamSupport.stream(
                         Spliterators.spliteratorUnknownSize(reader, Spliterator.ORDERED | Spliterator.NONNULL), false)
@@ -214,9 +222,12 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     ///
     /// @param others other daemons of the same cluster
     public Subscription subscribe(ReadOptions options, Address... others) {
-        List<Address> nodes =
-                Stream.concat(Stream.of(address), Stream.of(others)).toList();
-        return Subscription.open(options, nodes, this.options, message -> {});
+        return Subscription.open(options, nodes(others), this.options, message -> {});
+    }
+
+    private List<Address> nodes(Address[] others) {
+        List<Address> more = Arguments.allRequired(Arrays.asList(Arguments.required(others, "others")), "others");
+        return Stream.concat(Stream.of(address), more.stream()).toList();
     }
 
     // --- keys and values
@@ -229,7 +240,7 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     /// ```
     ///
     /// @param key 1 to 512 bytes of UTF-8 without control characters
-    /// @param value at most the `max-payload` of the daemon
+    /// @param value at most the `max-payload` of the daemon; null deletes the key
     /// @return the id of the write, see [KeyChange#ifMatch]
     public RecordId set(String key, byte[] value) {
         return write(List.of(KeyChange.set(key, value)), Wait.local()).first();
@@ -246,6 +257,8 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     /// @throws RumorException with [RumorException.Kind#CONDITION_FAILED] if a key does not have the expected
     /// value
     public Acknowledgement write(List<KeyChange> changes, Wait wait) {
+        Arguments.allRequired(changes, "changes");
+        Arguments.required(wait, "wait");
         ClientRequest.Builder request = ClientRequest.newBuilder().setWrite(ProtobufMapper.toProtobuf(changes, wait));
         return ProtobufMapper.fromProtobuf(
                 request(request, wait.within(), AnsweredCase.WRITE).getWrite().getWritten(), wait);
@@ -260,10 +273,12 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     /// Like [#get(String)], but first waits until the daemon has received all changes up to a cursor. Use this to
     /// read your own writes on another node.
     ///
-    /// @param cursor see [KeyEvent.Live]; or the id of a write
+    /// @param cursor see [KeyEvent.Live]; or the id of a write; empty or null to wait for nothing
     /// @param within how long to wait for the changes
     public Optional<KeyValue> get(String key, String cursor, Duration within) {
-        GetReply reply = get(GetRequest.newBuilder().setKey(key).setAfter(cursor), within);
+        Arguments.required(key, "key");
+        Arguments.required(within, "within");
+        GetReply reply = get(GetRequest.newBuilder().setKey(key).setAfter(cursor == null ? "" : cursor), within);
         return reply.getValuesCount() > 0
                 ? Optional.of(ProtobufMapper.fromProtobuf(reply.getValues(0)))
                 : Optional.empty();
@@ -272,6 +287,7 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     /// Returns the latest writes of a key, the newest first, including deletions and values that were replaced. At
     /// most one write of each node is available, and only while its record exists.
     public List<KeyValue> history(String key) {
+        Arguments.required(key, "key");
         GetReply reply = get(GetRequest.newBuilder().setKey(key).setHistory(true), Duration.ZERO);
         return reply.getValuesList().stream().map(ProtobufMapper::fromProtobuf).toList();
     }
@@ -283,6 +299,7 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
 
     /// Returns all keys that begin with this text, and their values, sorted by key.
     public List<KeyValue> list(String prefix) {
+        Arguments.required(prefix, "prefix");
         List<KeyValue> values = new ArrayList<>();
         forEachKey(prefix, values::add);
         return values;
@@ -306,7 +323,8 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     /// ```java
     /// try (KeyWatch flags = client.watch("flags/", "")) {
     ///     while (flags.hasNext()) {
-    ///         if (flags.next() instanceof KeyEvent.Changed(KeyValue flag)) {
+    ///         if (flags.next() instanceof KeyEvent.Changed changed) {
+    ///             KeyValue flag = changed.value();
     ///             System.out.println(flag.key() + " " + flag.text().orElse("deleted"));
     ///         }
     ///     }
@@ -314,12 +332,11 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     /// ```
     ///
     /// @param prefix only keys that begin with this text
-    /// @param cursor the last [KeyEvent.Live#cursor], to get only the changes after it; empty for all values
+    /// @param cursor the last [KeyEvent.Live#cursor], to get only the changes after it; empty or null for all
+    ///     values
     /// @param others other daemons of the same cluster
     public KeyWatch watch(String prefix, String cursor, Address... others) {
-        List<Address> nodes =
-                Stream.concat(Stream.of(address), Stream.of(others)).toList();
-        return KeyWatch.open(prefix, cursor, nodes, options, message -> {});
+        return KeyWatch.open(prefix, cursor, nodes(others), options, message -> {});
     }
 
     // --- the cluster
@@ -346,6 +363,7 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     ///
     /// @throws RumorException if the daemon does not know the record, or which members have stored it
     public Receipts receipts(RecordId id) {
+        Arguments.required(id, "id");
         ClientRequest.Builder request = ClientRequest.newBuilder().setReceipts(ProtobufMapper.toProtobuf(id));
         return ProtobufMapper.fromProtobuf(
                 request(request, Duration.ZERO, AnsweredCase.RECEIPTS).getReceipts());
@@ -359,6 +377,7 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     /// @throws RumorException if the time limit was exceeded, or if the daemon is not connected to an active
     ///     member; the daemon then remains a member
     public String leave(Duration within) {
+        Arguments.required(within, "within");
         LeaveRequest.Builder leave = LeaveRequest.newBuilder().setWithinMs(Math.toIntExact(within.toMillis()));
         return request(ClientRequest.newBuilder().setLeave(leave), within, AnsweredCase.LEAVE)
                 .getLeave()
@@ -374,6 +393,7 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     ///     too; with security, this is the case unless the client has an admin token from the access file
     /// @throws RumorException if the member is unknown, or if the daemon cannot reach a majority
     public boolean evict(String name, boolean force) {
+        Arguments.required(name, "name");
         EvictRequest.Builder evict = EvictRequest.newBuilder().setName(name).setForce(force);
         Credentials credentials = options.credentials();
         if (credentials != null && !credentials.isLocal()) {

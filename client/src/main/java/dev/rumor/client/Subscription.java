@@ -40,7 +40,7 @@ public final class Subscription extends Release01Client.SubscriptionMethods
     private long receivedRecords;
 
     private Subscription(ReadOptions options, List<Address> nodes, ConnectOptions connect, Consumer<String> log) {
-        this.options = options;
+        this.options = Arguments.required(options, "options");
         this.reconnector = new Reconnector<>(nodes, connect, log, this::start);
     }
 
@@ -49,7 +49,7 @@ public final class Subscription extends Release01Client.SubscriptionMethods
     ///
     /// @param nodes one or more nodes of the same cluster
     /// @param timeout as in [RumorClient#connect]
-    /// @param log called with a message when a connection is lost, and when the subscription continues
+    /// @param log called with a message when a connection is lost, and when the subscription continues; may be null
     /// @throws RumorException if no node can be reached, or if the cursor is invalid
     public static Subscription open(ReadOptions options, List<Address> nodes, Duration timeout, Consumer<String> log) {
         return open(options, nodes, ConnectOptions.of(timeout), log);

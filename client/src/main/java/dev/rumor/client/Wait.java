@@ -27,6 +27,8 @@ public record Wait(Quorum quorum, int members, Duration within) {
     private static final Duration MAX_WITHIN = Duration.ofHours(24);
 
     public Wait {
+        Arguments.required(quorum, "quorum");
+        Arguments.required(within, "within");
         if (quorum == Quorum.COUNT ? members < 1 || members > MAX_MEMBERS : members != 0) {
             throw new IllegalArgumentException(
                     "the number of members must be 1 to " + MAX_MEMBERS + ", not " + members);
@@ -58,6 +60,7 @@ public record Wait(Quorum quorum, int members, Duration within) {
     ///
     /// @throws IllegalArgumentException if the text or the time limit is invalid; the message is for users
     public static Wait parse(String quorum, Duration within) {
+        Arguments.required(quorum, "quorum");
         return switch (quorum) {
             case "local" -> local();
             case "majority" -> majority(within);

@@ -24,19 +24,19 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag(Release.NEEDS_EARLIER)
 class JavaApiIT {
 
-    /// The types that `docs/java.md` and `docs/monitoring.md` describe, the types in their signatures, and the
-    /// classes for programs of 0.1. Nested types belong to their outer type.
-    private static final Pattern PUBLIC_TYPE = Pattern.compile("dev\\.rumor\\.("
+    /// The types that `docs/java.md` lists, as [PublicApiTest] checks. Nested types belong to their outer type.
+    static final Pattern PUBLIC_TYPE = Pattern.compile("dev\\.rumor\\.("
             + "client\\.\\w+"
             + "|node\\.(Rumor|Config|ListenerSubscription)"
             + "|metrics\\.NodeMetrics|host\\.NodeObserver"
-            + "|Rumor|Config"
+            + "|Rumor|Config|host\\.Subscription|tcp\\.Address|protocol\\.Settings\\$WhenFull"
             + ")(\\$.+)?");
 
     /// Public types also have undocumented methods for the daemon, such as `Rumor.host` and the callbacks of
     /// `NodeObserver`. A method is internal if its signature contains one of these types.
-    private static final Pattern INTERNAL_TYPE =
-            Pattern.compile("Ldev/rumor/(tcp/|protocol/|wire/|settings/|host/(RunningNode|QueueLevel))");
+    static final Pattern INTERNAL_TYPE = Pattern.compile("Ldev/rumor/("
+            + "tcp/(?!Address;)|protocol/(?!Settings\\$WhenFull;)"
+            + "|wire/|settings/|host/(RunningNode|QueueLevel))");
 
     @ParameterizedTest
     @MethodSource("dev.rumor.releases.Release#earlier")

@@ -27,4 +27,6 @@
 ///
 /// `Node` creates these components and passes each event to them. If a result of one component concerns another
 /// one, `Node` passes it on.
+///
+/// This package is internal and can change in any release, except for the types in `docs/java.md`.
 package dev.rumor.protocol;

@@ -6,6 +6,8 @@
 /// of the node, so functions that are added to it must not block.
 ///
 /// This package is internal. Applications use [dev.rumor.node.Rumor] or [dev.rumor.client.RumorClient].
+///
+/// This package is internal and can change in any release.
 @NullMarked
 package dev.rumor.api;
 

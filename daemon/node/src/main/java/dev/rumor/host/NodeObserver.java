@@ -12,6 +12,9 @@ import java.util.List;
 /// event loop and must not block.
 ///
 /// The size of a frame includes its length field.
+///
+/// Applications use this type only to pass [dev.rumor.metrics.NodeMetrics] to a node. Its methods are internal and
+/// can change in any release.
 @FunctionalInterface
 public interface NodeObserver extends DurableStore.StoreObserver {
 

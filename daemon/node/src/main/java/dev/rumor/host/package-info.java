@@ -4,4 +4,6 @@
 /// [dev.rumor.host.RequestHandler] passes broadcasts to the node, and answers them when enough members have
 /// stored them. [dev.rumor.host.Subscriptions] opens a [dev.rumor.host.LogReader] for each client that reads
 /// records.
+///
+/// This package is internal and can change in any release, except for the types in `docs/java.md`.
 package dev.rumor.host;

@@ -25,7 +25,6 @@ import org.slf4j.Logger;
 ///
 /// ```java
 /// Config config = Config.of(Map.of("name", "n1", "listen", "127.0.0.1:0"));
-/// int fanout = config.get(NodeSettings.FANOUT);
 /// ```
 public final class Config {
 

@@ -2,4 +2,6 @@
 ///
 /// [Setting] is the definition of one setting. The settings of a node are defined in
 /// `dev.rumor.node.NodeSettings`, those of the program in `dev.rumor.ProgramSettings`.
+///
+/// This package is internal and can change in any release.
 package dev.rumor.settings;

@@ -29,4 +29,6 @@
 ///
 /// **Threads.** There are no locks, because each object belongs to one thread: `LogIndex` to the event loop,
 /// `SegmentWriter` and `LogState` to the `LogWriter`, and [SegmentReader] to the `BackgroundReader`.
+///
+/// This package is internal and can change in any release.
 package dev.rumor.storage;

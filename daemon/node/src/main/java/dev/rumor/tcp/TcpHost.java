@@ -65,6 +65,8 @@ import org.slf4j.LoggerFactory;
 ///
 /// [#handle] passes each event to the node and performs the effects that the node returns. When an effect has a
 /// result, for example when a record is stored, the result is posted to the event loop as a new event.
+///
+/// This class is internal and can change in any release.
 public final class TcpHost {
 
     /// @param cluster name of the cluster, to which cursors belong

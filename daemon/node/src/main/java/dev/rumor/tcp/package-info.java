@@ -15,4 +15,6 @@
 /// All resources are limited. [dev.rumor.tcp.PendingConnections] limits connections without a handshake, and
 /// [dev.rumor.tcp.ConnectionLimits] the connections of peers and clients and their memory.
 /// [dev.rumor.host.DropReason] lists the reasons why a connection is refused or closed.
+///
+/// This package is internal and can change in any release, except for the types in `docs/java.md`.
 package dev.rumor.tcp;

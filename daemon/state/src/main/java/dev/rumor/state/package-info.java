@@ -28,4 +28,6 @@
 /// applies the records that follow in the log, describes the members, and then creates [LocalWrites]. Every few
 /// seconds, it appends the record of [LocalWrites#announce], if there is one, and calls
 /// [StateMap#removeTombstones]. A new member starts with the snapshot of another one.
+///
+/// This package is internal and can change in any release.
 package dev.rumor.state;

@@ -1,4 +1,6 @@
 /// The deprecated names of release 0.1 in a node, see `docs/release-0.1.md`.
+///
+/// This package is internal and can change in any release.
 @NullMarked
 package dev.rumor.compat.node;
 
