@@ -1,5 +1,6 @@
 package dev.rumor.client;
 
+import dev.rumor.client.protocol.ProtobufMapper;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.rumor.proto.client.v2.ClientReply;
@@ -73,17 +74,17 @@ final class Connection implements AutoCloseable {
             }
         }
         if (first instanceof SocketTimeoutException) {
-            throw RumorException.timedOut(address, timeout);
+            throw RumorException.timedOut(ErrorCode.UNREACHABLE, address, timeout);
         }
         String hint = first instanceof ConnectException ? "; is a daemon running there?" : "";
-        throw RumorException.unreachable("cannot reach " + address + ": " + reason(first) + hint, first);
+        throw RumorException.unreachable(ErrorCode.UNREACHABLE, "cannot reach " + address + ": " + reason(first) + hint, first);
     }
 
     private static InetAddress[] resolve(Address address) {
         try {
             return InetAddress.getAllByName(address.host());
         } catch (UnknownHostException e) {
-            throw RumorException.unreachable("cannot reach " + address + ": unknown host", e);
+            throw RumorException.unreachable(ErrorCode.UNREACHABLE, "cannot reach " + address + ": unknown host", e);
         }
     }
 
@@ -226,16 +227,16 @@ final class Connection implements AutoCloseable {
         } catch (InvalidProtocolBufferException e) {
             throw protocolError("its frame is not a valid reply");
         } catch (SocketTimeoutException e) {
-            throw RumorException.timedOut(address, limit);
+            throw RumorException.timedOut(ErrorCode.OUTCOME_UNKNOWN, address, limit);
         } catch (EOFException e) {
-            throw RumorException.unreachable(address + " closed the connection", e);
+            throw RumorException.unreachable(ErrorCode.OUTCOME_UNKNOWN, address + " closed the connection", e);
         } catch (IOException e) {
             throw connectionLost(e);
         }
     }
 
     RumorException connectionLost(IOException e) {
-        return RumorException.unreachable("the connection to " + address + " was lost: " + reason(e), e);
+        return RumorException.unreachable(ErrorCode.OUTCOME_UNKNOWN, "the connection to " + address + " was lost: " + reason(e), e);
     }
 
     private RumorException protocolError(String reason) {
@@ -262,11 +263,8 @@ final class Connection implements AutoCloseable {
     static RumorException toException(Failure failure) {
         String message =
                 failure.getText().isEmpty() ? "the node refused the request without a reason" : failure.getText();
-        if (failure.getCode() == Failure.Code.CODE_CONDITION_FAILED) {
-            return RumorException.conditionFailed(message);
-        }
         boolean temporary = failure.getCode() == Failure.Code.CODE_REFUSED;
-        return RumorException.refused(message, failure.getRecord(), temporary);
+        return RumorException.refused(ProtobufMapper.errorCode(failure), message, failure.getRecord(), temporary);
     }
 
     @Override

@@ -82,7 +82,7 @@ public final class Credentials {
         try {
             return source.load();
         } catch (IOException e) {
-            throw RumorException.failed(e.getMessage());
+            throw RumorException.of(ErrorCode.DENIED, e.getMessage());
         }
     }
 }

@@ -24,42 +24,57 @@ public final class RumorException extends RuntimeException implements Release01C
     }
 
     private final Kind kind;
+    private final ErrorCode code;
     private final int recordIndex;
     private final boolean temporary;
 
-    private RumorException(Kind kind, String message, int recordIndex, boolean temporary, Throwable cause) {
+    private RumorException(Kind kind, ErrorCode code, String message, int recordIndex, boolean temporary, Throwable cause) {
         super(message, cause);
         this.kind = kind;
+        this.code = code;
         this.recordIndex = recordIndex;
         this.temporary = temporary;
     }
 
+    /// A failure after which the effect of the request is unknown.
     public static RumorException failed(String message) {
-        return new RumorException(Kind.FAILED, message, 0, false, null);
+        return of(ErrorCode.OUTCOME_UNKNOWN, message);
+    }
+
+    public static RumorException of(ErrorCode code, String message) {
+        return refused(code, message, 0, false);
     }
 
     /// @param recordIndex as for [#recordIndex]
     /// @param temporary as for [#isTemporary]
-    static RumorException refused(String message, int recordIndex, boolean temporary) {
-        return new RumorException(Kind.FAILED, message, recordIndex, temporary, null);
+    static RumorException refused(ErrorCode code, String message, int recordIndex, boolean temporary) {
+        Kind kind = code == ErrorCode.CONDITION_FAILED ? Kind.CONDITION_FAILED : Kind.FAILED;
+        return new RumorException(kind, code, message, recordIndex, temporary, null);
     }
 
     /// @param message contains the current value
     public static RumorException conditionFailed(String message) {
-        return new RumorException(Kind.CONDITION_FAILED, message, 0, false, null);
+        return of(ErrorCode.CONDITION_FAILED, message);
     }
 
-    static RumorException unreachable(String message, Throwable cause) {
-        return new RumorException(Kind.UNREACHABLE, message, 0, true, cause);
+    /// @param code [ErrorCode#UNREACHABLE] only if no request was sent
+    static RumorException unreachable(ErrorCode code, String message, Throwable cause) {
+        return new RumorException(Kind.UNREACHABLE, code, message, 0, true, cause);
     }
 
-    static RumorException timedOut(Address address, Duration timeout) {
+    /// @param code [ErrorCode#UNREACHABLE] only if no request was sent
+    static RumorException timedOut(ErrorCode code, Address address, Duration timeout) {
         String message = "no answer from " + address + " within " + Quantity.format(timeout);
-        return new RumorException(Kind.TIMED_OUT, message, 0, true, null);
+        return new RumorException(Kind.TIMED_OUT, code, message, 0, true, null);
     }
 
     public Kind kind() {
         return kind;
+    }
+
+    /// The cause of the failure. It also shows whether the request may have had an effect.
+    public ErrorCode code() {
+        return code;
     }
 
     /// For a refused broadcast, the index of the record that caused the refusal. The first record has index 0.

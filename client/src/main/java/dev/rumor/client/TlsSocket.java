@@ -104,7 +104,7 @@ final class TlsSocket {
                 token.stream().map(each -> each.key().prove(statement)).toList();
         byte[] refusal = exchange(socket, Handshake.frame(new byte[0], own));
         if (refusal.length > 0) {
-            throw RumorException.failed("the node refused this client: " + new String(refusal, StandardCharsets.UTF_8));
+            throw RumorException.of(ErrorCode.DENIED, "the node refused this client: " + new String(refusal, StandardCharsets.UTF_8));
         }
     }
 
@@ -128,7 +128,7 @@ final class TlsSocket {
                     own == null ? null : own.keyManagers(), new TrustManager[] {ANY_CERTIFICATE}, new SecureRandom());
             return context;
         } catch (GeneralSecurityException e) {
-            throw RumorException.failed("cannot use TLS: " + e.getMessage());
+            throw RumorException.of(ErrorCode.DENIED, "cannot use TLS: " + e.getMessage());
         }
     }
 

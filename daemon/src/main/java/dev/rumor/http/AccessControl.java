@@ -2,7 +2,7 @@ package dev.rumor.http;
 
 import dev.rumor.client.security.Rights;
 import dev.rumor.security.NodeSecurity;
-import dev.rumor.tcp.Sockets;
+import dev.rumor.net.Sockets;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.HttpResponseStatus;

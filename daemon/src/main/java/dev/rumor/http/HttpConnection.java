@@ -1,8 +1,8 @@
 package dev.rumor.http;
 
 import dev.rumor.client.security.Rights;
-import dev.rumor.host.RateLimitedLog;
-import dev.rumor.tcp.Sockets;
+import dev.rumor.net.RateLimitedLog;
+import dev.rumor.net.Sockets;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;

@@ -1,6 +1,6 @@
 package dev.rumor.http;
 
-import dev.rumor.tcp.Sockets;
+import dev.rumor.net.Sockets;
 import io.netty.channel.Channel;
 import java.net.InetSocketAddress;
 import java.util.HashSet;

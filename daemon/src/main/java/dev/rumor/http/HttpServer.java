@@ -1,6 +1,6 @@
 package dev.rumor.http;
 
-import dev.rumor.host.RateLimitedLog;
+import dev.rumor.net.RateLimitedLog;
 import dev.rumor.security.NodeSecurity;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;

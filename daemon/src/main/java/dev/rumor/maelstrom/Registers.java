@@ -84,7 +84,7 @@ final class Registers {
                 localWrites.finish(record); // only conditional writes depend on the time of this call
                 yield new Operation.Write(new JsonValue.Fields(writes), record.timestamp());
             }
-            case Preparation.Rejected(String reason) -> throw new MalformedException(reason);
+            case Preparation.Rejected(var _, String reason) -> throw new MalformedException(reason);
             case Preparation.ConditionFailed failed -> throw new IllegalStateException(failed.toString());
         };
     }

@@ -17,7 +17,7 @@ import dev.rumor.host.ProtocolNode;
 import dev.rumor.protocol.Settings;
 import dev.rumor.storage.DataDirectory;
 import dev.rumor.storage.SlowDisk;
-import dev.rumor.tcp.Sockets;
+import dev.rumor.net.Sockets;
 import dev.rumor.tcp.TcpHost;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufAllocatorMetricProvider;
@@ -112,6 +112,7 @@ final class SlowMembersTrial implements Callable<Integer> {
                 null,
                 seeds,
                 PLAN.payload(),
+                1_024,
                 KeyValues.Options.DEFAULT,
                 NodeObserver.NONE,
                 (post, loop) -> SlowDisk.store(data, post, loop),

@@ -1,5 +1,7 @@
 package dev.rumor.client.protocol;
 
+import dev.rumor.proto.client.v2.Failure;
+import dev.rumor.client.ErrorCode;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.KeyChange;
@@ -293,6 +295,24 @@ public final class ProtobufMapper {
                 Instant.ofEpochMilli(member.getJoinedMs()),
                 List.copyOf(member.getAddressesList()),
                 member.getVersion());
+    }
+
+    // --- Failure
+
+    /// A daemon of release 0.2 sends no error code, and a later one can send an unknown code.
+    public static ErrorCode errorCode(Failure failure) {
+        for (ErrorCode each : ErrorCode.values()) {
+            if (each.label().equals(failure.getError())) {
+                return each;
+            }
+        }
+        return switch (failure.getCode()) {
+            case CODE_INVALID -> ErrorCode.INVALID;
+            case CODE_UNSUPPORTED -> ErrorCode.NEEDS_UPGRADE;
+            case CODE_UNKNOWN -> ErrorCode.NOT_KNOWN;
+            case CODE_CONDITION_FAILED -> ErrorCode.CONDITION_FAILED;
+            case CODE_REFUSED, CODE_UNSPECIFIED, UNRECOGNIZED -> ErrorCode.OUTCOME_UNKNOWN;
+        };
     }
 
     // --- Versions

@@ -1,5 +1,6 @@
 package dev.rumor.protocol;
 
+import dev.rumor.protocol.Effect.Reject.Kind;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
 import java.time.Duration;
@@ -68,8 +69,9 @@ final class Departures {
 
     void requested(Event.LeaveRequested event) {
         if (state != State.MEMBER || presence.isStarting()) {
-            String problem = presence.isStarting() ? "this node is starting" : "this node is leaving already";
-            context.add(new Effect.Reject(event.request(), problem));
+            context.add(presence.isStarting()
+                    ? new Effect.Reject(event.request(), "this node is starting", Kind.NOT_READY)
+                    : new Effect.Reject(event.request(), "this node is leaving already", Kind.STOPPING));
             return;
         }
         state = State.HANDING_OVER;
@@ -170,7 +172,7 @@ final class Departures {
         deadline = Context.NEVER;
         nextQuery = Context.NEVER;
         publisher.reject("");
-        context.add(new Effect.Reject(request, "this node remains a member: " + reason));
+        context.add(new Effect.Reject(request, "this node remains a member: " + reason, Kind.NOT_READY));
     }
 
     void expired() {

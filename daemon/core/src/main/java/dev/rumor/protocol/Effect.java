@@ -146,7 +146,25 @@ public sealed interface Effect {
     /// The request was rejected and had no effect.
     ///
     /// @param reason a sentence that names the limit
-    record Reject(long request, String reason) implements Effect {}
+    record Reject(long request, String reason, Kind kind) implements Effect {
+
+        public enum Kind {
+            INVALID,
+            TOO_LARGE,
+            /// The log or the disk is full.
+            FULL,
+            /// The node is starting, or needs other members.
+            NOT_READY,
+            OVERLOADED,
+            STOPPING,
+            /// The cluster version is too low.
+            NEEDS_UPGRADE
+        }
+
+        public Reject(long request, String reason) {
+            this(request, reason, Kind.NOT_READY);
+        }
+    }
 
     /// The answer to [Event.StatusRequested].
     record ReportStatus(long request, Message.StatusAnswer status) implements Effect {}

@@ -1,5 +1,6 @@
 package dev.rumor.protocol;
 
+import dev.rumor.protocol.Effect.Reject.Kind;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
@@ -459,20 +460,20 @@ final class Links {
         }
     }
 
-    /// Raises the version if a request needs this. Returns why that is impossible, or an empty string.
-    String requireVersion(ClusterVersion needed) {
+    /// Raises the version if a request needs this. Returns null, or why that is impossible.
+    Rejection requireVersion(ClusterVersion needed) {
         if (!versions.current().isBefore(needed)) {
-            return "";
+            return null;
         }
         String problem = versions.findProblemOfRequest(needed);
         if (!problem.isEmpty()) {
-            return problem;
+            return new Rejection(Kind.NEEDS_UPGRADE, problem);
         }
         if (!areAllPeersMembers()) {
-            return "this request needs the cluster version " + needed + ", and a member is joining; try again";
+            return new Rejection(Kind.NOT_READY, "this request needs the cluster version " + needed + ", and a member is joining; try again");
         }
         raiseVersion(needed);
-        return "";
+        return null;
     }
 
     /// Otherwise, the member list of a peer is still on its way.

@@ -1,5 +1,6 @@
 package dev.rumor.protocol;
 
+import dev.rumor.protocol.Effect.Reject.Kind;
 import dev.rumor.protocol.cluster.Absence;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.cluster.Removal;
@@ -277,30 +278,31 @@ final class Presence {
 
     void requested(Event.EvictRequested event) {
         Member member = membership.get(event.name());
-        String problem = problem(event, member);
-        if (problem.isEmpty()) {
+        Rejection rejection = problem(event, member);
+        if (rejection == null) {
             membership.publish(removal(member, Removal.Reason.EVICTED, event.approval()));
             context.add(new Effect.Complete(event.request()));
         } else {
-            context.add(new Effect.Reject(event.request(), problem));
+            context.add(rejection.of(event.request()));
         }
     }
 
-    private String problem(Event.EvictRequested event, Member member) {
+    /// Returns null if the member can be evicted.
+    private Rejection problem(Event.EvictRequested event, Member member) {
         if (!directory.isOpen()) {
-            return "this node is starting";
+            return new Rejection(Kind.NOT_READY, "this node is starting");
         }
         if (member == null) {
             List<String> names = new ArrayList<>();
             membership.all().forEach(each -> names.add(each.name()));
-            return "there is no member '" + event.name() + "'; the members are " + String.join(", ", names);
+            return new Rejection(Kind.INVALID, "there is no member '" + event.name() + "'; the members are " + String.join(", ", names));
         }
         if (directory.isOwn(member.origin())) {
-            return "'" + event.name() + "' is this node; use leave to remove it";
+            return new Rejection(Kind.INVALID, "'" + event.name() + "' is this node; use leave to remove it");
         }
         return event.isForced() || reachesMajority()
-                ? ""
-                : "this node cannot reach a majority of the members, so it removes '" + event.name()
-                        + "' only if you force it";
+                ? null
+                : new Rejection(Kind.NOT_READY, "this node cannot reach a majority of the members, so it removes '" + event.name()
+                        + "' only if you force it");
     }
 }

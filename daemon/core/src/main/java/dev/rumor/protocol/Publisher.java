@@ -1,5 +1,6 @@
 package dev.rumor.protocol;
 
+import dev.rumor.protocol.Effect.Reject.Kind;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
@@ -30,7 +31,7 @@ final class Publisher {
     private final Directory directory;
     private final Logs logs;
     private final ReceiptCollector receipts;
-    private final Function<ClusterVersion, String> requireVersion;
+    private final Function<ClusterVersion, Rejection> requireVersion;
     private final ArrayDeque<Event.BroadcastRequested> waiting = new ArrayDeque<>();
 
     /// The requests of the run that is being written.
@@ -52,7 +53,7 @@ final class Publisher {
             Directory directory,
             Logs logs,
             ReceiptCollector receipts,
-            Function<ClusterVersion, String> requireVersion) {
+            Function<ClusterVersion, Rejection> requireVersion) {
         this.requireVersion = requireVersion;
         this.context = context;
         this.settings = settings;
@@ -63,11 +64,9 @@ final class Publisher {
 
     void requested(Event.BroadcastRequested request) {
         context.setWallClock(request.wallMillis());
-        String reason = problem(request.draft(), request.quorum());
-        // A request that fails for another reason must not raise the version.
-        reason = reason.isEmpty() ? requireVersion.apply(request.draft().clusterVersion()) : reason;
-        if (!reason.isEmpty()) {
-            context.add(new Effect.Reject(request.request(), reason));
+        Rejection rejection = problem(request.draft(), request.quorum());
+        if (rejection != null) {
+            context.add(rejection.of(request.request()));
             return;
         }
         waiting.add(request);
@@ -76,30 +75,32 @@ final class Publisher {
         write();
     }
 
-    /// Returns why these records cannot be accepted, or an empty string.
-    private String problem(Run.Draft draft, Quorum quorum) {
+    /// Returns null if these records can be accepted.
+    private Rejection problem(Run.Draft draft, Quorum quorum) {
         if (!refusal.isEmpty()) {
-            return refusal;
+            return new Rejection(Kind.STOPPING, refusal);
         }
         if (!directory.isOpen()) {
-            return "this node is starting and does not accept records yet";
+            return new Rejection(Kind.NOT_READY, "this node is starting and does not accept records yet");
         }
         for (byte[] each : draft.records()) {
             if (each.length > settings.maxPayload() + MAX_RECORD_OVERHEAD) {
-                return "the record has " + each.length + " bytes, but the limit is "
-                        + (settings.maxPayload() + MAX_RECORD_OVERHEAD);
+                return new Rejection(Kind.TOO_LARGE, "the record has " + each.length + " bytes, but the limit is "
+                        + (settings.maxPayload() + MAX_RECORD_OVERHEAD));
             }
         }
         if (!logs.hasRoom(waitingBytes + Run.RUN_OVERHEAD_BYTES + draft.size())) {
-            return "the log is full: it has reached " + settings.retention().maxBytes()
-                    + " bytes, and other members have not stored the oldest records yet";
+            return new Rejection(Kind.FULL, "the log is full: it has reached " + settings.retention().maxBytes()
+                    + " bytes, and other members have not stored the oldest records yet");
         }
         if (!quorum.equals(Quorum.ONE) && receipts.waits() + writing.size() + waiting.size() >= MAX_REQUESTS) {
-            return "too many requests wait until other members have stored their records; the limit is " + MAX_REQUESTS;
+            return new Rejection(Kind.OVERLOADED, "too many requests wait until other members have stored their records; the limit is " + MAX_REQUESTS);
         }
-        return waitingBytes > MAX_WAITING_BYTES
-                ? "the disk is too slow: " + waitingBytes + " bytes are waiting to be written"
-                : "";
+        if (waitingBytes > MAX_WAITING_BYTES) {
+            return new Rejection(Kind.OVERLOADED, "the disk is too slow: " + waitingBytes + " bytes are waiting to be written");
+        }
+        // This comes last, because a request that fails for another reason must not raise the version.
+        return requireVersion.apply(draft.clusterVersion());
     }
 
     private static long cost(Event.BroadcastRequested request) {

@@ -9,7 +9,7 @@ public interface NodeApi {
     /// A session holds no resources, so a front end can open one for each request.
     ///
     /// @param maxWait how long a request waits until the node has the keys, or has reached a cursor. It then fails
-    ///     with [dev.rumor.client.ErrorCode#NOT_READY]
+    ///     with [dev.rumor.client.ErrorCode#NOT_READY]. A query also fails after about this time if the node hangs
     Session open(Principal client, Duration maxWait);
 
     /// Empty if the node does not use security. All clients then have all rights.

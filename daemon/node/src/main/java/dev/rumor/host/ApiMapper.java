@@ -1,5 +1,7 @@
 package dev.rumor.host;
 
+import dev.rumor.api.NodeException;
+import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.Member;
 import dev.rumor.client.Receipts;
@@ -29,22 +31,6 @@ public final class ApiMapper {
 
     // --- records
 
-    /// Encodes a record for a broadcast.
-    ///
-    /// @throws IllegalArgumentException if the topic or the payload is too large; the message is for users
-    public static Run.Draft draft(String topic, byte[] payload, int maxPayload) {
-        return new Run.Draft(List.of(encode(topic, payload, maxPayload)));
-    }
-
-    /// Like [#draft], for a draft with several records.
-    public static byte[] encode(String topic, byte[] payload, int maxPayload) {
-        if (payload.length > maxPayload) {
-            throw new IllegalArgumentException("the payload has " + payload.length + " bytes, and the limit is "
-                    + maxPayload + " (--max-payload)");
-        }
-        return RecordCodec.encode(topic, payload);
-    }
-
     public static RecordId id(Origin origin, long number) {
         return new RecordId(origin.toString(), number);
     }
@@ -72,6 +58,19 @@ public final class ApiMapper {
                 record.topic(),
                 record.payload(),
                 Instant.ofEpochMilli(record.timeMillis()));
+    }
+
+    static NodeException failure(Effect.Reject reject) {
+        ErrorCode code = switch (reject.kind()) {
+            case INVALID -> ErrorCode.INVALID;
+            case TOO_LARGE -> ErrorCode.TOO_LARGE;
+            case FULL -> ErrorCode.QUOTA;
+            case NOT_READY -> ErrorCode.NOT_READY;
+            case OVERLOADED -> ErrorCode.OVERLOADED;
+            case STOPPING -> ErrorCode.STOPPED;
+            case NEEDS_UPGRADE -> ErrorCode.NEEDS_UPGRADE;
+        };
+        return new NodeException(code, reject.reason());
     }
 
     // --- receipts

@@ -1,5 +1,6 @@
 package dev.rumor.host;
 
+import dev.rumor.net.RateLimitedLog;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /// Counts refused and closed connections by reason, and logs at most one of them per reason and minute.

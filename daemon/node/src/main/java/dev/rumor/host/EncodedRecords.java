@@ -1,5 +1,6 @@
 package dev.rumor.host;
 
+import dev.rumor.api.RecordViews;
 import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordView;
 import dev.rumor.client.protocol.RecordBatch;
@@ -11,7 +12,7 @@ import java.util.function.Consumer;
 
 /// The records of a batch. All readers share the bytes of the runs, and each one decodes its records on the thread
 /// that reads this list.
-public final class EncodedRecords extends AbstractList<ReceivedRecord> {
+public final class EncodedRecords extends AbstractList<ReceivedRecord> implements RecordViews {
     /// The readable records of a run from `first` up to and including `last`.
     record Range(Run run, long first, long last) {}
 
@@ -47,12 +48,8 @@ public final class EncodedRecords extends AbstractList<ReceivedRecord> {
         forEachView(view -> action.accept(view.copy()));
     }
 
-    /// Visits the records of a batch from a [LogReader] without copying them.
-    public static void forEachView(RecordBatch batch, Consumer<RecordView> action) {
-        ((EncodedRecords) batch.records()).forEachView(action);
-    }
-
-    private void forEachView(Consumer<RecordView> action) {
+    @Override
+    public void forEachView(Consumer<RecordView> action) {
         Run run = null;
         ScannedRecord view = null;
         for (Range range : ranges) {

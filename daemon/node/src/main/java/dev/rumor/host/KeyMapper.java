@@ -1,5 +1,8 @@
 package dev.rumor.host;
 
+import dev.rumor.state.Preparation;
+import dev.rumor.api.NodeException;
+import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
@@ -18,9 +21,7 @@ import java.util.concurrent.TimeUnit;
 public final class KeyMapper {
 
     /// @param nowMillis milliseconds since 1970
-    /// @throws IllegalArgumentException with a sentence for the user if the key is invalid
     static Draft draft(KeyChange change, long nowMillis) {
-        checkKey(change.key());
         // An embedded node accepts any duration, but a record can contain only a time that is not negative.
         long millis = Math.clamp(TimeUnit.MILLISECONDS.convert(change.ttl()), -nowMillis, Lifetime.NEVER - nowMillis);
         long expires = change.ttl().isZero() ? Lifetime.NEVER : nowMillis + millis;
@@ -56,28 +57,28 @@ public final class KeyMapper {
                 lifetime.isWhileUp());
     }
 
-    static KeyEvent conflict(StateEvent.Conflict event) {
+    static KeyEvent.Conflict conflict(StateEvent.Conflict event) {
         return new KeyEvent.Conflict(value(event.lost()), value(event.winner()));
     }
 
-    /// @throws IllegalArgumentException with a sentence for the user if this cannot be a key
-    public static void checkKey(String key) {
-        String problem = Change.findProblem(key);
-        if (!problem.isEmpty()) {
-            throw new IllegalArgumentException(problem);
-        }
+    static NodeException failure(Preparation.Rejected rejected) {
+        ErrorCode code = switch (rejected.kind()) {
+            case INVALID -> ErrorCode.INVALID;
+            case TOO_LARGE -> ErrorCode.TOO_LARGE;
+            case FULL -> ErrorCode.QUOTA;
+        };
+        return new NodeException(code, rejected.reason());
     }
 
-    /// Returns a sentence for the user.
-    ///
-    /// @param current see [KeyValues.WriteCallback#conditionFailed]
-    public static String conditionFailed(String key, String current) {
-        if (current == null) {
-            return "another client is writing the key '" + key + "' at the moment";
+    static NodeException failure(Preparation.ConditionFailed failed) {
+        String key = failed.key();
+        if (failed.current() == null) {
+            return NodeException.conditionFailed("another client is writing the key '" + key + "' at the moment", null);
         }
-        return current.isEmpty()
-                ? "the key '" + key + "' does not exist"
-                : "the current value of the key '" + key + "' has the id " + current;
+        return failed.current().isEmpty()
+                ? NodeException.conditionFailed("the key '" + key + "' does not exist", null)
+                : NodeException.conditionFailed(
+                        "the current value of the key '" + key + "' has the id " + failed.current(), failed.current());
     }
 
     private KeyMapper() {}

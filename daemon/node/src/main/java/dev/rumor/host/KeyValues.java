@@ -1,5 +1,7 @@
 package dev.rumor.host;
 
+import dev.rumor.api.NodeException;
+import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
@@ -49,7 +51,7 @@ import java.util.function.Consumer;
 
 /// The keys and values of a node, for clients and for the application.
 ///
-/// [#map] can be read on any thread. Everything else runs on the node's event loop.
+/// Any thread can use [#map], [#watchers] and [#isReadable]. Everything else runs on the node's event loop.
 public final class KeyValues {
 
     /// @param hideAfter how long a node must be unreachable until its values with `--while-up` are hidden
@@ -79,16 +81,6 @@ public final class KeyValues {
         long nanos();
     }
 
-    /// Receives the result of a write.
-    public interface WriteCallback extends Callback<Acknowledgement> {
-
-        /// A key does not have the expected value, so nothing was written.
-        ///
-        /// @param current the id of the current value; empty if the key does not exist; null if another client
-        ///     writes the key at the moment
-        void conditionFailed(String key, String current);
-    }
-
     /// A record that the node has not got yet.
     ///
     /// @param cancel completes with a task that stops waiting for other members
@@ -96,17 +88,17 @@ public final class KeyValues {
             StateRecord record, Wait waitFor, Callback<Acknowledgement> callback, CompletableFuture<Runnable> cancel) {}
 
     /// An action for the time when the map contains these records.
-    private record Waiting(Map<Origin, Long> records, Runnable action) {}
+    ///
+    /// @param stopped receives the reason if the node stops before
+    private record Waiting(Map<Origin, Long> records, Runnable action, Consumer<String> stopped) {}
 
     private static final int MAX_READ_BYTES = 256 << 10;
-    private static final int MAX_CURSOR_WAIT_SECONDS = 5;
 
     private final Store store;
     private final ReadableLogs logs;
     private final RequestHandler requests;
     private final ScheduledExecutorService loop;
     private final Node node;
-    private final CursorCodec cursorCodec;
     private final Replica replica;
     private final StateSaver saver;
     private final Future<?> saveChecks;
@@ -114,12 +106,13 @@ public final class KeyValues {
     /// In the order of their timestamps.
     private final ArrayDeque<Write> unwritten = new ArrayDeque<>();
 
-    private final List<Waiting> waiting = new ArrayList<>();
+    private final Set<Waiting> waiting = new LinkedHashSet<>();
 
     /// What to do when the map is ready.
-    private final List<Runnable> waitingForMap = new ArrayList<>();
+    private final Set<Runnable> waitingForMap = new LinkedHashSet<>();
 
-    private final Set<KeyWatcher> watchers = new LinkedHashSet<>();
+    private final KeyWatchers watchers;
+    private volatile boolean isReady;
     private boolean isPerforming;
     private long alarm = Long.MAX_VALUE;
     private Future<?> timer;
@@ -137,19 +130,29 @@ public final class KeyValues {
             Node node) {
         this.store = store;
         this.logs = subscriptions.logs();
-        this.cursorCodec = subscriptions.cursorCodec();
         this.requests = requests;
         this.loop = loop;
         this.node = node;
         Snapshot saved = store.savedState();
         StateMap map = saved == null ? new StateMap() : new StateMap(saved);
         this.replica = new Replica(new ReplicaHost(), map, options.limits(), options.hideAfter());
+        this.watchers = new KeyWatchers(map.snapshot(), subscriptions.cursorCodec());
         this.saver = new StateSaver(store::saveState, logs, map, node::nanos);
         this.saveChecks = PeriodicChecks.start(loop, saver::saveIfLogIsIncomplete);
     }
 
     public StateMap map() {
         return replica.map();
+    }
+
+    public KeyWatchers watchers() {
+        return watchers;
+    }
+
+    /// Whether the map contains the values of the cluster, and all changes up to this position. A false result can
+    /// be outdated; [#whenReadable] is exact.
+    public boolean isReadable(Map<Origin, Long> position) {
+        return isReady && (position.isEmpty() || watchers.snapshot().contains(position));
     }
 
     // --- events and effects of the node
@@ -236,7 +239,7 @@ public final class KeyValues {
                         public void succeeded(Acknowledgement result) {}
 
                         @Override
-                        public void failed(String reason) {}
+                        public void failed(NodeException failure) {}
                     },
                     new CompletableFuture<>()));
         }
@@ -253,7 +256,7 @@ public final class KeyValues {
 
         @Override
         public void changed(List<StateEvent> events) {
-            watchers.forEach(watcher -> watcher.changed(events));
+            watchers.publish(map().snapshot(), events);
         }
 
         @Override
@@ -303,6 +306,10 @@ public final class KeyValues {
                 }
             }
         }
+        if (isReady != replica.isReady() && closeReason.isEmpty()) {
+            publishProgress();
+            isReady = replica.isReady();
+        }
         if (!waitingForMap.isEmpty() && replica.isReady()) {
             waitingForMap.forEach(loop::execute);
             waitingForMap.clear();
@@ -320,61 +327,60 @@ public final class KeyValues {
     private void wake() {
         alarm = Long.MAX_VALUE;
         replica.wake();
+        publishProgress();
         update();
+    }
+
+    /// The map also advances without changing a value.
+    private void publishProgress() {
+        watchers.publish(map().snapshot(), List.of());
     }
 
     private boolean containsAll(Map<Origin, Long> records) {
         return records.entrySet().stream().allMatch(each -> replica.map().applied(each.getKey()) >= each.getValue());
     }
 
-    /// Runs an action when the map contains the values of the cluster.
+    /// Calls the callback when the map contains the values of the cluster, and all changes up to this position.
     ///
-    /// @param failed called with a sentence for the user if the node stops before
-    public void whenReady(Runnable action, Consumer<String> failed) {
-        Runnable next = () -> {
-            if (closeReason.isEmpty()) {
-                action.run();
-            } else {
-                failed.accept(closeReason);
-            }
-        };
+    /// @return a task that stops waiting without calling the callback
+    public Runnable whenReadable(Map<Origin, Long> position, Callback<Void> callback) {
+        Consumer<String> stopped = reason -> callback.failed(new NodeException(ErrorCode.STOPPED, reason));
+        Waiting applied = new Waiting(
+                position,
+                () -> {
+                    if (!position.isEmpty()) {
+                        publishProgress();
+                    }
+                    callback.succeeded(null);
+                },
+                stopped);
+        Runnable ready = () -> whenApplied(applied);
         if (replica.isReady() || !closeReason.isEmpty()) {
-            next.run();
+            ready.run();
         } else {
-            waitingForMap.add(next);
+            waitingForMap.add(ready);
         }
+        return () -> {
+            waitingForMap.remove(ready);
+            waiting.remove(applied);
+        };
     }
 
     // --- writes
 
     /// Writes keys, and waits until a quorum has stored the record. All changes become visible at the same time.
+    /// The map must be [readable][#whenReadable].
     ///
     /// @return a task that stops waiting without calling the callback
-    public Runnable write(List<KeyChange> changes, Wait wait, WriteCallback callback) {
+    public Runnable write(List<KeyChange> changes, Wait wait, Callback<Acknowledgement> callback) {
         CompletableFuture<Runnable> cancel = new CompletableFuture<>();
-        whenReady(
-                () -> {
-                    switch (prepare(changes)) {
-                        case Preparation.Ready(StateRecord record) -> append(new Write(record, wait, callback, cancel));
-                        case Preparation.ConditionFailed(String key, String current) ->
-                            callback.conditionFailed(key, current);
-                        case Preparation.Rejected(String reason) -> callback.failed(reason);
-                    }
-                },
-                callback::failed);
-        return () -> cancel.thenAccept(Runnable::run);
-    }
-
-    private Preparation prepare(List<KeyChange> changes) {
         long now = System.currentTimeMillis();
-        List<Draft> drafts;
-        try {
-            drafts =
-                    changes.stream().map(change -> KeyMapper.draft(change, now)).toList();
-        } catch (IllegalArgumentException invalid) {
-            return new Preparation.Rejected(invalid.getMessage());
+        switch (replica.prepare(changes.stream().map(change -> KeyMapper.draft(change, now)).toList())) {
+            case Preparation.Ready(StateRecord record) -> append(new Write(record, wait, callback, cancel));
+            case Preparation.ConditionFailed failed -> callback.failed(KeyMapper.failure(failed));
+            case Preparation.Rejected rejected -> callback.failed(KeyMapper.failure(rejected));
         }
-        return replica.prepare(drafts);
+        return () -> cancel.thenAccept(Runnable::run);
     }
 
     /// Passes the records to the node in the order in which they were prepared, and not while the node handles an
@@ -390,13 +396,14 @@ public final class KeyValues {
                     Origin origin = ApiMapper.origin(result.first());
                     whenApplied(new Waiting(
                             Map.of(origin, result.first().number()),
-                            () -> next.callback().succeeded(result)));
+                            () -> next.callback().succeeded(result),
+                            reason -> next.callback().succeeded(result)));
                 }
 
                 @Override
-                public void failed(String reason) {
+                public void failed(NodeException failure) {
                     replica.rejected(next.record());
-                    next.callback().failed(reason);
+                    next.callback().failed(failure);
                 }
             });
             next.cancel().complete(() -> {
@@ -408,40 +415,20 @@ public final class KeyValues {
     }
 
     private void whenApplied(Waiting next) {
-        if (containsAll(next.records())) {
+        if (!closeReason.isEmpty()) {
+            next.stopped().accept(closeReason);
+        } else if (containsAll(next.records())) {
             next.action().run();
         } else {
             waiting.add(next);
         }
     }
 
-    // --- reads
-
-    /// Returns the current value of a key when the map contains everything up to a cursor.
-    ///
-    /// @param cursor a cursor or the id of a record; may be empty
-    /// @return a task that stops waiting without calling the callback
-    /// @throws MalformedException with a sentence for the user if the cursor is invalid
-    public Runnable get(String key, String cursor, Callback<Optional<KeyValue>> callback) throws MalformedException {
-        Waiting read = new Waiting(
-                cursor.isEmpty() ? Map.of() : position(cursor),
-                () -> callback.succeeded(Optional.ofNullable(map().get(key)).map(KeyMapper::value)));
-        whenReady(() -> whenApplied(read), callback::failed);
-        return () -> waiting.remove(read);
-    }
-
-    private Map<Origin, Long> position(String cursor) throws MalformedException {
-        try {
-            RecordId id = RecordId.parse(cursor);
-            return Map.of(ApiMapper.origin(id), id.number());
-        } catch (IllegalArgumentException notAnId) {
-            return cursorCodec.decode(cursor);
-        }
-    }
+    // --- history
 
     /// Returns the latest writes of a key whose records still exist, the newest first.
     public void history(String key, Callback<List<KeyValue>> callback) {
-        KeyEntry entry = SystemKeys.contains(key) ? null : map().find(key);
+        KeyEntry entry = map().find(key);
         List<StateRecordId> ids = entry == null
                 ? List.of()
                 : entry.writes().newest().stream().map(WriteVersion::id).toList();
@@ -453,7 +440,7 @@ public final class KeyValues {
             if (problems.isEmpty()) {
                 callback.succeeded(found);
             } else {
-                callback.failed(problems.getFirst());
+                callback.failed(new NodeException(ErrorCode.NEEDS_UPGRADE, problems.getFirst()));
             }
         };
         if (ids.isEmpty()) {
@@ -485,63 +472,6 @@ public final class KeyValues {
         }
     }
 
-    // --- watchers
-
-    /// Opens a watcher. It returns the current values, and then the changes.
-    ///
-    /// @param cursor the last cursor that the client has received; empty for all values
-    /// @param follows whether to continue with new changes
-    /// @throws MalformedException with a sentence for the user if the cursor is invalid
-    public KeyWatcher watch(String prefix, String cursor, boolean follows) throws MalformedException {
-        Map<Origin, Long> position = cursor.isEmpty() ? null : cursorCodec.decode(cursor);
-        KeyWatcher watcher = new KeyWatcher(this, prefix, position, follows);
-        if (closeReason.isEmpty()) {
-            watchers.add(watcher);
-            whenReady(() -> start(watcher, position), reason -> watcher.close());
-        }
-        return watcher;
-    }
-
-    /// The client can come from a node that had more changes than this one, and must not receive them again. The
-    /// wait has a limit, because that node may have failed before it sent its last changes.
-    private void start(KeyWatcher watcher, Map<Origin, Long> position) {
-        if (position == null || containsAll(position)) {
-            watcher.start();
-            return;
-        }
-        Waiting start = new Waiting(position, watcher::start);
-        waiting.add(start);
-        loop.schedule(
-                () -> {
-                    if (waiting.remove(start)) {
-                        watcher.start();
-                    }
-                },
-                MAX_CURSOR_WAIT_SECONDS,
-                TimeUnit.SECONDS);
-    }
-
-    void remove(KeyWatcher watcher) {
-        watchers.remove(watcher);
-    }
-
-    ScheduledExecutorService loop() {
-        return loop;
-    }
-
-    /// Runs a task on the event loop after the current event. If the node has ended, the task is discarded.
-    void post(Runnable task) {
-        try {
-            loop.execute(task);
-        } catch (RejectedExecutionException ended) {
-            return;
-        }
-    }
-
-    String cursor(Map<Origin, Long> position) {
-        return cursorCodec.encode(position);
-    }
-
     /// Fails all requests that wait for the map.
     public void close(String reason) {
         closeReason = reason;
@@ -549,9 +479,11 @@ public final class KeyValues {
         if (timer != null) {
             timer.cancel(false);
         }
-        waitingForMap.forEach(Runnable::run);
+        isReady = false;
+        List.copyOf(waitingForMap).forEach(Runnable::run);
         waitingForMap.clear();
+        List.copyOf(waiting).forEach(each -> each.stopped().accept(reason));
         waiting.clear();
-        List.copyOf(watchers).forEach(KeyWatcher::close);
+        watchers.close();
     }
 }

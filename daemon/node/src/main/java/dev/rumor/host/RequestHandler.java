@@ -1,5 +1,7 @@
 package dev.rumor.host;
 
+import dev.rumor.api.NodeException;
+import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.Receipts;
 import dev.rumor.client.Wait;
@@ -125,7 +127,7 @@ public final class RequestHandler {
                 }
 
                 @Override
-                public void failed(String reason) {
+                public void failed(NodeException failure) {
                     complete(false, Optional.empty());
                 }
             });
@@ -138,10 +140,10 @@ public final class RequestHandler {
             }
         }
 
-        private void fail(String reason) {
+        private void fail(NodeException failure) {
             if (!isDone) {
                 end();
-                callback.failed(reason);
+                callback.failed(failure);
             }
         }
 
@@ -161,8 +163,8 @@ public final class RequestHandler {
     public PendingBroadcast broadcast(Run.Draft draft, Wait wait, Callback<Acknowledgement> callback) {
         PendingBroadcast broadcast = new PendingBroadcast(draft, wait, callback);
         waiting += wait.isLocal() ? 0 : 1;
-        String rejection = rejectionReason(draft, wait);
-        if (!rejection.isEmpty()) {
+        NodeException rejection = findRejection(draft, wait);
+        if (rejection != null) {
             broadcast.fail(rejection);
         } else if (isQueueing()) {
             queue.add(broadcast);
@@ -177,24 +179,28 @@ public final class RequestHandler {
         return !diskFull && (!ready || !queue.isEmpty());
     }
 
-    /// Returns a sentence for the user, or an empty string if the broadcast is possible.
-    private String rejectionReason(Run.Draft draft, Wait wait) {
+    /// Returns null if the broadcast is possible.
+    private NodeException findRejection(Run.Draft draft, Wait wait) {
         if (!closeReason.isEmpty()) {
-            return closeReason;
+            return stopped();
         }
         if (isQueueing() && queuedBytes + draft.size() > MAX_QUEUED_BYTES) {
-            return "the node is starting, and the records that wait for it have reached the limit of "
-                    + MAX_QUEUED_BYTES + " bytes";
+            return new NodeException(ErrorCode.NOT_READY, "the node is starting, and the records that wait for it have reached the limit of "
+                    + MAX_QUEUED_BYTES + " bytes");
         }
         if (waiting > MAX_WAITING) {
-            return "too many broadcasts are waiting for other members: the limit is " + MAX_WAITING;
+            return new NodeException(ErrorCode.OVERLOADED, "too many broadcasts are waiting for other members: the limit is " + MAX_WAITING);
         }
         // While no member is active, the cluster is starting, and enough members may still join.
         int active = wait.quorum() == Wait.Quorum.COUNT ? activeMembers.getAsInt() : 0;
         return active > 0 && wait.members() > active
-                ? "cannot wait for " + wait.members() + " members: only " + active
-                        + (active == 1 ? " is active" : " are active")
-                : "";
+                ? new NodeException(ErrorCode.NOT_READY, "cannot wait for " + wait.members() + " members: only " + active
+                        + (active == 1 ? " is active" : " are active"))
+                : null;
+    }
+
+    private NodeException stopped() {
+        return new NodeException(ErrorCode.STOPPED, closeReason);
     }
 
     private void submit(PendingBroadcast broadcast) {
@@ -230,7 +236,7 @@ public final class RequestHandler {
     /// Asks which members have stored a record. The result is empty if the node does not know this.
     public void requestReceipts(Origin origin, long number, Callback<Optional<Receipts>> callback) {
         if (!closeReason.isEmpty()) {
-            callback.failed(closeReason);
+            callback.failed(stopped());
             return;
         }
         statusRequests.put(++lastRequest, callback);
@@ -242,7 +248,7 @@ public final class RequestHandler {
     /// @param event creates the event for a request
     public void changeMembership(LongFunction<Event> event, Callback<Void> callback) {
         if (!closeReason.isEmpty()) {
-            callback.failed(closeReason);
+            callback.failed(stopped());
             return;
         }
         membershipChanges.put(++lastRequest, callback);
@@ -289,9 +295,9 @@ public final class RequestHandler {
         PendingBroadcast broadcast = broadcasts.get(effect.request());
         Callback<Void> change = membershipChanges.remove(effect.request());
         if (broadcast != null) {
-            broadcast.fail(effect.reason());
+            broadcast.fail(ApiMapper.failure(effect));
         } else if (change != null) {
-            change.failed(effect.reason());
+            change.failed(ApiMapper.failure(effect));
         }
     }
 
@@ -316,11 +322,11 @@ public final class RequestHandler {
         return unstored > 0;
     }
 
-    /// Fails all broadcasts that the node has received but not stored.
+    /// Fails all broadcasts that the node has received but not stored. It may still store them.
     public void failUnstored(String reason) {
         List.copyOf(broadcasts.values()).stream()
                 .filter(each -> each.stored == null)
-                .forEach(each -> each.fail(reason));
+                .forEach(each -> each.fail(new NodeException(ErrorCode.OUTCOME_UNKNOWN, reason)));
     }
 
     /// Completes all broadcasts that wait for other members with the receipts that have arrived so far.
@@ -333,13 +339,13 @@ public final class RequestHandler {
     /// Fails all unanswered requests and all later ones.
     public void close(String reason) {
         closeReason = reason;
-        List.copyOf(statusRequests.values()).forEach(each -> each.failed(reason));
+        List.copyOf(statusRequests.values()).forEach(each -> each.failed(stopped()));
         statusRequests.clear();
         failUnstored(reason);
         List.copyOf(broadcasts.values()).forEach(each -> each.complete(false, Optional.empty()));
-        List.copyOf(membershipChanges.values()).forEach(each -> each.failed(reason));
+        List.copyOf(membershipChanges.values()).forEach(each -> each.failed(new NodeException(ErrorCode.OUTCOME_UNKNOWN, reason)));
         membershipChanges.clear();
-        queue.forEach(each -> each.fail(reason));
+        queue.forEach(each -> each.fail(stopped()));
         queue.clear();
         queuedBytes = 0;
     }

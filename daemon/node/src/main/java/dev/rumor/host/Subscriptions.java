@@ -231,7 +231,7 @@ public final class Subscriptions {
         return logs;
     }
 
-    CursorCodec cursorCodec() {
+    public CursorCodec cursorCodec() {
         return cursorCodec;
     }
 

@@ -1,5 +1,8 @@
 package dev.rumor.node;
 
+import dev.rumor.client.protocol.KeyBatch;
+import dev.rumor.api.RecordViews;
+import dev.rumor.api.Batches;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.ReadEvent;
 import dev.rumor.client.RecordRange;
@@ -38,43 +41,40 @@ public final class ListenerSubscription implements AutoCloseable {
     /// The number of batches that the listener has not handled completely: at most two.
     private final AtomicInteger unfinished = new AtomicInteger();
 
-    private final AutoCloseable reader;
+    private final Batches<?> reader;
     private final Executor callbacks;
     private volatile boolean closed;
 
-    private ListenerSubscription(AutoCloseable reader, Executor callbacks) {
+    private ListenerSubscription(Batches<?> reader, Executor callbacks) {
         this.callbacks = callbacks;
         this.reader = reader;
     }
 
-    static ListenerSubscription start(LogReader reader, Executor callbacks, Consumer<ReadEvent> listener) {
+    static ListenerSubscription ofRecords(Batches<RecordBatch> reader, Executor callbacks, Consumer<ReadEvent> listener) {
         ListenerSubscription subscription = new ListenerSubscription(reader, callbacks);
         subscription.follow(reader, batch -> batch.events().forEach(subscription.untilClosed(listener)));
         return subscription;
     }
 
     /// Computes no cursors, which cost more than the records.
-    static ListenerSubscription start(
-            LogReader reader, Executor callbacks, Consumer<RecordView> listener, Consumer<RecordRange> gaps) {
+    static ListenerSubscription ofViews(
+            Batches<RecordBatch> reader, Executor callbacks, Consumer<RecordView> listener, Consumer<RecordRange> gaps) {
         ListenerSubscription subscription = new ListenerSubscription(reader, callbacks);
-        reader.disableCursors();
         subscription.follow(reader, batch -> {
-            EncodedRecords.forEachView(batch, subscription.untilClosed(listener));
+            RecordViews.of(batch).forEachView(subscription.untilClosed(listener));
             batch.gap().ifPresent(gaps);
         });
         return subscription;
     }
 
-    static ListenerSubscription start(KeyWatcher watcher, Executor callbacks, Consumer<KeyEvent> listener) {
+    static ListenerSubscription ofKeys(Batches<KeyBatch> watcher, Executor callbacks, Consumer<KeyEvent> listener) {
         ListenerSubscription subscription = new ListenerSubscription(watcher, callbacks);
-        watcher.disableHeartbeats();
         subscription.requestBatch(callback -> watcher.next(batch ->
                 callback.accept(() -> batch.events().forEach(subscription.untilClosed(listener)), batch.isLast())));
         return subscription;
     }
 
-    private void follow(LogReader log, Consumer<RecordBatch> listener) {
-        log.setInProcess();
+    private void follow(Batches<RecordBatch> log, Consumer<RecordBatch> listener) {
         requestBatch(callback -> log.next(batch -> callback.accept(() -> listener.accept(batch), batch.isLast())));
     }
 
@@ -130,10 +130,6 @@ public final class ListenerSubscription implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        try {
-            reader.close();
-        } catch (Exception impossible) {
-            throw new IllegalStateException(impossible);
-        }
+        reader.close();
     }
 }

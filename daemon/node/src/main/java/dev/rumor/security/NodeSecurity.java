@@ -1,5 +1,6 @@
 package dev.rumor.security;
 
+import dev.rumor.api.Authenticator;
 import dev.rumor.client.Address;
 import dev.rumor.client.security.Certificates;
 import dev.rumor.client.security.CertifiedKey;
@@ -27,7 +28,7 @@ import org.slf4j.Logger;
 
 /// The credentials of one node, and its decisions about peers and clients. All methods can be called from any
 /// thread. Their results can change with each [#refresh].
-public final class NodeSecurity {
+public final class NodeSecurity implements Authenticator {
 
     /// With a secret, this file in the data directory contains the certificate of the HTTPS server.
     public static final String HTTPS_CERTIFICATE_FILE = "https.crt";
@@ -122,6 +123,7 @@ public final class NodeSecurity {
     }
 
     /// Call this method for each new connection. With an authority, clients may send a certificate.
+    @Override
     public SslContext httpsContext() {
         return tls.get().https();
     }
@@ -240,12 +242,14 @@ public final class NodeSecurity {
     }
 
     /// The current rights of an HTTP client. Only hashes are compared, so the time reveals nothing about a token.
+    @Override
     public Optional<Rights> rightsOfBearer(String bearer) {
         String hash = Token.bearerHash(bearer);
         return hash.equals(localBearerHash) ? Optional.of(LOCAL) : access.get().ofBearerHash(hash);
     }
 
     /// The current rights of the client certificate of an HTTPS connection; empty if there is none.
+    @Override
     public Optional<Rights> rightsOfCertificate(SSLSession session) {
         return rights(new Identity(false, List.of(), Certificates.remote(session), Instant.now()));
     }
@@ -274,6 +278,7 @@ public final class NodeSecurity {
     // --- changes
 
     /// Calls the listener after secrets, certificates or rights have changed, on the thread of [#refresh].
+    @Override
     public void onChange(Runnable listener) {
         listeners.add(listener);
     }

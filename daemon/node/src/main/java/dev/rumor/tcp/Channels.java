@@ -1,5 +1,6 @@
 package dev.rumor.tcp;
 
+import dev.rumor.net.Sockets;
 import dev.rumor.host.DropCounter;
 import dev.rumor.host.DropReason;
 import dev.rumor.security.Identity;

@@ -1,5 +1,25 @@
 package dev.rumor.tcp;
 
+import java.util.function.BiConsumer;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Future;
+import java.util.function.Consumer;
+import java.util.List;
+import java.util.Set;
+import java.util.HashSet;
+import java.time.Duration;
+import dev.rumor.client.protocol.KeyBatch;
+import dev.rumor.client.Wait;
+import dev.rumor.client.ReadOptions;
+import dev.rumor.api.Session;
+import dev.rumor.api.Principal;
+import dev.rumor.api.NodeApi;
+import dev.rumor.api.EncodedBroadcast;
+import dev.rumor.api.Batches;
+import dev.rumor.api.NodeException;
+import dev.rumor.client.ErrorCode;
+import dev.rumor.net.Sockets;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.Receipts;
 import dev.rumor.client.protocol.Format1Id;
@@ -39,9 +59,10 @@ import java.util.function.Function;
 import java.util.function.LongFunction;
 import org.slf4j.Logger;
 
-/// Serves one client. It stops reading from the connection while the client has too many unanswered broadcasts,
-/// while a read is in progress, and while the client does not read its replies.
-final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> {
+/// Translates the requests of one client into calls of a [Session]. It stops reading from the connection while the
+/// client has too many unanswered broadcasts, while a read is in progress, and while the client does not read its
+/// replies.
+final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implements Principal {
 
     /// Maximum size of a client's unanswered broadcasts.
     static final long MAX_UNANSWERED_BYTES = 4 << 20;
@@ -52,71 +73,85 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> {
     /// Larger batches are encoded on another thread. For smaller ones, the change of threads would take longer.
     private static final int MAX_RECORDS_ON_LOOP = 32;
 
-    private static final String REMOTE_CHANGE =
-            "this node does not use encryption, so only programs on its host can remove"
-                    + " members; run the command there, or start the nodes with --secret-file";
+    /// A watcher gets an empty batch after this time without changes, which shows that the node is alive.
+    private static final int HEARTBEAT_SECONDS = 2;
 
-    private final TcpHost host;
-    private final TcpHost.Options options;
-    private final Channels channels;
+    /// A client has a time limit of its own, and closes the connection when it is exceeded.
+    private static final Duration MAX_WAIT = Duration.ofDays(1);
+
+    private final Session session;
+    private final ClientTransport transport;
     private final FairQueue readQueue;
     private final Framing.Decoder framing;
     private final ConnectionLimits.LimitedConnection connection;
     private final Logger log;
-    private final Deque<Broadcast> broadcasts = new ArrayDeque<>();
+    private final Deque<OrderedReply> orderedReplies = new ArrayDeque<>();
 
     /// The reads and watches that have not ended.
     private final Deque<Request> reads = new ArrayDeque<>();
 
-    /// The oldest read; null if it has not started yet.
-    private Stream stream;
+    /// The oldest read, and the task that requests its next batch; null if it has not started yet.
+    private Batches<?> stream;
 
+    private Runnable requestBatch;
     private boolean waitsForBatch;
+    private Future<?> heartbeat;
 
-    /// Cancels the requests that wait for changes of keys, by their id.
-    private final Map<Long, Runnable> waitingGets = new HashMap<>();
+    /// The requests that the node has not answered, to cancel them when the client goes away.
+    private final Set<CompletableFuture<?>> unanswered = new HashSet<>();
 
     private long unansweredBytes;
     private boolean closing;
     private Channel channel;
-    private Rights rights = Rights.ALL;
+
+    /// Watchers read the rights on another thread.
+    private volatile Rights rights = new Rights("anonymous", List.of());
 
     /// @param readQueue runs the reads of all clients
     ClientHandler(
-            TcpHost host,
-            TcpHost.Options options,
-            Channels channels,
+            NodeApi node,
+            ClientTransport transport,
             FairQueue readQueue,
             Framing.Decoder framing,
-            ConnectionLimits.LimitedConnection connection) {
-        this.host = host;
-        this.options = options;
-        this.channels = channels;
+            ConnectionLimits.LimitedConnection connection,
+            Logger log) {
+        this.session = node.open(this, MAX_WAIT);
+        this.transport = transport;
         this.readQueue = readQueue;
         this.framing = framing;
         this.connection = connection;
-        this.log = options.log();
+        this.log = log;
     }
 
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
         channel = context.channel();
-        if (options.security() != null) {
-            updateRights();
+        updateRights();
+    }
+
+    /// Looks up the rights of the client, and closes the connection if the client or its read is no longer
+    /// permitted.
+    void updateRights() {
+        Optional<Rights> current = transport.rights(channel);
+        current.ifPresent(found -> rights = found);
+        if ((current.isEmpty() || stream != null && !stream.isPermitted()) && beginClosing()) {
+            transport.closeRevoked(channel, "the credentials or rights of client '" + rights.name() + "' were revoked");
         }
     }
 
-    /// Looks up the rights of the client, and closes the connection if the client or one of its reads is no longer
-    /// permitted. The failure is temporary, because the client may already have new credentials.
-    void updateRights() {
-        Optional<Rights> current = options.security().rights(AuthenticationHandler.identity(channel));
-        current.ifPresent(found -> rights = found);
-        if (current.isEmpty()
-                || reads.stream()
-                        .anyMatch(each -> Permissions.denial(rights, each).isPresent())) {
-            String why = "the credentials or rights of client '" + rights.name() + "' were revoked";
-            close(DropReason.CREDENTIALS_REVOKED, why, Code.REFUSED, why);
-        }
+    @Override
+    public Rights rights() {
+        return rights;
+    }
+
+    @Override
+    public boolean isOnThisHost() {
+        return Sockets.isSameHost(channel.localAddress(), channel.remoteAddress());
+    }
+
+    @Override
+    public String address() {
+        return Sockets.text(channel.remoteAddress());
     }
 
     long unansweredBytes() {
@@ -132,280 +167,159 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> {
         }
         connection.frameReceived();
         Request request = ClientCodec.decodeRequest(frame.nioBuffer());
-        options.observer().requestReceived(request, Framing.LENGTH_BYTES + frame.readableBytes());
-        Permissions.denial(rights, request).ifPresentOrElse(this::deny, () -> serve(request));
+        transport.received(request, Framing.LENGTH_BYTES + frame.readableBytes());
+        serve(request.id(), request);
         updateReading();
     }
 
-    private void deny(Reply.Failed failure) {
-        channels.drops()
-                .add(
-                        DropReason.PERMISSION_DENIED,
-                        "refused a request from " + Sockets.text(channel.remoteAddress()) + ": " + failure.text());
-        fail(failure);
-    }
-
-    /// The reply waits for those of earlier broadcasts, so it counts towards the limit for unanswered requests.
-    private void fail(Reply.Failed failure) {
-        enqueue(RECORD_OVERHEAD_BYTES + failure.text().length()).complete(failure);
-    }
-
-    private void serve(Request request) {
+    private void serve(long id, Request request) {
         switch (request) {
-            case Request.Broadcast broadcast -> broadcast(broadcast);
-            case Request.Read read -> addRead(read);
-            case Request.Watch watch -> addRead(watch);
+            case Request.Broadcast broadcast -> broadcast(id, broadcast.encoded(), broadcast.waitFor());
             case Request.Write write -> write(write);
+            case Request.Read _, Request.Watch _ -> {
+                reads.add(request);
+                readQueue.add(this::continueRead);
+            }
             case Request.Get get -> get(get);
-            case Request.Versions versions -> exchangeVersions(versions);
-            case Request.Members members -> reply(new Reply.Members(members.id(), ApiMapper.members(host.stateNow())));
-            case Request.Status status -> reply(new Reply.Status(status.id(), ApiMapper.status(host.stateNow())));
-            case Request.Receipts receipts -> requestReceipts(receipts);
-            case Request.Leave leave ->
-                changeMembership(
-                        number -> new Event.LeaveRequested(number, leave.within()),
-                        new Reply.Left(leave.id(), options.name()),
-                        "left the cluster",
-                        host::close);
-            case Request.Evict evict -> evict(evict);
-            case Request.Faulty faulty -> fail(faulty.answer());
-        }
-    }
-
-    private void exchangeVersions(Request.Versions request) {
-        log.debug("client {} has the release {}", channel.remoteAddress(), request.client());
-        reply(new Reply.Versions(request.id(), ApiMapper.versions(host.stateNow())));
-    }
-
-    private void evict(Request.Evict request) {
-        String name = request.name();
-        String origin = host.stateNow().status().members().stream()
-                .filter(each -> each.member().name().equals(name))
-                .map(each -> each.member().origin().toString())
-                .findFirst()
-                .orElse("");
-        NodeSecurity security = options.security();
-        boolean isApproved = security != null
-                && security.isSignedByAdmin(
-                        Approval.statement(options.cluster(), origin),
-                        Base64.getDecoder().decode(request.approval()));
-        Reply success = new Reply.Evicted(request.id(), name, origin, security != null && !isApproved);
-        if (request.isPreview()) {
-            reply(success);
-            return;
-        }
-        String approval = isApproved ? request.approval() : "";
-        changeMembership(
-                number -> new Event.EvictRequested(number, name, request.force(), approval),
-                success,
-                "evicted '" + name + "'",
-                () -> {});
-    }
-
-    /// @param success the reply if the node makes the change
-    /// @param description the text for the log
-    /// @param next runs after the reply
-    private void changeMembership(LongFunction<Event> event, Reply success, String description, Runnable next) {
-        if (options.security() == null && !Sockets.isSameHost(channel.localAddress(), channel.remoteAddress())) {
-            deny(new Reply.Failed(success.id(), Code.INVALID, REMOTE_CHANGE, 0));
-            return;
-        }
-        host.requests().changeMembership(event, new Callback<>() {
-            @Override
-            public void succeeded(Void none) {
-                String name = options.security() == null ? "" : "'" + rights.name() + "' at ";
-                log.info("{}, as requested by client {}{}", description, name, Sockets.text(channel.remoteAddress()));
-                reply(success);
-                next.run();
+            case Request.Versions versions -> {
+                log.debug("client {} has the release {}", channel.remoteAddress(), versions.client());
+                answer(id, session.versions(), result -> new Reply.Versions(id, result));
             }
-
-            @Override
-            public void failed(String reason) {
-                reply(new Reply.Failed(success.id(), Code.REFUSED, reason, 0));
-            }
-        });
+            case Request.Members _ -> answer(id, session.overview(), result -> new Reply.Members(id, result.members()));
+            case Request.Status _ -> answer(id, session.overview(), result -> new Reply.Status(id, result.status()));
+            case Request.Receipts receipts -> answer(id, session.receipts(receipts.record()), result -> new Reply.Receipts(id, result));
+            case Request.Leave leave -> answer(id, session.leave(leave.within()), name -> new Reply.Left(id, name));
+            case Request.Evict evict -> answer(
+                    id,
+                    session.evict(evict.name(), evict.force(), evict.approval(), evict.isPreview()),
+                    result -> new Reply.Evicted(id, evict.name(), result.origin(), result.needsMajority()));
+            case Request.Faulty faulty -> enqueue(RECORD_OVERHEAD_BYTES + faulty.answer().text().length()).complete(faulty.answer());
+        }
     }
 
-    private void broadcast(Request.Broadcast request) {
-        long id = request.id();
-        Broadcast broadcast =
-                enqueue(request.draft().size() + (long) request.draft().count() * RECORD_OVERHEAD_BYTES);
-        if (request.largestPayloadBytes() > options.maxPayload()) {
-            String why = "the payload has " + request.largestPayloadBytes() + " bytes, and the limit is "
-                    + options.maxPayload() + " (--max-payload)";
-            broadcast.complete(new Reply.Failed(id, Code.INVALID, why, request.largestIndex()));
-        } else {
-            RequestHandler.PendingBroadcast pending = host.requests()
-                    .broadcast(request.draft(), request.waitFor(), new Callback<>() {
-                        @Override
-                        public void succeeded(Acknowledgement acknowledgement) {
-                            broadcast.complete(new Reply.Accepted(id, acknowledgement, request.waitFor()));
-                        }
-
-                        @Override
-                        public void failed(String reason) {
-                            broadcast.complete(new Reply.Failed(id, Code.REFUSED, reason, 0));
-                        }
-                    });
-            broadcast.cancel = pending::cancel;
-        }
+    private void broadcast(long id, EncodedBroadcast records, Wait wait) {
+        OrderedReply reply = enqueue(records.size() + (long) records.topics().size() * RECORD_OVERHEAD_BYTES);
+        await(session.broadcast(records, wait), result -> reply.complete(new Reply.Accepted(id, result, wait)), failure -> reply.complete(failed(id, failure)));
     }
 
     private void write(Request.Write request) {
         long id = request.id();
-        Broadcast write = enqueue(request.size() + (long) request.changes().size() * RECORD_OVERHEAD_BYTES);
-        write.cancel = host.keys().write(request.changes(), request.waitFor(), new KeyValues.WriteCallback() {
-            @Override
-            public void succeeded(Acknowledgement acknowledgement) {
-                write.complete(new Reply.Written(id, acknowledgement, request.waitFor()));
-            }
-
-            @Override
-            public void conditionFailed(String key, String current) {
-                write.complete(new Reply.Failed(id, Code.CONDITION_FAILED, KeyMapper.conditionFailed(key, current), 0));
-            }
-
-            @Override
-            public void failed(String reason) {
-                write.complete(new Reply.Failed(id, Code.REFUSED, reason, 0));
-            }
-        });
+        OrderedReply reply = enqueue(request.size() + (long) request.changes().size() * RECORD_OVERHEAD_BYTES);
+        await(
+                session.write(request.changes(), request.waitFor()),
+                result -> reply.complete(new Reply.Written(id, result.acknowledgement(), request.waitFor())),
+                failure -> reply.complete(failed(id, failure)));
     }
 
     private void get(Request.Get request) {
         long id = request.id();
+        // Without a cursor, only the key can be invalid. This protocol reports that such a key does not exist.
+        Consumer<NodeException> fail = failure -> reply(failure.code() == ErrorCode.INVALID && request.after().isEmpty()
+                ? new Reply.Value(id, Optional.empty())
+                : failed(id, failure));
         if (request.needsHistory()) {
-            host.keys().history(request.key(), replying(id, writes -> new Reply.History(id, writes)));
-            return;
-        }
-        try {
-            boolean[] isAnswered = {false};
-            Runnable cancel = host.keys().get(request.key(), request.after(), replying(id, value -> {
-                isAnswered[0] = true;
-                waitingGets.remove(id);
-                // The rights can change while the request waits.
-                return Permissions.denial(rights, request)
-                        .map(Reply.class::cast)
-                        .orElse(new Reply.Value(id, value));
-            }));
-            if (!isAnswered[0]) {
-                waitingGets.put(id, cancel);
-            }
-        } catch (MalformedException invalid) {
-            reply(new Reply.Failed(id, Code.INVALID, invalid.getMessage(), 0));
+            await(session.history(request.key(), request.after()), writes -> reply(new Reply.History(id, writes)), fail);
+        } else {
+            await(session.get(request.key(), request.after()), value -> reply(new Reply.Value(id, value)), fail);
         }
     }
 
-    private <T> Callback<T> replying(long id, Function<T, Reply> answer) {
-        return new Callback<>() {
-            @Override
-            public void succeeded(T result) {
-                reply(answer.apply(result));
-            }
+    private <T> void answer(long id, CompletableFuture<T> result, Function<T, Reply> toReply) {
+        await(result, value -> reply(toReply.apply(value)), failure -> reply(failed(id, failure)));
+    }
 
-            @Override
-            public void failed(String reason) {
-                reply(new Reply.Failed(id, Code.REFUSED, reason, 0));
+    private <T> void await(CompletableFuture<T> result, Consumer<T> succeeded, Consumer<NodeException> failed) {
+        unanswered.add(result);
+        BiConsumer<T, Throwable> handle = (value, failure) -> {
+            try {
+                if (!unanswered.remove(result)) {
+                    return;
+                }
+                if (failure == null) {
+                    succeeded.accept(value);
+                } else {
+                    failed.accept(NodeException.of(failure));
+                }
+            } catch (RuntimeException bug) {
+                channel.pipeline().fireExceptionCaught(bug);
             }
         };
-    }
-
-    private Broadcast enqueue(long bytes) {
-        Broadcast broadcast = new Broadcast(bytes);
-        broadcasts.add(broadcast);
-        unansweredBytes += bytes;
-        return broadcast;
-    }
-
-    /// Sends the replies to broadcasts in the order of the requests.
-    private void replyToBroadcasts() {
-        while (!broadcasts.isEmpty() && broadcasts.peek().reply != null) {
-            Broadcast broadcast = broadcasts.remove();
-            unansweredBytes -= broadcast.bytes;
-            reply(broadcast.reply);
-        }
-        updateReading();
-    }
-
-    private void requestReceipts(Request.Receipts request) {
-        host.requests().requestReceipts(request.origin(), request.number(), new Callback<>() {
-            @Override
-            public void succeeded(Optional<Receipts> receipts) {
-                reply(receipts.<Reply>map(found -> new Reply.Receipts(request.id(), found))
-                        .orElseGet(() -> new Reply.Failed(
-                                request.id(),
-                                Code.UNKNOWN,
-                                "this node does not know which members have stored "
-                                        + Format1Id.describe(ApiMapper.id(request.origin(), request.number())),
-                                0)));
-            }
-
-            @Override
-            public void failed(String reason) {
-                reply(new Reply.Failed(request.id(), Code.REFUSED, reason, 0));
+        result.whenComplete((value, failure) -> {
+            if (channel.eventLoop().inEventLoop()) {
+                handle.accept(value, failure);
+            } else {
+                post(() -> handle.accept(value, failure));
             }
         });
     }
 
+    private Reply failed(long id, NodeException failure) {
+        if (failure.code() == ErrorCode.DENIED) {
+            transport.denied(channel, failure.getMessage());
+        }
+        return Reply.Failed.of(id, failure.code(), failure.getMessage(), failure.index());
+    }
+
+    private OrderedReply enqueue(long bytes) {
+        OrderedReply reply = new OrderedReply(bytes);
+        orderedReplies.add(reply);
+        unansweredBytes += bytes;
+        return reply;
+    }
+
+    private void sendOrderedReplies() {
+        while (!orderedReplies.isEmpty() && orderedReplies.peek().reply != null) {
+            OrderedReply next = orderedReplies.remove();
+            unansweredBytes -= next.bytes;
+            reply(next.reply);
+        }
+        updateReading();
+    }
+
     // --- reads and watches
-
-    /// Returns the batches for a read or a watch.
-    private interface Stream {
-
-        /// Requests the next batch, and passes it to [#sendBatch].
-        void next();
-
-        void close();
-    }
-
-    private void addRead(Request request) {
-        reads.add(request);
-        readQueue.add(this::continueRead);
-    }
 
     /// Requests the next batch of the oldest read, unless the client does not read its replies.
     private void continueRead() {
         if (reads.isEmpty() || waitsForBatch || !channel.isWritable()) {
             return;
         }
-        Request request = reads.peek();
-        try {
-            stream = stream == null ? open(request) : stream;
-            waitsForBatch = true;
-            stream.next();
-        } catch (MalformedException invalid) {
-            endRead();
-            reply(new Reply.Failed(request.id(), Code.INVALID, invalid.getMessage(), 0));
-            readQueue.add(this::continueRead);
+        waitsForBatch = true;
+        if (stream != null) {
+            requestBatch.run();
+        } else if (reads.peek() instanceof Request.Watch watch) {
+            open(session.watch(watch.prefix(), watch.after(), watch.follows()), batches -> requestKeys(watch.id(), batches));
+        } else if (reads.peek() instanceof Request.Read read) {
+            open(
+                    session.read(new ReadOptions(read.from(), read.topic(), read.limit()), read.follows()),
+                    batches -> batches.next(batch -> sendRecords(read.id(), batch)));
         }
     }
 
-    private Stream open(Request request) throws MalformedException {
-        if (request instanceof Request.Watch watch) {
-            KeyWatcher watcher = host.keys().watch(watch.prefix(), watch.after(), watch.follows());
-            return stream(
-                    () -> watcher.next(
-                            batch -> sendBatch(new Reply.Keys(watch.id(), rights.filter(batch)), batch.isLast())),
-                    watcher::close);
-        }
-        Request.Read read = (Request.Read) request;
-        LogReader reader = host.subscriptions()
-                .open(read.from(), read.topic(), read.limit(), read.follows(), topic -> rights.mayRead(topic));
-        return stream(() -> reader.next(batch -> sendRecords(read.id(), batch)), reader::close);
+    private <T> void open(CompletableFuture<Batches<T>> opening, Consumer<Batches<T>> next) {
+        await(
+                opening,
+                batches -> {
+                    stream = batches;
+                    requestBatch = () -> next.accept(batches);
+                    requestBatch.run();
+                },
+                failure -> sendBatch(failed(reads.element().id(), failure), true));
     }
 
-    private static Stream stream(Runnable next, Runnable close) {
-        return new Stream() {
-            @Override
-            public void next() {
-                next.run();
-            }
-
-            @Override
-            public void close() {
-                close.run();
-            }
+    private void requestKeys(long id, Batches<KeyBatch> batches) {
+        Runnable sendHeartbeat = () -> {
+            connection.markActive();
+            reply(new Reply.Keys(id, new KeyBatch(List.of(), false)));
         };
+        heartbeat = channel.eventLoop().scheduleWithFixedDelay(sendHeartbeat, HEARTBEAT_SECONDS, HEARTBEAT_SECONDS, TimeUnit.SECONDS);
+        batches.next(batch -> {
+            Reply reply = new Reply.Keys(id, batch);
+            byte[] frame = ClientCodec.encode(reply);
+            post(() -> {
+                heartbeat.cancel(false);
+                sendBatch(reply, frame, batch.isLast());
+            });
+        });
     }
 
     private void sendRecords(long id, RecordBatch batch) {
@@ -415,7 +329,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> {
             return;
         }
         CompletableFuture.supplyAsync(() -> ClientCodec.encode(reply), Thread::startVirtualThread)
-                .thenAcceptAsync(frame -> sendBatch(reply, frame, batch.isLast()), host::post)
+                .thenAcceptAsync(frame -> sendBatch(reply, frame, batch.isLast()), this::post)
                 .exceptionally(bug -> {
                     channel.pipeline().fireExceptionCaught(bug);
                     return null;
@@ -447,6 +361,9 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> {
         if (stream != null) {
             stream.close();
         }
+        if (heartbeat != null) {
+            heartbeat.cancel(false);
+        }
     }
 
     private void reply(Reply reply) {
@@ -455,11 +372,17 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> {
 
     private void reply(Reply reply, byte[] frame) {
         if (channel.isActive() && !closing) {
-
-            options.observer().replySent(reply, frame.length);
-            channel.write(Unpooled.wrappedBuffer(frame), channel.voidPromise());
-            channels.flushQueue().add(channel);
+            transport.send(channel, reply, frame);
             connection.bytesWritten(frame.length);
+        }
+    }
+
+    /// Runs a task on the event loop after the current event. If the loop has ended, the task is discarded.
+    private void post(Runnable task) {
+        try {
+            channel.eventLoop().execute(task);
+        } catch (RejectedExecutionException ended) {
+            return;
         }
     }
 
@@ -470,7 +393,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> {
         if (!canRead()) {
             framing.pause();
         } else if (framing.isPaused()) {
-            host.post(this::resume);
+            post(this::resume);
         }
     }
 
@@ -505,7 +428,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> {
                 readQueue.add(this::continueRead);
             }
         }
-        host.post(this::updateReading);
+        post(this::updateReading);
     }
 
     // --- closing the connection
@@ -513,8 +436,9 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> {
     @Override
     public void channelInactive(ChannelHandlerContext context) {
         cancelReads();
-        waitingGets.values().forEach(Runnable::run);
-        broadcasts.forEach(Broadcast::cancel);
+        List<CompletableFuture<?>> cancelled = List.copyOf(unanswered);
+        unanswered.clear();
+        cancelled.forEach(each -> each.cancel(false));
     }
 
     @Override
@@ -522,7 +446,12 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> {
         Throwable cause = Sockets.cause(thrown);
         String remote = Sockets.text(channel.remoteAddress());
         switch (cause) {
-            case MalformedException malformed -> closeInvalid(malformed.getMessage());
+            case MalformedException malformed -> {
+                // The position of the next request in the byte stream is unknown.
+                if (beginClosing()) {
+                    transport.closeInvalid(channel, malformed.getMessage());
+                }
+            }
             case IOException broken -> {
                 log.debug("client {}: {}", remote, broken.getMessage());
                 context.close();
@@ -534,46 +463,29 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> {
         }
     }
 
-    /// Closes the connection, because the position of the next request in the byte stream is unknown.
-    private void closeInvalid(String why) {
-        close(DropReason.INVALID_CLIENT_REQUEST, "invalid request: " + why, Code.INVALID, why);
-    }
-
-    private void close(DropReason reason, String logText, Code code, String why) {
-        if (!closing) {
-            channels.drops()
-                    .add(
-                            reason,
-                            "closed the connection to client " + Sockets.text(channel.remoteAddress()) + ": "
-                                    + logText);
-            closing = true;
-            cancelReads();
-            host.post(this::resume);
-            Channels.closeWithMessage(channel, ClientConnections.failure(code, why));
+    /// Returns false if the connection is already closing.
+    private boolean beginClosing() {
+        if (closing) {
+            return false;
         }
+        closing = true;
+        cancelReads();
+        post(this::resume);
+        return true;
     }
 
-    /// A broadcast whose reply has not been sent.
-    private final class Broadcast {
+    /// The replies to broadcasts and writes have the order of the requests.
+    private final class OrderedReply {
         private final long bytes;
         private Reply reply;
 
-        /// Stops waiting for other members. Null if the request was rejected.
-        private Runnable cancel;
-
-        private Broadcast(long bytes) {
+        private OrderedReply(long bytes) {
             this.bytes = bytes;
         }
 
         private void complete(Reply result) {
             reply = result;
-            replyToBroadcasts();
-        }
-
-        private void cancel() {
-            if (cancel != null) {
-                cancel.run();
-            }
+            sendOrderedReplies();
         }
     }
 }

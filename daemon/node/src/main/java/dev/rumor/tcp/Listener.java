@@ -1,5 +1,6 @@
 package dev.rumor.tcp;
 
+import dev.rumor.net.Sockets;
 import dev.rumor.client.Address;
 import dev.rumor.host.DropReason;
 import io.netty.bootstrap.ServerBootstrap;

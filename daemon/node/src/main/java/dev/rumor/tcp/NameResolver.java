@@ -1,7 +1,7 @@
 package dev.rumor.tcp;
 
 import dev.rumor.client.Address;
-import dev.rumor.host.RateLimitedLog;
+import dev.rumor.net.RateLimitedLog;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

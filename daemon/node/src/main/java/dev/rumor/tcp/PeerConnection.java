@@ -1,5 +1,6 @@
 package dev.rumor.tcp;
 
+import dev.rumor.net.Sockets;
 import dev.rumor.security.Identity;
 import dev.rumor.wire.Backpressure;
 import dev.rumor.wire.Framing;

@@ -1,5 +1,11 @@
 package dev.rumor.tcp;
 
+import dev.rumor.requests.NodeRequests;
+import dev.rumor.requests.NodeLoop;
+import dev.rumor.host.CommitLag;
+import java.util.Map;
+import dev.rumor.api.NodeException;
+import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.Address;
 import dev.rumor.client.KeyChange;
@@ -21,7 +27,7 @@ import dev.rumor.host.PeriodicChecks;
 import dev.rumor.host.ProtocolNode;
 import dev.rumor.host.QueueLevel;
 import dev.rumor.host.QueueLevel.Unit;
-import dev.rumor.host.RateLimitedLog;
+import dev.rumor.net.RateLimitedLog;
 import dev.rumor.host.RequestHandler;
 import dev.rumor.host.Subscriptions;
 import dev.rumor.protocol.Effect;
@@ -66,14 +72,15 @@ import org.slf4j.LoggerFactory;
 /// [#handle] passes each event to the node and performs the effects that the node returns. When an effect has a
 /// result, for example when a record is stored, the result is posted to the event loop as a new event.
 ///
-/// This class is internal and can change in any release.
-public final class TcpHost {
+/// This class is internal, and can change in any release. Requests reach the node only through [#api].
+public final class TcpHost implements NodeLoop {
 
     /// @param cluster name of the cluster, to which cursors belong
     /// @param listen the address for peers and clients; with port 0, the system chooses the port
     /// @param security null if the node does not use security
     /// @param seeds addresses of nodes through which this node joins the cluster
     /// @param maxPayload maximum size of a payload that clients can broadcast at this node, in bytes
+    /// @param maxClients maximum number of connected clients
     /// @param keys the limits for keys and values
     /// @param store creates the store; its arguments are the receiver of the store's events and the event loop
     /// @param node creates the node; its argument is the address on which the host listens
@@ -84,6 +91,7 @@ public final class TcpHost {
             NodeSecurity security,
             List<Address> seeds,
             int maxPayload,
+            int maxClients,
             KeyValues.Options keys,
             NodeObserver observer,
             BiFunction<Consumer<Event>, Executor, Store> store,
@@ -124,6 +132,7 @@ public final class TcpHost {
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private ProtocolNode node;
     private KeyValues keys;
+    private NodeRequests api;
     private InetSocketAddress address;
 
     /// Empty unless the disk is full.
@@ -174,6 +183,7 @@ public final class TcpHost {
             Event.Started started = host.store.open(System.currentTimeMillis());
             host.keys = new KeyValues(
                     options.keys(), host.store, host.subscriptions, host.requests, host.loop, host.keyNode());
+            host.api = new NodeRequests(host, host.requests, host.subscriptions, host.keys, options.security(), options.maxPayload(), new CommitLag(System::nanoTime), host.log);
             host.post(() -> host.startNode(started));
             return host;
         } catch (IOException | RuntimeException failed) {
@@ -258,6 +268,11 @@ public final class TcpHost {
         return Optional.ofNullable(options.security());
     }
 
+    public NodeRequests api() {
+        return api;
+    }
+
+    @Override
     public ScheduledExecutorService loop() {
         return loop;
     }
@@ -287,137 +302,24 @@ public final class TcpHost {
         return onLoop(this::queuesNow);
     }
 
-    /// Broadcasts records, and waits until a quorum has stored them. If the node is still starting, they are
-    /// queued.
-    ///
-    /// @return a task that stops waiting without calling the callback
-    public Runnable broadcast(Run.Draft draft, Wait wait, Callback<Acknowledgement> callback) {
-        CompletableFuture<RequestHandler.PendingBroadcast> pending = new CompletableFuture<>();
-        if (!tryPost(() -> pending.complete(requests.broadcast(draft, wait, callback)))) {
-            callback.failed(STOPPED);
-        }
-        return () -> pending.thenAccept(each -> post(each::cancel));
-    }
-
-    /// Broadcasts records without waiting for other members.
-    ///
-    /// @param draft called on the event loop, so that the caller can add records until then
-    public void broadcast(Supplier<Run.Draft> draft, Callback<Acknowledgement> callback) {
-        if (!tryPost(() -> requests.broadcast(draft.get(), Wait.local(), callback))) {
-            callback.failed(STOPPED);
-        }
-    }
-
-    /// Returns which members have stored a record. The result is empty if the node does not know this.
-    public CompletableFuture<Optional<Receipts>> receipts(RecordId id) {
-        return request(result -> requests.requestReceipts(ApiMapper.origin(id), id.number(), result));
-    }
-
-    /// Whether another node is connected.
-    public CompletableFuture<Boolean> hasPeers() {
-        return onLoop(() -> !peerConnections.isEmpty());
-    }
-
-    /// Lets the node leave the cluster. Call [#close] afterwards, whatever the result is.
-    ///
-    /// @param timeout how long the other members can take to store the records of this node
-    public CompletableFuture<Void> leave(Duration timeout) {
-        return request(result -> requests.changeMembership(id -> new Event.LeaveRequested(id, timeout, true), result));
-    }
-
-    private <T> CompletableFuture<T> request(Consumer<Callback<T>> request) {
-        CompletableFuture<T> result = new CompletableFuture<>();
-        return onLoop(() -> {
-                    request.accept(Callback.completing(result));
-                    return result;
-                })
-                .thenCompose(completed -> completed);
-    }
-
-    /// Opens a reader with [Subscriptions#open].
-    public CompletableFuture<LogReader> openReader(String from, Optional<String> topic, long limit, boolean follow) {
-        return openReader(from, topic, limit, follow, any -> true);
-    }
-
-    /// @param mayRead selects the topics that the client may read; runs on the event loop
-    public CompletableFuture<LogReader> openReader(
-            String from, Optional<String> topic, long limit, boolean follow, Predicate<String> mayRead) {
-        return onLoop(() -> {
-            try {
-                return subscriptions.open(from, topic, limit, follow, mayRead);
-            } catch (MalformedException invalid) {
-                throw new CompletionException(invalid);
-            }
-        });
-    }
-
-    /// Writes keys, see [KeyValues#write].
-    ///
-    /// @return a task that stops waiting without calling the callback
-    public Runnable write(List<KeyChange> changes, Wait wait, KeyValues.WriteCallback callback) {
-        CompletableFuture<Runnable> cancel = new CompletableFuture<>();
-        if (!tryPost(() -> cancel.complete(keys.write(changes, wait, callback)))) {
-            callback.failed(STOPPED);
-        }
-        return () -> cancel.thenAccept(this::post);
-    }
-
-    /// Returns the current value of a key, see [KeyValues#get]. To stop waiting, cancel the future.
-    public CompletableFuture<Optional<KeyValue>> getKey(String key, String cursor) {
-        CompletableFuture<Optional<KeyValue>> result = new CompletableFuture<>();
-        boolean isRunning = tryPost(() -> {
-            try {
-                Runnable cancel = keys.get(key, cursor, Callback.completing(result));
-                result.whenComplete((value, failure) -> post(cancel));
-            } catch (MalformedException invalid) {
-                result.completeExceptionally(invalid);
-            }
-        });
-        if (!isRunning) {
-            result.completeExceptionally(RumorException.failed(STOPPED));
-        }
-        return result;
-    }
-
-    /// Returns the latest writes of a key, see [KeyValues#history].
-    public CompletableFuture<List<KeyValue>> keyHistory(String key) {
-        return request(result -> keys.history(key, result));
-    }
-
-    /// Opens a watcher, see [KeyValues#watch].
-    public CompletableFuture<KeyWatcher> watch(String prefix, String cursor, boolean follows) {
-        return onLoop(() -> {
-            try {
-                return keys.watch(prefix, cursor, follows);
-            } catch (MalformedException invalid) {
-                throw new CompletionException(invalid);
-            }
-        });
-    }
-
-    public CompletableFuture<Optional<StoredRecord>> findRecord(RecordId id) {
-        return onLoop(() -> subscriptions.find(ApiMapper.origin(id), id.number()))
-                .thenCompose(found -> found);
-    }
-
     /// Sends the last messages and closes everything. This takes at most ten seconds, however slow peers and
     /// disk are.
+    @Override
     public CompletableFuture<Void> close() {
         post(() -> stop(null));
         return ended();
     }
 
     /// Runs a task on the event loop after the current event. The future receives the result of the task.
-    public <T> CompletableFuture<T> onLoop(Supplier<T> task) {
+    private <T> CompletableFuture<T> onLoop(Supplier<T> task) {
         CompletableFuture<T> result = new CompletableFuture<>();
         if (!tryPost(() -> result.completeAsync(task, Runnable::run))) {
-            result.completeExceptionally(RumorException.failed(STOPPED));
+            result.completeExceptionally(RumorException.of(ErrorCode.STOPPED, STOPPED));
         }
         return result;
     }
 
-    /// Runs a task after the event loop has read from its sockets again, or when the loop ends. Call this method on
-    /// the event loop.
+    @Override
     public void runAfterNextRead(Runnable task) {
         // The loop cancels its scheduled tasks when it ends, but still calls their listeners.
         loop.schedule(() -> {}, 0, TimeUnit.NANOSECONDS).addListener(done -> task.run());
@@ -439,7 +341,7 @@ public final class TcpHost {
             subscriptions.eventOccurred(event);
             keys.eventOccurred(event);
             List<Effect> effects = event instanceof Event.BroadcastRequested request && !diskFullReason.isEmpty()
-                    ? List.of(new Effect.Reject(request.request(), diskFullReason))
+                    ? List.of(new Effect.Reject(request.request(), diskFullReason, Effect.Reject.Kind.FULL))
                     : node.handle(event, now);
             options.observer().observe(event, effects);
             scheduleFlush(effects);
@@ -479,7 +381,7 @@ public final class TcpHost {
             }
             case Effect.Ready open -> {
                 requests.setReady(true);
-                keys.whenReady(() -> ready.complete(open.origin()), reason -> {});
+                completeReadyWithKeys(open.origin());
             }
             case Effect.Stop stop -> post(() -> stop(RumorException.failed(stop.reason())));
             case Effect.SetAlarm set -> alarm.set(set.time());
@@ -519,6 +421,18 @@ public final class TcpHost {
             case Effect.Complete complete -> requests.complete(complete);
             case Effect.ReceiveState _ -> {}
         }
+    }
+
+    private void completeReadyWithKeys(Origin origin) {
+        keys.whenReadable(Map.of(), new Callback<>() {
+            @Override
+            public void succeeded(Void none) {
+                ready.complete(origin);
+            }
+
+            @Override
+            public void failed(NodeException stopped) {} // the end of the stop completes the future
+        });
     }
 
     /// A peer says whether a client waits for the receipts of its runs.
@@ -591,7 +505,22 @@ public final class TcpHost {
         tryPost(task);
     }
 
-    private boolean tryPost(Runnable task) {
+    @Override
+    public boolean isOnLoop() {
+        return loop.inEventLoop();
+    }
+
+    @Override
+    public boolean submit(Runnable task) {
+        if (loop.inEventLoop() && !handling) {
+            task.run();
+            return true;
+        }
+        return tryPost(task);
+    }
+
+    @Override
+    public boolean tryPost(Runnable task) {
         try {
             loop.execute(task);
             return true;
@@ -600,23 +529,16 @@ public final class TcpHost {
         }
     }
 
-    // --- for clients and the application, on the event loop
+    // --- state, on the event loop
 
-    NodeState stateNow() {
+    @Override
+    public boolean hasPeers() {
+        return !peerConnections.isEmpty();
+    }
+
+    @Override
+    public NodeState stateNow() {
         return new NodeState(node.settings(), node.status(), store.recordCount(), node.laggingMembers());
-    }
-
-    RequestHandler requests() {
-        return requests;
-    }
-
-    Subscriptions subscriptions() {
-        return subscriptions;
-    }
-
-    /// The keys and values. The map can be read on any thread, everything else belongs to the event loop.
-    public KeyValues keys() {
-        return keys;
     }
 
     /// The names are the values of the label `queue`. Dashboards use them, so they must not change.
@@ -636,7 +558,7 @@ public final class TcpHost {
                 new QueueLevel("backlog", Unit.BYTES, store.backlogBytes(), MAX_BACKLOG_BYTES),
                 new QueueLevel("peers", Unit.ENTRIES, ofPeers.size(), PeerConnections.MAX_PEERS),
                 new QueueLevel("peer_buffers", Unit.BYTES, ofPeers.bufferedBytes(), maxBuffered),
-                new QueueLevel("clients", Unit.ENTRIES, ofClients.size(), ClientConnections.MAX_CLIENTS),
+                new QueueLevel("clients", Unit.ENTRIES, ofClients.size(), options.maxClients()),
                 new QueueLevel("client_buffers", Unit.BYTES, ofClients.bufferedBytes(), maxBuffered),
                 new QueueLevel("unanswered_broadcasts", Unit.BYTES, unanswered, ClientHandler.MAX_UNANSWERED_BYTES),
                 new QueueLevel("send_buffer", Unit.BYTES, unsent, Channels.WRITE_BUFFER_LIMITS.high()),
@@ -696,7 +618,7 @@ public final class TcpHost {
         if (connectionsClosed && peerConnections.isEmpty() && !closed) {
             closed = true;
             alarm.cancel();
-            RumorException reason = failure == null ? RumorException.failed(STOPPED) : failure;
+            RumorException reason = failure == null ? RumorException.of(ErrorCode.STOPPED, STOPPED) : failure;
             closeRequests(reason);
             // Closing the store waits for the disk, which must not block the event loop.
             Thread.ofVirtual().name("rumor-close").start(() -> {

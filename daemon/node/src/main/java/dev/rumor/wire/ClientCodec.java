@@ -1,5 +1,6 @@
 package dev.rumor.wire;
 
+import dev.rumor.client.ErrorCode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.UnsafeByteOperations;
@@ -121,12 +122,12 @@ public final class ClientCodec {
             if (payload.size() > Settings.MAX_PAYLOAD) {
                 String reason =
                         "the payload has " + payload.size() + " bytes, and the limit is " + Settings.MAX_PAYLOAD;
-                return invalid(id, reason, k);
+                return tooLarge(id, reason, k);
             }
             if (records.size() > 1 && totalBytes > MAX_BROADCAST_BYTES) {
                 String reason =
                         "the broadcast has too many bytes: the limit for all its records is " + MAX_BROADCAST_BYTES;
-                return invalid(id, reason, k);
+                return tooLarge(id, reason, k);
             }
             if (payload.size() > records.get(largest).getPayload().size()) {
                 largest = k;
@@ -203,6 +204,10 @@ public final class ClientCodec {
         return new Request.Faulty(new Reply.Failed(id, Reply.Failed.Code.INVALID, text, record));
     }
 
+    private static Request tooLarge(long id, String text, int record) {
+        return new Request.Faulty(Reply.Failed.of(id, ErrorCode.TOO_LARGE, text, record));
+    }
+
     /// Returns the id of a malformed request, or 0 if it has none.
     ///
     /// @throws MalformedException the exception `malformed`, if the frame is invalid before the id
@@ -231,7 +236,7 @@ public final class ClientCodec {
             return ProtobufCodec.encodeFrame(message);
         }
         String text = "the response is too large: the limit is " + Framing.MAX_FRAME_BYTES + " bytes";
-        return ProtobufCodec.encodeFrame(toProtobuf(new Reply.Failed(reply.id(), Reply.Failed.Code.REFUSED, text, 0)));
+        return ProtobufCodec.encodeFrame(toProtobuf(new Reply.Failed(reply.id(), Reply.Failed.Code.REFUSED, text, 0, ErrorCode.TOO_LARGE)));
     }
 
     private static ClientReply toProtobuf(Reply reply) {
@@ -278,6 +283,7 @@ public final class ClientCodec {
                             case UNKNOWN -> Failure.Code.CODE_UNKNOWN;
                             case CONDITION_FAILED -> Failure.Code.CODE_CONDITION_FAILED;
                         })
+                .setError(failed.error().label())
                 .setText(failed.text())
                 .setRecord(failed.record());
     }

@@ -1,5 +1,6 @@
 package dev.rumor.wire;
 
+import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.Member;
@@ -15,11 +16,32 @@ public sealed interface Reply {
     /// The id of the request.
     long id();
 
-    /// The request was refused and had no effect.
+    /// The request has failed.
     ///
     /// @param text a message for users
     /// @param record for a broadcast, the index of the record that caused the failure
-    record Failed(long id, Code code, String text, int record) implements Reply {
+    /// @param error the cause; clients of release 0.2 know only `code`
+    record Failed(long id, Code code, String text, int record, ErrorCode error) implements Reply {
+
+        public Failed(long id, Code code, String text, int record) {
+            this(id, code, text, record, switch (code) {
+                case INVALID -> ErrorCode.INVALID;
+                case REFUSED -> ErrorCode.OUTCOME_UNKNOWN;
+                case UNSUPPORTED -> ErrorCode.NEEDS_UPGRADE;
+                case UNKNOWN -> ErrorCode.NOT_KNOWN;
+                case CONDITION_FAILED -> ErrorCode.CONDITION_FAILED;
+            });
+        }
+
+        public static Failed of(long id, ErrorCode error, String text, int record) {
+            Code code = switch (error) {
+                case INVALID, TOO_LARGE, DENIED -> Code.INVALID;
+                case NOT_KNOWN -> Code.UNKNOWN;
+                case CONDITION_FAILED -> Code.CONDITION_FAILED;
+                case NEEDS_UPGRADE, QUOTA, NOT_READY, OVERLOADED, STOPPED, UNREACHABLE, OUTCOME_UNKNOWN -> Code.REFUSED;
+            };
+            return new Failed(id, code, text, record, error);
+        }
 
         public enum Code {
             /// The request is malformed, a value is out of range, or the client lacks a right.

@@ -1,5 +1,7 @@
 package dev.rumor.wire;
 
+import dev.rumor.client.RecordId;
+import dev.rumor.api.EncodedBroadcast;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.Wait;
 import dev.rumor.protocol.log.Origin;
@@ -22,10 +24,20 @@ public sealed interface Request {
     /// @param topics the topic of each record, to check the rights of the client
     record Broadcast(
             long id, Run.Draft draft, List<String> topics, int largestPayloadBytes, int largestIndex, Wait waitFor)
-            implements Request {}
+            implements Request {
+
+        public EncodedBroadcast encoded() {
+            return new EncodedBroadcast(draft, topics, largestPayloadBytes, largestIndex);
+        }
+    }
 
     /// Return which members have stored a record.
-    record Receipts(long id, Origin origin, long number) implements Request {}
+    record Receipts(long id, Origin origin, long number) implements Request {
+
+        public RecordId record() {
+            return new RecordId(origin.toString(), number);
+        }
+    }
 
     /// Return records.
     ///

@@ -1,5 +1,6 @@
 package dev.rumor.host;
 
+import dev.rumor.api.NodeException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.client.Acknowledgement;
@@ -53,8 +54,8 @@ class RequestHandlerTest {
         }
 
         @Override
-        public void failed(String reason) {
-            results.add(reason);
+        public void failed(NodeException failure) {
+            results.add(failure.getMessage());
         }
     }
 

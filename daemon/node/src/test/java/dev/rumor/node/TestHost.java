@@ -28,6 +28,7 @@ public final class TestHost {
                 null,
                 config.get(NodeSettings.SEEDS),
                 config.maxPayload(),
+                1_024,
                 config.keys(),
                 NodeObserver.NONE,
                 store,

@@ -130,7 +130,7 @@ class CompromisedMemberIT extends SecuredNodes {
             id = insecure.broadcast("", DATA).join();
         }
         Rumor joined = start("n2", start("n1", null));
-        await().atMost(TIMEOUT).until(() -> joined.host().findRecord(id).join().isPresent());
+        await().atMost(TIMEOUT).until(() -> hasRecord(joined, id));
     }
 
     private static Message signedMember(Origin origin, NodeSignatures signatures) {
@@ -162,6 +162,10 @@ class CompromisedMemberIT extends SecuredNodes {
         second.close();
 
         Rumor joined = start("n4", start("n2", null));
-        await().atMost(TIMEOUT).until(() -> joined.host().findRecord(id).join().isPresent());
+        await().atMost(TIMEOUT).until(() -> hasRecord(joined, id));
+    }
+
+    private static boolean hasRecord(Rumor node, RecordId id) {
+        return node.host().api().openEmbedded().record(id).handle((record, failure) -> record != null).join();
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.host.DropCounter;
 import dev.rumor.host.DropReason;
-import dev.rumor.host.RateLimitedLog;
+import dev.rumor.net.RateLimitedLog;
 import io.netty.channel.Channel;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.net.InetSocketAddress;

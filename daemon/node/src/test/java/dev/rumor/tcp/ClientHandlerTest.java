@@ -203,6 +203,7 @@ class ClientHandlerTest {
                 null,
                 List.of(),
                 8 << 20,
+                1_024,
                 KeyValues.Options.DEFAULT,
                 NodeObserver.NONE,
                 (post, loop) -> new MemoryStore(post),

@@ -175,10 +175,7 @@ class DiskProblemsTest {
     }
 
     private static CompletableFuture<Acknowledgement> broadcast(TcpHost host, int bytes) {
-        CompletableFuture<Acknowledgement> answer = new CompletableFuture<>();
-        Run.Draft draft = new Run.Draft(List.of(RecordCodec.encode("", new byte[bytes])));
-        host.broadcast(draft, Wait.local(), Callback.completing(answer));
-        return answer;
+        return host.api().openEmbedded().broadcast("", new byte[bytes], Wait.local());
     }
 
     private static RumorClient connect(TcpHost host) throws IOException {
@@ -209,6 +206,7 @@ class DiskProblemsTest {
                 null,
                 seeds,
                 1 << 20,
+                1_024,
                 KeyValues.Options.DEFAULT,
                 observer,
                 storeFactory,

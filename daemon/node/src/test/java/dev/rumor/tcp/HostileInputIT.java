@@ -43,6 +43,9 @@ import org.slf4j.LoggerFactory;
 /// peer, and its log contains no stack trace.
 class HostileInputIT {
 
+    /// The default of the setting.
+    private static final int MAX_CLIENTS = 1_024;
+
     private static final byte[] PEER = "RUMP".getBytes(US_ASCII);
     private static final byte[] CLIENT = "RUMC".getBytes(US_ASCII);
     private static final byte[] STATUS = {0, 0, 0, 4, 8, 1, 42, 0};
@@ -218,7 +221,7 @@ class HostileInputIT {
 
     @Test
     void aNewClientReplacesTheOldestIdleClient() throws Exception {
-        for (int k = 0; k < ClientConnections.MAX_CLIENTS + 10; k++) {
+        for (int k = 0; k < MAX_CLIENTS + 10; k++) {
             connect(CLIENT);
         }
         await().until(() -> node.host().dropCount(DropReason.IDLE_CLIENT) == 10);
@@ -228,7 +231,7 @@ class HostileInputIT {
 
     @Test
     void anAdditionalClientIsRefusedWithTheLimit() throws Exception {
-        for (int k = 0; k < ClientConnections.MAX_CLIENTS; k++) {
+        for (int k = 0; k < MAX_CLIENTS; k++) {
             reply(connect(CLIENT, STATUS));
         }
         assertThat(reply(connect(CLIENT))).contains("too many clients are connected: the limit is 1024");

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.client.Address;
 import dev.rumor.host.DropCounter;
-import dev.rumor.host.RateLimitedLog;
+import dev.rumor.net.RateLimitedLog;
 import io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -3,7 +3,7 @@ package dev.rumor.tcp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.host.DropCounter;
-import dev.rumor.host.RateLimitedLog;
+import dev.rumor.net.RateLimitedLog;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.tcp.PeerConnection.Silence;
 import dev.rumor.wire.Backpressure;

@@ -168,6 +168,7 @@ class TcpHostTest extends LinkedHostContract {
                 null,
                 seeds,
                 1 << 20,
+                1_024,
                 KeyValues.Options.DEFAULT,
                 NodeObserver.NONE,
                 (post, loop) -> new MemoryStore(post),

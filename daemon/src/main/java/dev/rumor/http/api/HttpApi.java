@@ -7,7 +7,7 @@ import dev.rumor.http.HttpServer;
 import dev.rumor.node.Config;
 import dev.rumor.node.NodeSettings;
 import dev.rumor.node.Rumor;
-import dev.rumor.tcp.Sockets;
+import dev.rumor.net.Sockets;
 import dev.rumor.tcp.TcpHost;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -39,6 +39,10 @@ public record KeyEntry(
         return value != null && !isHidden;
     }
 
+    boolean isForClients() {
+        return isVisible() && !SystemKeys.contains(key);
+    }
+
     boolean isTombstone() {
         return value == null;
     }

@@ -1,5 +1,6 @@
 package dev.rumor.state;
 
+import dev.rumor.state.Preparation.Rejected.Kind;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import java.util.List;
@@ -50,9 +51,13 @@ public final class LocalWrites {
         Entries entries = map.entries();
         TreeMap<String, Change> changes = new TreeMap<>();
         for (Draft draft : drafts) {
-            String problem = findProblem(draft, attributes);
-            if (!problem.isEmpty()) {
-                return new Preparation.Rejected(problem);
+            String tooLarge = findProblem(draft, attributes);
+            if (!tooLarge.isEmpty()) {
+                return new Preparation.Rejected(Kind.TOO_LARGE, tooLarge);
+            }
+            String invalid = SystemKeys.findProblem(draft.key());
+            if (!invalid.isEmpty()) {
+                return new Preparation.Rejected(Kind.INVALID, invalid);
             }
             KeyEntry entry = entries.get(draft.key());
             if (draft.expected() != null) {
@@ -64,12 +69,12 @@ public final class LocalWrites {
             Change change =
                     new Change(draft.key(), draft.value(), draft.lifetime(), map.received(entry), draft.attributes());
             if (changes.put(draft.key(), change) != null) {
-                return new Preparation.Rejected("the key '" + draft.key() + "' occurs twice");
+                return new Preparation.Rejected(Kind.INVALID, "the key '" + draft.key() + "' occurs twice");
             }
         }
         String problem = findProblem(entries, changes, attributes);
         if (!problem.isEmpty()) {
-            return new Preparation.Rejected(problem);
+            return new Preparation.Rejected(Kind.FULL, problem);
         }
         changes.keySet().forEach(key -> unfinished.merge(key, 1, Integer::sum));
         return new Preparation.Ready(
@@ -104,8 +109,7 @@ public final class LocalWrites {
             return "the value of '" + draft.key() + "' has " + draft.value().length + " bytes, the limit is "
                     + limits.maxValueBytes();
         }
-        String problem = ofRecord.findProblemWith(draft.attributes());
-        return problem.isEmpty() ? SystemKeys.findProblem(draft.key()) : problem;
+        return ofRecord.findProblemWith(draft.attributes());
     }
 
     /// Returns null if it is not known yet.

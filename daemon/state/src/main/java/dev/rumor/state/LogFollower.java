@@ -1,5 +1,6 @@
 package dev.rumor.state;
 
+import java.util.function.Consumer;
 import dev.rumor.protocol.log.Origin;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -90,7 +91,8 @@ final class LogFollower {
     }
 
     /// @param upTo the last record that was read, even if it does not change the map
-    List<StateEvent> received(long read, long upTo, List<LoggedRecord> records) {
+    /// @param publisher receives the changes before later records are applied
+    void received(long read, long upTo, List<LoggedRecord> records, Consumer<List<StateEvent>> publisher) {
         List<StateEvent> events = new ArrayList<>();
         Origin origin = reads.remove(read);
         if (origin != null) {
@@ -98,15 +100,16 @@ final class LogFollower {
             log.read = 0;
             for (LoggedRecord each : records) {
                 if (!apply(new StateRecordId(origin, each.number()), each, log, events)) {
-                    return events;
+                    publisher.accept(events);
+                    return;
                 }
             }
             if (upTo > map.applied(origin) || !records.isEmpty()) {
                 map.skip(origin, upTo);
+                publisher.accept(events);
                 readNext(origin, log);
             }
         }
-        return events;
     }
 
     /// Returns false if the log stops at this record.

@@ -15,5 +15,13 @@ public sealed interface Preparation {
     /// The request is invalid or exceeds a limit.
     ///
     /// @param reason a sentence that names the limit
-    record Rejected(String reason) implements Preparation {}
+    record Rejected(Kind kind, String reason) implements Preparation {
+
+        public enum Kind {
+            INVALID,
+            TOO_LARGE,
+            /// The map has reached one of its [Limits].
+            FULL
+        }
+    }
 }

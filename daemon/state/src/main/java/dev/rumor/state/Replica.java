@@ -42,7 +42,7 @@ public final class Replica {
         /// Pass this event to the node after the current one.
         void post(Event event);
 
-        /// The map has changed.
+        /// The map has changed. The map contains no later change during this call.
         void changed(List<StateEvent> events);
 
         void warn(String text);
@@ -269,7 +269,7 @@ public final class Replica {
         if (returned != null && read == returned.read()) {
             returned.received(upTo, records);
         } else {
-            publish(follower.received(read, upTo, records));
+            follower.received(read, upTo, records, this::publish);
         }
         proceed();
     }
@@ -333,6 +333,7 @@ public final class Replica {
 
     private void receive(long link, byte[] message) {
         List<StateEvent> events = new ArrayList<>();
+        boolean isCopied = false;
         try {
             switch (SyncMessage.decode(message)) {
                 case SyncMessage.Request request -> {
@@ -342,11 +343,7 @@ public final class Replica {
                             canAnswer ? MapSync.answer(request, map) : new SyncMessage.NotReady(request.number());
                     host.send(link, answer.encode());
                 }
-                case SyncMessage.Answer answer -> {
-                    if (copier.received(link, answer, events)) {
-                        copied();
-                    }
-                }
+                case SyncMessage.Answer answer -> isCopied = copier.received(link, answer, events);
                 case SyncMessage.NotReady refusal -> copier.received(link, refusal);
             }
         } catch (InvalidStateException e) {
@@ -354,6 +351,9 @@ public final class Replica {
             gapSince = host.nanos(); // this member can have the missing changes, so they are not lost
         }
         publish(events);
+        if (isCopied) {
+            copied();
+        }
         List<Draft> lost = verifier.takeLostWrites();
         if (isReady() && !lost.isEmpty()) {
             host.warn("repeating " + lost.size()

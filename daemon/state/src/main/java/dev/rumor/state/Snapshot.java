@@ -1,5 +1,8 @@
 package dev.rumor.state;
 
+import java.util.stream.Stream;
+import java.util.SortedMap;
+import java.util.Map;
 import dev.rumor.protocol.log.Origin;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -29,6 +32,45 @@ public final class Snapshot {
 
     Entries entries() {
         return entries;
+    }
+
+    // --- reading, on any thread
+
+    /// See [StateMap#stream].
+    public Stream<KeyEntry> stream(String prefix) {
+        return entries.stream(prefix).filter(KeyEntry::isForClients);
+    }
+
+    /// The last applied record of each origin.
+    public SortedMap<Origin, Long> versionVector() {
+        TreeMap<Origin, Long> vector = new TreeMap<>();
+        progress.origins().forEach((origin, each) -> vector.put(origin, each.number()));
+        return vector;
+    }
+
+    /// Whether the map had applied all records up to this version vector.
+    public boolean contains(Map<Origin, Long> vector) {
+        return vector.entrySet().stream().allMatch(each -> progress.of(each.getKey()).number() >= each.getValue());
+    }
+
+    /// Whether [#changesSince] can find all changes after this version vector. Otherwise the reader has to start
+    /// with [#stream], because tombstones were removed that it does not know.
+    public boolean canResume(Map<Origin, Long> vector) {
+        return progress.origins().entrySet().stream()
+                .allMatch(each -> vector.getOrDefault(each.getKey(), 0L) >= each.getValue().removed());
+    }
+
+    /// The entries that may have changed after this version vector: those that were written later, and all with a
+    /// lifetime, which can have ended. An entry that is not visible is a deleted key.
+    public List<KeyEntry> changesSince(Map<Origin, Long> vector, String prefix) {
+        return entries.list(prefix).stream()
+                .filter(entry -> !SystemKeys.contains(entry.key()))
+                .filter(entry -> isAfter(vector, entry.version().id()) || !entry.lifetime().isPermanent())
+                .toList();
+    }
+
+    private static boolean isAfter(Map<Origin, Long> vector, StateRecordId id) {
+        return id.number() > vector.getOrDefault(id.origin(), 0L);
     }
 
     // --- encoding

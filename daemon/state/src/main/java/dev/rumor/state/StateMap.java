@@ -51,11 +51,7 @@ public final class StateMap {
     /// Returns null if the key does not exist.
     public KeyEntry get(String key) {
         KeyEntry entry = find(key);
-        return entry != null && isForClients(entry) ? entry : null;
-    }
-
-    private static boolean isForClients(KeyEntry entry) {
-        return entry.isVisible() && !SystemKeys.contains(entry.key());
+        return entry != null && entry.isForClients() ? entry : null;
     }
 
     /// Like [#get], but also returns hidden values, [SystemKeys], and tombstones that still exist.
@@ -66,7 +62,7 @@ public final class StateMap {
     /// All values whose keys have this prefix, sorted by key.
     public List<KeyEntry> list(String prefix) {
         return entries.get().list(prefix).stream()
-                .filter(StateMap::isForClients)
+                .filter(KeyEntry::isForClients)
                 .toList();
     }
 
@@ -80,7 +76,7 @@ public final class StateMap {
     /// Like [#list], but without the memory for a list. The stream contains the values of this moment, however
     /// slowly it is read.
     public Stream<KeyEntry> stream(String prefix) {
-        return entries.get().stream(prefix).filter(StateMap::isForClients);
+        return entries.get().stream(prefix).filter(KeyEntry::isForClients);
     }
 
     /// The number of keys, including hidden ones, and deleted ones that still have a tombstone.
@@ -308,30 +304,6 @@ public final class StateMap {
     Writes received(KeyEntry entry) {
         Writes removed = new Writes(removedTimestamp, List.of());
         return entry == null ? removed : entry.writes().merge(removed);
-    }
-
-    // --- cursors
-
-    /// Whether [#changesSince] can find all changes after this version vector. Otherwise the reader has to start
-    /// with [#list], because tombstones were removed that it does not know.
-    public boolean canResume(SortedMap<Origin, Long> vector) {
-        return progress.entrySet().stream()
-                .allMatch(each -> vector.getOrDefault(each.getKey(), 0L)
-                        >= each.getValue().removed());
-    }
-
-    /// The entries that may have changed after this version vector: those that were written later, and all with a
-    /// lifetime, which can have ended. An entry that is not visible is a deleted key.
-    public List<KeyEntry> changesSince(SortedMap<Origin, Long> vector, String prefix) {
-        return entries.get().list(prefix).stream()
-                .filter(entry -> !SystemKeys.contains(entry.key()))
-                .filter(entry -> isAfter(vector, entry.version().id())
-                        || !entry.lifetime().isPermanent())
-                .toList();
-    }
-
-    private static boolean isAfter(SortedMap<Origin, Long> vector, StateRecordId id) {
-        return id.number() > vector.getOrDefault(id.origin(), 0L);
     }
 
     // --- copies

@@ -113,7 +113,7 @@ class LifetimeTest {
         a.write(put("expired", Lifetime.until(5_000)), put("valid", Lifetime.until(6_000)));
         a.put("permanent", "x");
         a.map.expire(5_000);
-        assertThat(a.map.changesSince(a.map.versionVector(), ""))
+        assertThat(a.map.snapshot().changesSince(a.map.versionVector(), ""))
                 .extracting(KeyEntry::key, KeyEntry::isVisible)
                 .containsExactly(tuple("expired", false), tuple("valid", true));
     }

@@ -88,23 +88,23 @@ class LocalWritesTest {
 
     @Test
     void invalid_changes_are_rejected_with_the_reason() {
-        assertRejected("the value of 'k' has 1001 bytes, the limit is 1000", put("k", 1_001));
-        assertRejected("a key needs at least one character", put("", 1));
-        assertRejected("the key has 513 bytes, the limit is 512", put("k".repeat(513), 1));
-        assertRejected("the key has 514 bytes, the limit is 512", put("ä".repeat(257), 1));
-        assertRejected("the key contains a control character", put("a\nb", 1));
-        assertRejected("the key is not valid Unicode", put("\ud800", 1));
-        assertRejected("the key 'k' occurs twice", put("k", 1), Draft.delete("k"));
+        assertRejected(Rejected.Kind.TOO_LARGE, "the value of 'k' has 1001 bytes, the limit is 1000", put("k", 1_001));
+        assertRejected(Rejected.Kind.INVALID, "a key needs at least one character", put("", 1));
+        assertRejected(Rejected.Kind.INVALID, "the key has 513 bytes, the limit is 512", put("k".repeat(513), 1));
+        assertRejected(Rejected.Kind.INVALID, "the key has 514 bytes, the limit is 512", put("ä".repeat(257), 1));
+        assertRejected(Rejected.Kind.INVALID, "the key contains a control character", put("a\nb", 1));
+        assertRejected(Rejected.Kind.INVALID, "the key is not valid Unicode", put("\ud800", 1));
+        assertRejected(Rejected.Kind.INVALID, "the key 'k' occurs twice", put("k", 1), Draft.delete("k"));
     }
 
-    private void assertRejected(String reason, Draft... drafts) {
-        assertThat(prepare(drafts)).isEqualTo(new Rejected(reason));
+    private void assertRejected(Rejected.Kind kind, String reason, Draft... drafts) {
+        assertThat(prepare(drafts)).isEqualTo(new Rejected(kind, reason));
     }
 
     @Test
     void the_number_of_keys_is_limited() {
         a.write(keys(0, 10_000, 1));
-        assertRejected("the limit of 10000 keys is reached; delete keys that are not needed", put("new", 1));
+        assertRejected(Rejected.Kind.FULL, "the limit of 10000 keys is reached; delete keys that are not needed", put("new", 1));
         assertThat(prepare(put("0", 1))).isInstanceOf(Ready.class);
         assertThat(prepare(Draft.delete("0"))).isInstanceOf(Ready.class);
     }

@@ -306,8 +306,8 @@ class StateMapTest {
         a.put("x/3", "");
         a.delete("x/1");
         a.put("y", "");
-        assertThat(a.map.canResume(vector)).isTrue();
-        assertThat(a.map.changesSince(vector, "x/")).extracting(KeyEntry::key).containsExactly("x/1", "x/3");
+        assertThat(a.map.snapshot().canResume(vector)).isTrue();
+        assertThat(a.map.snapshot().changesSince(vector, "x/")).extracting(KeyEntry::key).containsExactly("x/1", "x/3");
     }
 
     @Test
@@ -317,8 +317,8 @@ class StateMapTest {
         a.delete("k");
         SortedMap<Origin, Long> after = a.map.versionVector();
         a.removeTombstones(a);
-        assertThat(a.map.canResume(before)).isFalse();
-        assertThat(a.map.canResume(after)).isTrue();
+        assertThat(a.map.snapshot().canResume(before)).isFalse();
+        assertThat(a.map.snapshot().canResume(after)).isTrue();
     }
 
     // --- two continuations of a log

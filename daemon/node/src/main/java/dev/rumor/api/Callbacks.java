@@ -1,5 +1,6 @@
-package dev.rumor.node;
+package dev.rumor.api;
 
+import org.jspecify.annotations.NullUnmarked;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
@@ -12,7 +13,8 @@ import java.util.function.IntConsumer;
 ///
 /// Waking a thread takes longer than most tasks. The tasks of one iteration of an event loop therefore share a thread.
 /// While tasks are waiting, a second thread is ready to run. It continues with them as soon as a core is free.
-final class Callbacks implements Executor {
+@NullUnmarked
+public final class Callbacks implements Executor {
 
     private static final ThreadFactory THREADS = Thread.ofVirtual()
             .name("rumor-callback")
@@ -35,7 +37,7 @@ final class Callbacks implements Executor {
     }
 
     /// Call this method, and [#execute], on the event loop.
-    static Callbacks of(Executor loop) {
+    public static Callbacks of(Executor loop) {
         if (OF_LOOP.get() == null) {
             OF_LOOP.set(new Callbacks(loop));
         }
@@ -43,13 +45,13 @@ final class Callbacks implements Executor {
     }
 
     /// Runs the task on a thread of its own. Any thread can call this method.
-    static void startThread(Runnable task) {
+    public static void startThread(Runnable task) {
         THREADS.newThread(task).start();
     }
 
     /// Calls the task for each index below `count`, without an object for each call. The calling thread begins,
     /// and other threads continue if a call blocks.
-    static void runAll(int count, IntConsumer task) {
+    public static void runAll(int count, IntConsumer task) {
         runRemaining(new AtomicInteger(), count, task);
     }
 
@@ -69,7 +71,7 @@ final class Callbacks implements Executor {
     }
 
     /// @param later runs the start of the thread on the event loop, unless a start is already scheduled
-    void execute(Runnable task, Executor later) {
+    public void execute(Runnable task, Executor later) {
         tasks.add(task);
         if (!isStartScheduled) {
             isStartScheduled = true;

@@ -1,4 +1,4 @@
-package dev.rumor.host;
+package dev.rumor.net;
 
 import java.time.Duration;
 import java.util.HashMap;

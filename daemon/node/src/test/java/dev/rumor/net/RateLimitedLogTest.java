@@ -1,4 +1,4 @@
-package dev.rumor.host;
+package dev.rumor.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,5 +1,11 @@
-package dev.rumor.node;
+package dev.rumor.requests;
 
+import org.jspecify.annotations.NullUnmarked;
+import dev.rumor.host.RequestHandler;
+import dev.rumor.client.Wait;
+import dev.rumor.api.Callbacks;
+import dev.rumor.api.NodeException;
+import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RumorException;
@@ -13,12 +19,14 @@ import java.util.concurrent.CompletionException;
 
 /// Combines the records that the application broadcasts during one iteration of the event loop, so that they share a
 /// request, a run and a packet. The first record does not wait. All methods can be called on any thread.
+@NullUnmarked
 final class BroadcastQueue {
     /// Each batch costs a system call for each member. A full batch still fits into the send buffer of a
     /// connection.
     private static final int MAX_BATCH_BYTES = 192 << 10;
 
-    private final TcpHost host;
+    private final NodeLoop host;
+    private final RequestHandler requests;
 
     /// The batch that accepts more records, or null.
     private Batch open;
@@ -26,7 +34,8 @@ final class BroadcastQueue {
     /// Whether the node has got a batch in this iteration of the event loop.
     private boolean isBusy;
 
-    BroadcastQueue(TcpHost host) {
+    BroadcastQueue(NodeLoop host, RequestHandler requests) {
+        this.requests = requests;
         this.host = host;
     }
 
@@ -54,7 +63,10 @@ final class BroadcastQueue {
         Batch batch = open;
         if (batch != null && !batch.isSubmitted) {
             batch.isSubmitted = true;
-            host.broadcast(() -> take(batch), batch);
+            // The batch accepts more records until the event loop takes it.
+            if (!host.tryPost(() -> requests.broadcast(take(batch), Wait.local(), batch))) {
+                batch.failed(new NodeException(ErrorCode.STOPPED, Answer.STOPPED));
+            }
         }
     }
 
@@ -102,9 +114,9 @@ final class BroadcastQueue {
         }
 
         @Override
-        public void failed(String reason) {
+        public void failed(NodeException reason) {
             discard(this);
-            Throwable failure = new CompletionException(RumorException.failed(reason));
+            Throwable failure = new CompletionException(RumorException.of(reason.code(), reason.getMessage()));
             Callbacks.startThread(
                     () -> Callbacks.runAll(futures.size(), k -> futures.get(k).completeExceptionally(failure)));
         }

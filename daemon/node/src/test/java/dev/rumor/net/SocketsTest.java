@@ -1,4 +1,4 @@
-package dev.rumor.tcp;
+package dev.rumor.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.rumor.tcp;
+package dev.rumor.net;
 
 import dev.rumor.client.Address;
 import io.netty.channel.unix.Errors.NativeIoException;
@@ -46,7 +46,7 @@ public final class Sockets {
     }
 
     /// The system's error text, without the name of the system call and the address that Netty adds.
-    static String reason(Throwable cause) {
+    public static String reason(Throwable cause) {
         if (cause instanceof NoRouteToHostException) {
             return "no route to host"; // Netty does not provide a message
         }
@@ -58,7 +58,7 @@ public final class Sockets {
     }
 
     /// The message of a TLS error. It is shortened, because it can contain the data of the other side.
-    static String tlsReason(Throwable cause) {
+    public static String tlsReason(Throwable cause) {
         String message = String.valueOf(cause.getMessage());
         return message.length() > MAX_REASON_LENGTH ? message.substring(0, MAX_REASON_LENGTH) + "..." : message;
     }
@@ -71,7 +71,7 @@ public final class Sockets {
     }
 
     /// The problem that has ended a connection. Netty adds another exception if it has occurred in a decoder.
-    static Throwable cause(Throwable thrown) {
+    public static Throwable cause(Throwable thrown) {
         return thrown instanceof DecoderException && thrown.getCause() != null ? thrown.getCause() : thrown;
     }
 

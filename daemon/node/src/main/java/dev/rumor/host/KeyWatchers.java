@@ -1,0 +1,166 @@
+package dev.rumor.host;
+
+import dev.rumor.client.KeyEvent;
+import dev.rumor.client.KeyValue;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.state.KeyEntry;
+import dev.rumor.state.Snapshot;
+import dev.rumor.state.StateEvent;
+import dev.rumor.state.SystemKeys;
+import dev.rumor.wire.CursorCodec;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// Passes the changes of the map to the watchers whose prefix matches.
+///
+/// The event loop of the node only publishes a snapshot, and notes the changed keys that have a watcher. Everything
+/// else runs on one executor, so the number of watchers does not delay the node. If that executor falls behind, it
+/// gets only the newest value of each key.
+@NullMarked
+public final class KeyWatchers {
+
+    /// The number of conflicts that wait for the executor, and for each slow client. Older ones are dropped.
+    static final int MAX_CONFLICTS = 1_000;
+
+    /// A position in the changes. All watchers share it, so its cursor is encoded once.
+    static final class Position {
+        private final Map<Origin, Long> vector;
+        private @Nullable String cursor;
+
+        Position(Map<Origin, Long> vector) {
+            this.vector = vector;
+        }
+
+        Map<Origin, Long> vector() {
+            return vector;
+        }
+    }
+
+    private final CursorCodec cursorCodec;
+    private final SerialExecutor executor = new SerialExecutor("rumor-watchers");
+
+    /// Only the executor changes the index, and holds the lock while it does so.
+    private final PrefixIndex<KeyWatcher> index = new PrefixIndex<>();
+
+    // The lock of this object keeps these fields consistent: a watcher that starts at the snapshot gets exactly the
+    // later changes.
+    private volatile Snapshot snapshot;
+    private Map<String, KeyEntry> changed = new LinkedHashMap<>();
+    private Deque<StateEvent.Conflict> conflicts = new ArrayDeque<>();
+    private boolean isScheduled;
+
+    private boolean isClosed;
+
+    KeyWatchers(Snapshot snapshot, CursorCodec cursorCodec) {
+        this.snapshot = snapshot;
+        this.cursorCodec = cursorCodec;
+    }
+
+    /// Returns a watcher that sends nothing until it is [started][KeyWatcher#start]. Any thread can call this
+    /// method.
+    ///
+    /// @param after the position of the client; null to send all values
+    /// @param follows whether to continue with new changes
+    public KeyWatcher create(String prefix, @Nullable Map<Origin, Long> after, boolean follows) {
+        return new KeyWatcher(this, prefix, after == null ? null : new Position(after), follows);
+    }
+
+    // --- on the event loop
+
+    /// @param events all changes since the last call
+    synchronized void publish(Snapshot current, List<StateEvent> events) {
+        snapshot = current;
+        for (StateEvent event : events) {
+            if (event instanceof StateEvent.Changed(KeyEntry _, KeyEntry after) && isWatched(after.key())) {
+                changed.remove(after.key()); // the new entry is the last one
+                changed.put(after.key(), after);
+            } else if (event instanceof StateEvent.Conflict conflict && isWatched(conflict.lost().key())) {
+                addBounded(conflicts, conflict);
+            }
+        }
+        if (!isScheduled && (!changed.isEmpty() || !conflicts.isEmpty())) {
+            isScheduled = true;
+            executor.execute(this::distribute);
+        }
+    }
+
+    private boolean isWatched(String key) {
+        return index.hasMatch(key) && !SystemKeys.contains(key);
+    }
+
+    static <T> void addBounded(Deque<T> conflicts, T conflict) {
+        conflicts.add(conflict);
+        if (conflicts.size() > MAX_CONFLICTS) {
+            conflicts.remove();
+        }
+    }
+
+    Snapshot snapshot() {
+        return snapshot;
+    }
+
+    void close() {
+        executor.execute(() -> {
+            isClosed = true;
+            index.all().forEach(KeyWatcher::end);
+        });
+    }
+
+    // --- on the executor
+
+    void execute(Runnable task) {
+        executor.execute(task);
+    }
+
+    /// Passes the waiting changes to the watchers.
+    ///
+    /// @return the map after exactly these changes
+    Snapshot distribute() {
+        Snapshot current;
+        Map<String, KeyEntry> entries;
+        Deque<StateEvent.Conflict> lost;
+        synchronized (this) {
+            current = snapshot;
+            isScheduled = false;
+            if (changed.isEmpty() && conflicts.isEmpty()) {
+                return current;
+            }
+            entries = changed;
+            lost = conflicts;
+            changed = new LinkedHashMap<>();
+            conflicts = new ArrayDeque<>();
+        }
+        Position position = new Position(current.versionVector());
+        entries.forEach((key, entry) -> {
+            KeyValue value = KeyMapper.value(entry);
+            index.forEachMatch(key, watcher -> watcher.changed(value, position));
+        });
+        for (StateEvent.Conflict each : lost) {
+            KeyEvent.Conflict conflict = KeyMapper.conflict(each);
+            index.forEachMatch(each.lost().key(), watcher -> watcher.conflicted(conflict, position));
+        }
+        return current;
+    }
+
+    /// Returns false if the node has stopped.
+    synchronized boolean add(String prefix, KeyWatcher watcher) {
+        index.add(prefix, watcher);
+        return !isClosed;
+    }
+
+    synchronized void remove(String prefix, KeyWatcher watcher) {
+        index.remove(prefix, watcher);
+    }
+
+    String cursor(Position position) {
+        if (position.cursor == null) {
+            position.cursor = cursorCodec.encode(position.vector);
+        }
+        return position.cursor;
+    }
+}

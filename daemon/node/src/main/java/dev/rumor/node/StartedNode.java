@@ -1,0 +1,216 @@
+package dev.rumor.node;
+
+import dev.rumor.api.EmbeddedSession;
+import org.jspecify.annotations.NullMarked;
+import dev.rumor.client.Acknowledgement;
+import dev.rumor.client.Address;
+import dev.rumor.client.KeyChange;
+import dev.rumor.client.KeyEvent;
+import dev.rumor.client.KeyValue;
+import dev.rumor.client.Member;
+import dev.rumor.client.ReadEvent;
+import dev.rumor.client.ReadOptions;
+import dev.rumor.client.Receipts;
+import dev.rumor.client.ReceivedRecord;
+import dev.rumor.client.RecordId;
+import dev.rumor.client.RecordRange;
+import dev.rumor.client.RecordView;
+import dev.rumor.client.RumorException;
+import dev.rumor.client.Status;
+import dev.rumor.client.Versions;
+import dev.rumor.client.Wait;
+import dev.rumor.client.protocol.Format1Id;
+import dev.rumor.client.security.Token;
+import dev.rumor.host.ApiMapper;
+import dev.rumor.host.Callback;
+import dev.rumor.host.KeyMapper;
+import dev.rumor.host.KeyValues;
+import dev.rumor.host.NodeObserver;
+import dev.rumor.host.ProtocolNode;
+import dev.rumor.host.RunningNode;
+import dev.rumor.host.Subscriptions;
+import dev.rumor.protocol.Event;
+import dev.rumor.protocol.Settings;
+import dev.rumor.protocol.log.Run;
+import dev.rumor.security.NodeSecurity;
+import dev.rumor.storage.DataDirectory;
+import dev.rumor.storage.DurableStore;
+import dev.rumor.storage.MemoryStore;
+import dev.rumor.storage.Store;
+import dev.rumor.tcp.NodeSignatures;
+import dev.rumor.tcp.TcpHost;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.random.RandomGenerator;
+import java.util.random.RandomGeneratorFactory;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Opens the data directory of a node, starts its host, and connects its observer.
+@NullMarked
+final class StartedNode {
+
+    /// The heap that a node with a log on disk needs for caches, queues and buffers.
+    private static final long BUFFER_BYTES = 128L << 20;
+
+    /// The heap that a node needs for each run on disk: the store needs 32 to 43 bytes for its index, and the
+    /// protocol needs 18 to 34 bytes for the position.
+    private static final int INDEX_BYTES_PER_RUN = 80;
+
+    /// A run has at least one record.
+    private static final int MIN_RUN_COST = Run.RUN_OVERHEAD_BYTES + Run.RECORD_OVERHEAD_BYTES;
+
+    private final Config config;
+    private final TcpHost host;
+    private final EmbeddedSession session;
+    private final CompletableFuture<Void> ended;
+    private final Logger log;
+
+    private StartedNode(Config config, TcpHost host, NodeObserver observer) {
+        this.config = config;
+        this.host = host;
+        this.session = host.api().openEmbedded();
+        this.log = LoggerFactory.getLogger("rumor." + config.name());
+        HealthLog health = new HealthLog(log, InstantSource.system());
+        health.start(host.loop(), host::state);
+        this.ended = host.ended().whenComplete((done, failure) -> health.close());
+        if (!config.isSecured()) {
+            Config.warnIfReachable(address(), log);
+        }
+        warnIfHeapIsSmall();
+        observer.started(new RunningNode(
+                config.name(),
+                config.get(NodeSettings.CLUSTER),
+                Version.TEXT,
+                config.dataDir(),
+                host::state,
+                host::queues,
+                host.loop(),
+                host::dropCount,
+                () -> host.security().flatMap(NodeSecurity::expiry),
+                ended));
+    }
+
+    static StartedNode start(Config config) throws IOException {
+        return start(config, NodeObserver.NONE, settings -> settings);
+    }
+
+    /// @param adjust changes settings of the core that [Config] does not have
+    static StartedNode start(Config config, NodeObserver observer, UnaryOperator<Settings> adjust) throws IOException {
+        if (config.dataDir().isEmpty()) {
+            return new StartedNode(
+                    config, startHost(config, (post, loop) -> new MemoryStore(post), observer, adjust), observer);
+        }
+        DataDirectory directory = DataDirectory.open(config.dataDir().get(), config.name());
+        try {
+            Config named = config.with(NodeSettings.NAME, nodeName(directory, config));
+            if (!config.isSecured()) {
+                // Otherwise, commands on this host would first try to connect with TLS.
+                Files.deleteIfExists(directory.path().resolve(Token.LOCAL_FILE));
+            }
+            BiFunction<Consumer<Event>, Executor, Store> store = (post, loop) ->
+                    new DurableStore(directory, config.get(NodeSettings.RETAIN_BYTES), post, loop, observer);
+            return new StartedNode(named, startHost(named, store, observer, adjust), observer);
+        } catch (IOException | RuntimeException failed) {
+            directory.close();
+            throw failed;
+        }
+    }
+
+    private static String nodeName(DataDirectory directory, Config config) throws IOException {
+        if (config.find(NodeSettings.NAME).isPresent() && !config.name().equals(directory.name())) {
+            throw new IOException("the data directory " + directory.path() + " belongs to node '" + directory.name()
+                    + "', not to '" + config.name() + "': omit the name, or use another directory");
+        }
+        return directory.name();
+    }
+
+    private static TcpHost startHost(
+            Config config,
+            BiFunction<Consumer<Event>, Executor, Store> store,
+            NodeObserver observer,
+            UnaryOperator<Settings> adjust)
+            throws IOException {
+        NodeSecurity security = config.isSecured() ? NodeSecurity.open(config.security()) : null;
+        NodeSignatures signatures =
+                security == null ? null : new NodeSignatures(security, config.get(NodeSettings.CLUSTER));
+        return TcpHost.start(new TcpHost.Options(
+                config.name(),
+                config.get(NodeSettings.CLUSTER),
+                config.get(NodeSettings.LISTEN),
+                security,
+                config.get(NodeSettings.SEEDS),
+                config.maxPayload(),
+                config.get(NodeSettings.MAX_CLIENTS),
+                config.keys(),
+                observer,
+                store,
+                bound -> ProtocolNode.of(adjust.apply(config.settings(bound)), randomGenerator(), signatures)));
+    }
+
+    private static RandomGenerator randomGenerator() {
+        return RandomGeneratorFactory.of("L64X128MixRandom").create(new SecureRandom().nextLong());
+    }
+
+    private void warnIfHeapIsSmall() {
+        long heapMib = Runtime.getRuntime().maxMemory() >> 20;
+        long neededMib = neededHeapBytes() >> 20;
+        if (heapMib < neededMib) {
+            log.warn(
+                    "the heap has {} MiB, and this node needs up to {} MiB when its record log is full: increase "
+                            + "-Xmx, or reduce --retain-bytes and --retain-hard",
+                    heapMib,
+                    neededMib);
+        }
+    }
+
+    /// The heap that the node needs when its log has reached `--retain-hard`. A log in memory needs up to three
+    /// times this size: small records need twice their counted size, and buffers need the rest. Of a log on
+    /// disk, only the index is in memory.
+    private long neededHeapBytes() {
+        return config.dataDir().isEmpty()
+                ? 3 * config.get(NodeSettings.RETAIN_HARD)
+                : BUFFER_BYTES + config.get(NodeSettings.RETAIN_HARD) / MIN_RUN_COST * INDEX_BYTES_PER_RUN;
+    }
+
+    /// The configuration, with the name from the data directory.
+    Config config() {
+        return config;
+    }
+
+    TcpHost host() {
+        return host;
+    }
+
+    EmbeddedSession session() {
+        return session;
+    }
+
+    Logger log() {
+        return log;
+    }
+
+    Address address() {
+        return new Address(config.get(NodeSettings.LISTEN).host(), host.address().getPort());
+    }
+
+    CompletableFuture<?> ready() {
+        return host.ready();
+    }
+
+    CompletableFuture<Void> ended() {
+        return ended;
+    }
+}

@@ -1,0 +1,139 @@
+package dev.rumor.requests;
+
+import dev.rumor.api.Batches;
+import dev.rumor.api.Callbacks;
+import dev.rumor.api.EmbeddedSession;
+import dev.rumor.api.Principal;
+import dev.rumor.client.Acknowledgement;
+import dev.rumor.client.KeyChange;
+import dev.rumor.client.KeyValue;
+import dev.rumor.client.ReadOptions;
+import dev.rumor.client.RecordId;
+import dev.rumor.client.Wait;
+import dev.rumor.client.protocol.RecordBatch;
+import dev.rumor.client.security.Rights;
+import dev.rumor.host.KeyMapper;
+import dev.rumor.host.LogReader;
+import dev.rumor.host.NodeState;
+import dev.rumor.protocol.Event;
+import dev.rumor.protocol.Status;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+/// The session of the application that contains the node. Each write first ends the combined broadcast, so that it
+/// keeps its place between earlier and later records.
+final class ApplicationSession extends ClientSession implements EmbeddedSession {
+
+    /// How long the other members can take to store the last records of an ephemeral node when it stops.
+    private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(3);
+
+    private static final Duration NO_LIMIT = Duration.ofDays(36_500);
+
+    private static final Principal APPLICATION = new Principal() {
+        @Override
+        public Rights rights() {
+            return Rights.ALL;
+        }
+
+        @Override
+        public boolean isOnThisHost() {
+            return true;
+        }
+
+        @Override
+        public String address() {
+            return "this process";
+        }
+    };
+
+    private final BroadcastQueue broadcasts;
+
+    ApplicationSession(NodeRequests parts) {
+        super(parts, APPLICATION, NO_LIMIT);
+        this.broadcasts = new BroadcastQueue(parts.node(), parts.handler());
+    }
+
+    @Override
+    public Optional<KeyValue> getStored(String key) {
+        return keys.find(key);
+    }
+
+    @Override
+    public List<KeyValue> listStored(String prefix) {
+        return parts.keys().map().list(prefix).stream().map(KeyMapper::value).toList();
+    }
+
+    @Override
+    public CompletableFuture<Written> write(List<KeyChange> changes, Wait wait) {
+        broadcasts.endBatch();
+        return super.write(changes, wait);
+    }
+
+    @Override
+    public CompletableFuture<Acknowledgement> broadcast(String topic, byte[] payload, Wait wait) {
+        broadcasts.endBatch();
+        return super.broadcast(topic, payload, wait);
+    }
+
+    @Override
+    public CompletableFuture<RecordId> broadcastCombined(String topic, byte[] payload) {
+        return broadcasts.add(Checks.encode(topic, payload, parts.maxPayload()));
+    }
+
+    @Override
+    public CompletableFuture<RecordId> broadcast(String topic, byte[] payload, Consumer<RecordId> stored) {
+        Answer<Acknowledgement> answer = new Answer<>(parts.node());
+        CompletableFuture<RecordId> id = answer.thenApply(acknowledgement -> {
+            stored.accept(acknowledgement.first());
+            return acknowledgement.first();
+        });
+        broadcasts.endBatch();
+        answer.run(same -> records.broadcast(topic, payload, Wait.local(), answer));
+        return id;
+    }
+
+    @Override
+    public CompletableFuture<Batches<RecordBatch>> subscribe(ReadOptions options, boolean needsCursors) {
+        Consumer<LogReader> configure = reader -> {
+            reader.setInProcess();
+            if (!needsCursors) {
+                reader.disableCursors();
+            }
+        };
+        return start(answer -> records.read(options, true, configure, answer));
+    }
+
+    @Override
+    public Executor callbacks() {
+        NodeLoop node = parts.node();
+        return task -> {
+            if (node.isOnLoop()) {
+                Callbacks.of(node.loop()).execute(task);
+            } else {
+                Callbacks.startThread(task);
+            }
+        };
+    }
+
+    /// If leaving takes too long, the others remove this member after a minute.
+    @Override
+    public CompletableFuture<Void> stop() {
+        broadcasts.endBatch();
+        return this.<Boolean>start(left -> left.runOnLoop(() -> leaveIfEphemeral(left)))
+                .handle((left, failure) -> parts.node().close())
+                .thenCompose(closed -> closed);
+    }
+
+    private void leaveIfEphemeral(Answer<Boolean> left) {
+        NodeState state = parts.node().stateNow();
+        if (state.settings().isEphemeral() && parts.node().hasPeers()) {
+            parts.handler().changeMembership(number -> new Event.LeaveRequested(number, LEAVE_TIMEOUT, true), left.then(none -> left.succeeded(true)));
+        } else {
+            left.succeeded(false);
+        }
+    }
+}

@@ -1,0 +1,139 @@
+package dev.rumor.requests;
+
+import dev.rumor.api.Batches;
+import dev.rumor.api.EncodedBroadcast;
+import dev.rumor.api.NodeException;
+import dev.rumor.api.Principal;
+import dev.rumor.api.Session;
+import dev.rumor.client.Acknowledgement;
+import dev.rumor.client.ErrorCode;
+import dev.rumor.client.KeyChange;
+import dev.rumor.client.KeyValue;
+import dev.rumor.client.ReadOptions;
+import dev.rumor.client.Receipts;
+import dev.rumor.client.ReceivedRecord;
+import dev.rumor.client.RecordId;
+import dev.rumor.client.Versions;
+import dev.rumor.client.Wait;
+import dev.rumor.client.protocol.KeyBatch;
+import dev.rumor.client.protocol.RecordBatch;
+import dev.rumor.host.ApiMapper;
+import dev.rumor.host.NodeState;
+import java.time.Duration;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/// Passes each request of a client to the class that is responsible for it.
+sealed class ClientSession implements Session permits ApplicationSession {
+
+    final NodeRequests parts;
+    final KeyRequests keys;
+    final RecordRequests records;
+    private final MemberRequests members;
+    private final Duration maxWait;
+
+    /// A little longer, because the event loop reports more exactly why a request for keys is late.
+    private final Duration keyLimit;
+
+    ClientSession(NodeRequests parts, Principal client, Duration maxWait) {
+        this.parts = parts;
+        this.maxWait = maxWait;
+        this.keyLimit = maxWait.plusSeconds(1);
+        this.keys = new KeyRequests(parts, client, maxWait);
+        this.records = new RecordRequests(parts, client);
+        this.members = new MemberRequests(parts, client);
+    }
+
+    /// @param request may throw a [NodeException]
+    <T> CompletableFuture<T> start(Consumer<Answer<T>> request) {
+        return new Answer<T>(parts.node()).run(request);
+    }
+
+    private <T> CompletableFuture<T> query(Consumer<Answer<T>> request, Duration limit) {
+        return new Answer<T>(parts.node()).run(request).limitTo(limit);
+    }
+
+    @Override
+    public CompletableFuture<Optional<KeyValue>> get(String key, String after) {
+        return query(answer -> keys.get(key, after, answer), keyLimit);
+    }
+
+    @Override
+    public CompletableFuture<Iterator<KeyValue>> list(String prefix) {
+        return query(answer -> keys.list(prefix, answer), keyLimit);
+    }
+
+    @Override
+    public CompletableFuture<List<KeyValue>> history(String key, String after) {
+        return query(answer -> keys.history(key, after, answer), keyLimit);
+    }
+
+    @Override
+    public CompletableFuture<Batches<KeyBatch>> watch(String prefix, String cursor, boolean follows) {
+        return start(answer -> keys.watch(prefix, cursor, follows, answer));
+    }
+
+    @Override
+    public CompletableFuture<Written> write(List<KeyChange> changes, Wait wait) {
+        return start(answer -> keys.write(changes, wait, answer));
+    }
+
+    @Override
+    public CompletableFuture<Acknowledgement> broadcast(String topic, byte[] payload, Wait wait) {
+        return start(answer -> records.broadcast(topic, payload, wait, answer));
+    }
+
+    @Override
+    public CompletableFuture<Acknowledgement> broadcast(EncodedBroadcast encoded, Wait wait) {
+        return start(answer -> records.broadcast(encoded, wait, answer));
+    }
+
+    @Override
+    public CompletableFuture<Batches<RecordBatch>> read(ReadOptions options, boolean follows) {
+        return query(answer -> records.read(options, follows, reader -> {}, answer), maxWait);
+    }
+
+    @Override
+    public CompletableFuture<ReceivedRecord> record(RecordId id) {
+        return query(answer -> records.find(id, answer), maxWait);
+    }
+
+    @Override
+    public CompletableFuture<Receipts> receipts(RecordId id) {
+        return query(answer -> records.receipts(id, answer), maxWait);
+    }
+
+    @Override
+    public CompletableFuture<Overview> overview() {
+        return fromState(state -> new Overview(
+                ApiMapper.status(state),
+                ApiMapper.members(state),
+                ApiMapper.versions(state),
+                state.status().isCaughtUp(),
+                state.laggingMembers(),
+                parts.commitLag().update(state)));
+    }
+
+    @Override
+    public CompletableFuture<Versions> versions() {
+        return fromState(ApiMapper::versions);
+    }
+
+    private <T> CompletableFuture<T> fromState(Function<NodeState, T> mapper) {
+        return query(answer -> answer.runOnLoop(() -> answer.succeeded(mapper.apply(parts.node().stateNow()))), maxWait);
+    }
+
+    @Override
+    public CompletableFuture<String> leave(Duration within) {
+        return start(answer -> members.leave(within, answer));
+    }
+
+    @Override
+    public CompletableFuture<Evicted> evict(String name, boolean isForced, String approval, boolean isPreview) {
+        return start(answer -> members.evict(name, isForced, approval, isPreview, answer));
+    }
+}

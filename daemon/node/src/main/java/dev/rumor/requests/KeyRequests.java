@@ -1,0 +1,188 @@
+package dev.rumor.requests;
+
+import dev.rumor.api.Batches;
+import dev.rumor.api.NodeException;
+import dev.rumor.api.Principal;
+import dev.rumor.api.Session.Written;
+import dev.rumor.client.ErrorCode;
+import dev.rumor.client.KeyChange;
+import dev.rumor.client.KeyValue;
+import dev.rumor.client.RecordId;
+import dev.rumor.client.Wait;
+import dev.rumor.client.protocol.KeyBatch;
+import dev.rumor.client.security.Rights;
+import dev.rumor.client.text.Quantity;
+import dev.rumor.host.ApiMapper;
+import dev.rumor.host.KeyMapper;
+import dev.rumor.host.KeyValues;
+import dev.rumor.host.KeyWatcher;
+import dev.rumor.protocol.log.Origin;
+import java.time.Duration;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+
+/// The requests of one client for keys. Reads use the event loop only if they have to wait.
+///
+/// @param maxWait see [dev.rumor.api.NodeApi#open]
+record KeyRequests(NodeRequests parts, Principal client, Duration maxWait) {
+
+    /// A watcher can come from a node that had more changes than this one, and must not receive them again. Its
+    /// wait has a limit, because that node may have failed before it sent its last changes.
+    private static final Duration MAX_CURSOR_WAIT = Duration.ofSeconds(5);
+
+    private KeyValues keys() {
+        return parts.keys();
+    }
+
+    // --- reads
+
+    void get(String key, String after, Answer<Optional<KeyValue>> answer) {
+        checkGet(key);
+        whenReadable(after, answer, () -> {
+            checkRight(key); // the rights can change while the request waits
+            answer.succeeded(find(key));
+        });
+    }
+
+    Optional<KeyValue> find(String key) {
+        return Optional.ofNullable(keys().map().get(key)).map(KeyMapper::value);
+    }
+
+    void history(String key, String after, Answer<List<KeyValue>> answer) {
+        checkGet(key);
+        whenReadable(after, answer, () -> answer.runOnLoop(() -> {
+            checkRight(key);
+            keys().history(key, answer);
+        }));
+    }
+
+    private void checkGet(String key) {
+        Checks.key(key, 0);
+        checkRight(key);
+    }
+
+    private void checkRight(String key) {
+        Checks.allow(client.rights().denial(Rights.Action.GET, key));
+    }
+
+    void list(String prefix, Answer<Iterator<KeyValue>> answer) {
+        Checks.allow(client.rights().watchDenial(prefix));
+        whenReadable("", answer, () -> answer.succeeded(keys().map().stream(prefix)
+                .filter(entry -> client.rights().allows(Rights.Action.GET, entry.key()))
+                .map(KeyMapper::value)
+                .iterator()));
+    }
+
+    /// Runs the action at once, on the calling thread, if it need not wait.
+    private void whenReadable(String after, Answer<?> answer, Runnable action) {
+        Map<Origin, Long> position = after.isEmpty() ? Map.of() : position(after);
+        if (keys().isReadable(position)) {
+            action.run();
+        } else {
+            String late = after.isEmpty()
+                    ? "the node has not received the keys of its cluster"
+                    : "the node has not received the changes up to " + after;
+            answer.runOnLoop(() -> await(position, maxWait, late, answer, action));
+        }
+    }
+
+    private Map<Origin, Long> position(String after) {
+        try {
+            RecordId id = RecordId.parse(after);
+            return Map.of(ApiMapper.origin(id), id.number());
+        } catch (IllegalArgumentException notAnId) {
+            return cursor(after);
+        }
+    }
+
+    private Map<Origin, Long> cursor(String text) {
+        return Checks.parse(() -> parts.subscriptions().cursorCodec().decode(text));
+    }
+
+    /// Runs on the event loop.
+    ///
+    /// @param late the problem if the time limit is exceeded
+    private void await(Map<Origin, Long> position, Duration limit, String late, Answer<?> answer, Runnable action) {
+        Answer<Boolean> readable = new Answer<>(parts.node());
+        Runnable stopWaiting = keys().whenReadable(position, readable.then(none -> readable.succeeded(true)));
+        if (!readable.isDone()) {
+            Runnable expire = () -> readable.failed(new NodeException(ErrorCode.NOT_READY, late + " within " + Quantity.format(limit)));
+            Future<?> timer = parts.node().loop().schedule(expire, limit.toMillis(), TimeUnit.MILLISECONDS);
+            readable.whenComplete((done, failure) -> {
+                timer.cancel(false);
+                stopWaiting.run();
+            });
+            answer.onCancel(() -> readable.cancel(false));
+        }
+        readable.whenComplete((done, failure) -> {
+            if (failure == null) {
+                answer.run(same -> action.run());
+            } else {
+                answer.completeExceptionally(failure);
+            }
+        });
+    }
+
+    // --- watchers
+
+    /// The stream opens at once, also if the node is not ready. A browser does not reconnect after an error.
+    void watch(String prefix, String cursor, boolean follows, Answer<Batches<KeyBatch>> answer) {
+        Checks.allow(client.rights().watchDenial(prefix));
+        Map<Origin, Long> position = cursor.isEmpty() ? Map.of() : cursor(cursor);
+        KeyWatcher watcher = keys().watchers().create(prefix, cursor.isEmpty() ? null : position, follows);
+        Answer<Boolean> started = new Answer<>(parts.node());
+        if (keys().isReadable(position)) {
+            started.succeeded(true);
+        } else {
+            started.runOnLoop(() -> awaitStart(position, started));
+        }
+        if (started.state() == Future.State.FAILED) {
+            answer.completeExceptionally(started.exceptionNow());
+            return;
+        }
+        started.whenComplete((done, failure) -> {
+            // After the time limit for the cursor, the watcher starts with what the node has.
+            if (failure == null || NodeException.of(failure).code() == ErrorCode.NOT_READY) {
+                watcher.start();
+            } else {
+                watcher.close();
+            }
+        });
+        new ClientStream<KeyBatch>(
+                        receiver -> watcher.next(batch -> receiver.accept(client.rights().filter(batch))),
+                        () -> client.rights().watchDenial(prefix),
+                        () -> {
+                            started.cancel(false);
+                            watcher.close();
+                        })
+                .passTo(answer);
+    }
+
+    private void awaitStart(Map<Origin, Long> position, Answer<Boolean> started) {
+        Runnable awaitCursor = () -> await(position, MAX_CURSOR_WAIT, "", started, () -> started.succeeded(true));
+        if (keys().isReadable(Map.of())) {
+            awaitCursor.run();
+        } else {
+            started.onCancel(keys().whenReadable(Map.of(), started.then(none -> awaitCursor.run())));
+        }
+    }
+
+    // --- writes
+
+    void write(List<KeyChange> changes, Wait wait, Answer<Written> answer) {
+        Rights rights = client.rights();
+        for (int k = 0; k < changes.size(); k++) {
+            Checks.key(changes.get(k).key(), k);
+            Checks.allow(rights.changeDenial(changes.get(k)), k);
+        }
+        String first = changes.isEmpty() ? "" : changes.getFirst().key();
+        answer.runOnLoop(() -> whenReadable("", answer, () -> {
+            boolean existed = keys().map().get(first) != null || !rights.allows(Rights.Action.GET, first);
+            answer.onCancel(keys().write(changes, wait, answer.then(stored -> answer.succeeded(new Written(stored, existed)))));
+        }));
+    }
+}

@@ -1,0 +1,75 @@
+package dev.rumor.requests;
+
+import dev.rumor.api.NodeException;
+import dev.rumor.api.Principal;
+import dev.rumor.api.Session.Evicted;
+import dev.rumor.client.ErrorCode;
+import dev.rumor.client.security.Approval;
+import dev.rumor.client.security.Rights;
+import dev.rumor.host.Callback;
+import dev.rumor.host.NodeState;
+import dev.rumor.protocol.Event;
+import dev.rumor.security.NodeSecurity;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.function.LongFunction;
+
+/// The requests of one client that remove a member.
+record MemberRequests(NodeRequests parts, Principal client) {
+
+    private static final String REMOTE_CHANGE =
+            "this node does not use encryption, so only programs on its host can remove"
+                    + " members; run the command there, or start the nodes with --secret-file";
+
+    void leave(Duration within, Answer<String> answer) {
+        Checks.allow(client.rights().denial(Rights.Action.ADMIN, ""));
+        answer.runOnLoop(() -> change(number -> new Event.LeaveRequested(number, within), "left the cluster", answer, () -> {
+            answer.succeeded(parts.node().stateNow().settings().name());
+            parts.node().close();
+        }));
+    }
+
+    void evict(String name, boolean isForced, String approval, boolean isPreview, Answer<Evicted> answer) {
+        Checks.allow(client.rights().denial(Rights.Action.ADMIN, ""));
+        byte[] signature = Checks.parse(() -> Base64.getDecoder().decode(approval));
+        answer.runOnLoop(() -> {
+            NodeState state = parts.node().stateNow();
+            String origin = state.status().members().stream()
+                    .filter(each -> each.member().name().equals(name))
+                    .map(each -> each.member().origin().toString())
+                    .findFirst()
+                    .orElse("");
+            NodeSecurity security = parts.security();
+            boolean isApproved = security != null
+                    && security.isSignedByAdmin(Approval.statement(state.settings().cluster(), origin), signature);
+            Runnable succeed = () -> answer.succeeded(new Evicted(origin, security != null && !isApproved));
+            if (isPreview) {
+                succeed.run();
+            } else {
+                LongFunction<Event> event = number -> new Event.EvictRequested(number, name, isForced, isApproved ? approval : "");
+                change(event, "evicted '" + name + "'", answer, succeed);
+            }
+        });
+    }
+
+    /// @param description the text for the log
+    /// @param done runs after the change, even if the client has gone away
+    private void change(LongFunction<Event> event, String description, Answer<?> answer, Runnable done) {
+        if (parts.security() == null && !client.isOnThisHost()) {
+            throw new NodeException(ErrorCode.DENIED, REMOTE_CHANGE);
+        }
+        parts.handler().changeMembership(event, new Callback<>() {
+            @Override
+            public void succeeded(Void none) {
+                String name = parts.security() == null ? "" : "'" + client.rights().name() + "' at ";
+                parts.log().info("{}, as requested by client {}{}", description, name, client.address());
+                done.run();
+            }
+
+            @Override
+            public void failed(NodeException failure) {
+                answer.failed(failure);
+            }
+        });
+    }
+}

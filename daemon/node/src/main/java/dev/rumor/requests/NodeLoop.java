@@ -1,0 +1,32 @@
+package dev.rumor.requests;
+
+import dev.rumor.host.NodeState;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
+
+/// The event loop of a node.
+public interface NodeLoop {
+
+    ScheduledExecutorService loop();
+
+    boolean isOnLoop();
+
+    /// Runs a task on the event loop, but not while the node handles an event. Returns false if the loop has ended.
+    boolean submit(Runnable task);
+
+    /// Like [#submit], but never runs the task during the call.
+    boolean tryPost(Runnable task);
+
+    /// Runs a task after the event loop has read from its sockets again, or when the loop ends. Call this method on
+    /// the event loop.
+    void runAfterNextRead(Runnable task);
+
+    /// Call this method on the event loop.
+    NodeState stateNow();
+
+    /// Whether another node is connected. Call this method on the event loop.
+    boolean hasPeers();
+
+    /// Stops the node.
+    CompletableFuture<Void> close();
+}

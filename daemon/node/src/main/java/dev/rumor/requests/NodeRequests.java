@@ -1,0 +1,46 @@
+package dev.rumor.requests;
+
+import dev.rumor.api.Authenticator;
+import dev.rumor.api.EmbeddedSession;
+import dev.rumor.api.NodeApi;
+import dev.rumor.api.Principal;
+import dev.rumor.api.Session;
+import dev.rumor.host.CommitLag;
+import dev.rumor.host.KeyValues;
+import dev.rumor.host.RequestHandler;
+import dev.rumor.host.Subscriptions;
+import dev.rumor.security.NodeSecurity;
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+/// The parts of a running node that all its sessions share.
+///
+/// @param security null if the node does not use security
+/// @param commitLag belongs to the event loop
+public record NodeRequests(
+        NodeLoop node,
+        RequestHandler handler,
+        Subscriptions subscriptions,
+        KeyValues keys,
+        @Nullable NodeSecurity security,
+        int maxPayload,
+        CommitLag commitLag,
+        Logger log)
+        implements NodeApi {
+
+    @Override
+    public Session open(Principal client, Duration maxWait) {
+        return new ClientSession(this, client, maxWait);
+    }
+
+    public EmbeddedSession openEmbedded() {
+        return new ApplicationSession(this);
+    }
+
+    @Override
+    public Optional<Authenticator> authenticator() {
+        return Optional.ofNullable(security);
+    }
+}

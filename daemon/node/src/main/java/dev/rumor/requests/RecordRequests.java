@@ -1,0 +1,90 @@
+package dev.rumor.requests;
+
+import dev.rumor.api.Batches;
+import dev.rumor.api.EncodedBroadcast;
+import dev.rumor.api.NodeException;
+import dev.rumor.api.Principal;
+import dev.rumor.client.Acknowledgement;
+import dev.rumor.client.ErrorCode;
+import dev.rumor.client.ReadOptions;
+import dev.rumor.client.Receipts;
+import dev.rumor.client.ReceivedRecord;
+import dev.rumor.client.RecordId;
+import dev.rumor.client.Wait;
+import dev.rumor.client.protocol.Format1Id;
+import dev.rumor.client.protocol.RecordBatch;
+import dev.rumor.client.security.Rights;
+import dev.rumor.host.ApiMapper;
+import dev.rumor.host.LogReader;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.log.Run;
+import dev.rumor.wire.StoredRecord;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/// The requests of one client for records.
+record RecordRequests(NodeRequests parts, Principal client) {
+
+    void broadcast(String topic, byte[] payload, Wait wait, Answer<Acknowledgement> answer) {
+        Checks.allow(client.rights().denial(Rights.Action.WRITE, topic));
+        submit(new Run.Draft(List.of(Checks.encode(topic, payload, parts.maxPayload()))), wait, answer);
+    }
+
+    void broadcast(EncodedBroadcast encoded, Wait wait, Answer<Acknowledgement> answer) {
+        Rights rights = client.rights();
+        if (!rights.isAdmin()) {
+            for (int k = 0; k < encoded.topics().size(); k++) {
+                Checks.allow(rights.denial(Rights.Action.WRITE, encoded.topics().get(k)), k);
+            }
+        }
+        Checks.payload(encoded.largestPayloadBytes(), parts.maxPayload(), encoded.largestIndex());
+        submit(encoded.draft(), wait, answer);
+    }
+
+    private void submit(Run.Draft draft, Wait wait, Answer<Acknowledgement> answer) {
+        answer.runOnLoop(() -> answer.onCancel(parts.handler().broadcast(draft, wait, answer)::cancel));
+    }
+
+    /// @param configure is called on the event loop, before the reader returns a batch
+    void read(ReadOptions options, boolean follows, Consumer<LogReader> configure, Answer<Batches<RecordBatch>> answer) {
+        Checks.allow(client.rights().readDenial(options.topic()));
+        long limit = options.limit() == 0 ? Long.MAX_VALUE : options.limit();
+        answer.runOnLoop(() -> {
+            LogReader reader = Checks.parse(() -> parts.subscriptions()
+                    .open(options.from(), options.topic(), limit, follows, topic -> client.rights().mayRead(topic)));
+            configure.accept(reader);
+            new ClientStream<RecordBatch>(reader::next, () -> client.rights().readDenial(options.topic()), reader::close).passTo(answer);
+        });
+    }
+
+    void find(RecordId id, Answer<ReceivedRecord> answer) {
+        Checks.allow(client.rights().readDenial(Optional.empty()));
+        Origin origin = Checks.origin(id);
+        answer.runOnLoop(() -> parts.subscriptions()
+                .find(origin, id.number())
+                .thenAccept(found -> answer.run(same -> answer.succeeded(checkRecord(id, found)))));
+    }
+
+    private ReceivedRecord checkRecord(RecordId id, Optional<StoredRecord> found) {
+        StoredRecord record = found.orElseThrow(() -> notKnown("this node does not have the record ", id));
+        if (!client.rights().mayRead(record.topic())) {
+            // The message must not reveal the topic.
+            throw new NodeException(
+                    ErrorCode.DENIED,
+                    "permission denied: client '" + client.rights().name() + "' lacks the right 'read' for the topic of this record");
+        }
+        return ApiMapper.record(record);
+    }
+
+    void receipts(RecordId id, Answer<Receipts> answer) {
+        Origin origin = Checks.origin(id);
+        Consumer<Optional<Receipts>> received = known -> answer.succeeded(
+                known.orElseThrow(() -> notKnown("this node does not know which members have stored the record ", id)));
+        answer.runOnLoop(() -> parts.handler().requestReceipts(origin, id.number(), answer.then(received)));
+    }
+
+    private static NodeException notKnown(String text, RecordId id) {
+        return new NodeException(ErrorCode.NOT_KNOWN, text + Format1Id.describe(id));
+    }
+}
