@@ -2,7 +2,6 @@ package dev.rumor;
 
 import dev.rumor.client.Address;
 import dev.rumor.host.NodeObserver;
-import dev.rumor.http.api.HttpApi;
 import dev.rumor.http.api.HttpSettings;
 import dev.rumor.node.Config;
 import dev.rumor.node.Rumor;

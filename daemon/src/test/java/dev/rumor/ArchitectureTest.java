@@ -41,6 +41,7 @@ class ArchitectureTest {
             "maelstrom",
             "http",
             "metrics",
+            "monitor",
             "settings",
             "node",
             "simulate",
@@ -72,7 +73,8 @@ class ArchitectureTest {
         metrics    | metrics host wire protocol compat.node
         settings   | settings client compat.node
         node       | node security settings tcp host wire storage state protocol client
-        http       | http security node settings tcp host metrics wire storage protocol client compat.program
+        http       | http api net settings client compat.program
+        monitor    | monitor http metrics host protocol client
         simulate   | simulate simulation client compat.program
         bench      | bench tcp client
         client     | client proto
@@ -109,7 +111,7 @@ class ArchitectureTest {
     void onlyTheMetricsUseMicrometer() {
         onlyIn(
                         "io.micrometer..",
-                        resideInAnyPackage("dev.rumor.metrics..", "dev.rumor.http.api", "dev.rumor.compat.program"))
+                        resideInAnyPackage("dev.rumor.metrics..", "dev.rumor.monitor"))
                 .check(CLASSES);
     }
 

@@ -1,7 +1,10 @@
 package dev.rumor.http;
 
+import dev.rumor.api.Authenticator;
+import dev.rumor.client.ErrorCode;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpRequest;
 import dev.rumor.client.security.Rights;
-import dev.rumor.security.NodeSecurity;
 import dev.rumor.net.Sockets;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -23,10 +26,10 @@ final class AccessControl {
     private static final String BEARER = "Bearer ";
     private static final int HANDSHAKE_MILLIS = 5_000;
 
-    private final NodeSecurity security;
+    private final Authenticator security;
 
     /// @param security null if the node does not use security
-    AccessControl(NodeSecurity security) {
+    AccessControl(Authenticator security) {
         this.security = security;
     }
 
@@ -48,25 +51,27 @@ final class AccessControl {
         return security == null ? Rights.ALL : ANONYMOUS;
     }
 
-    /// Returns the current rights of the client that has sent the request.
+    /// @throws HttpError if the route needs HTTPS, and the connection does not use it
+    void checkEncryption(Channel channel, Route route, HttpRequest request) {
+        if (security != null
+                && route.access() != Route.Access.OPEN
+                && channel.pipeline().get(SslHandler.class) == null
+                && !Sockets.isSameHost(channel.localAddress(), channel.remoteAddress())) {
+            throw needsHttps(route, request.headers().get(HttpHeaderNames.HOST));
+        }
+    }
+
+    /// Returns the current rights of the client that has sent a request.
     ///
+    /// @param authorization the header of this name, or null
     /// @throws HttpError if the client may not use the route
-    Rights authenticate(Channel channel, Router.Match match) {
-        Route.Access access = match.route().access();
-        if (security == null || access == Route.Access.OPEN) {
+    Rights authenticate(Channel channel, Route route, String authorization) {
+        if (security == null || route.access() != Route.Access.AUTHENTICATED) {
             return anonymousRights();
         }
-        SslHandler tls = channel.pipeline().get(SslHandler.class);
-        if (tls == null && !Sockets.isSameHost(channel.localAddress(), channel.remoteAddress())) {
-            throw needsHttps(match);
-        }
-        if (access == Route.Access.ENCRYPTED) {
-            return ANONYMOUS;
-        }
-        return match.request()
-                .header("authorization")
+        return Optional.ofNullable(authorization)
                 .map(this::rightsOfHeader)
-                .or(() -> Optional.ofNullable(tls)
+                .or(() -> Optional.ofNullable(channel.pipeline().get(SslHandler.class))
                         .flatMap(handler ->
                                 security.rightsOfCertificate(handler.engine().getSession())))
                 .orElseThrow(() ->
@@ -83,20 +88,22 @@ final class AccessControl {
     }
 
     /// Only pages are redirected. A program that followed a redirect would continue to send its token unencrypted.
-    private static HttpError needsHttps(Router.Match match) {
+    private static HttpError needsHttps(Route route, String host) {
         String message = "requests from other hosts must use https:// on the same port";
-        return match.request()
-                .header("host")
-                .filter(host -> match.route().access() == Route.Access.ENCRYPTED)
-                .map(host -> new HttpError(
-                        HttpResponseStatus.TEMPORARY_REDIRECT.code(),
+        return host != null && route.access() == Route.Access.ENCRYPTED
+                ? new HttpError(
+                        HttpResponseStatus.TEMPORARY_REDIRECT,
+                        ErrorCode.DENIED,
                         message,
-                        Map.of("location", "https://" + host + match.route())))
-                .orElseGet(() -> HttpError.of(HttpResponseStatus.FORBIDDEN, message));
+                        Map.of("location", "https://" + host + route))
+                : new HttpError(ErrorCode.DENIED, message);
     }
 
     private static HttpError unauthorized(String message) {
         return new HttpError(
-                HttpResponseStatus.UNAUTHORIZED.code(), message, Map.of("www-authenticate", "Bearer realm=\"rumor\""));
+                HttpResponseStatus.UNAUTHORIZED,
+                ErrorCode.DENIED,
+                message,
+                Map.of("www-authenticate", "Bearer realm=\"rumor\""));
     }
 }

@@ -1,46 +1,36 @@
 package dev.rumor.http;
 
-import dev.rumor.client.security.Rights;
-import io.netty.handler.codec.http.HttpResponseStatus;
+import dev.rumor.api.Principal;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /// A complete HTTP request.
 ///
 /// @param pathParameters the parts of the path that matched a `*` or `**` of the route
-/// @param headers by their names in lower case
 /// @param body empty if the request has none
+/// @param answered completes on the HTTP event loop when the response is known, or the client has disconnected
 public record ApiRequest(
         List<String> pathParameters,
         Map<String, String> queryParameters,
-        Map<String, String> headers,
+        HttpHeaders headers,
         byte[] body,
-        Rights rights) {
-
-    /// @throws HttpError if the client lacks the right
-    public void require(Rights.Action action, String subject) {
-        refuseIf(rights.denial(action, subject));
-    }
-
-    /// @param denial the result of a check of [#rights]
-    public void refuseIf(Optional<String> denial) {
-        if (denial.isPresent()) {
-            throw HttpError.of(HttpResponseStatus.FORBIDDEN, denial.get());
-        }
-    }
+        Principal client,
+        CompletableFuture<Void> answered) {
 
     public Optional<String> parameter(String name) {
         return Optional.ofNullable(queryParameters.get(name));
     }
 
-    /// @param name in lower case
-    public Optional<String> header(String name) {
+    public Optional<String> header(CharSequence name) {
         return Optional.ofNullable(headers.get(name));
     }
 
     /// Whether the client has asked for this content type.
     public boolean accepts(String type) {
-        return header("accept").orElse("").contains(type);
+        return header(HttpHeaderNames.ACCEPT).orElse("").contains(type);
     }
 }

@@ -2,9 +2,11 @@ package dev.rumor.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.rumor.client.text.JsonObject;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 public sealed interface ApiResponse {
 
@@ -16,19 +18,30 @@ public sealed interface ApiResponse {
     /// @param headers additional headers, by their names in lower case
     record Full(int status, String type, Map<String, String> headers, byte[] body) implements ApiResponse {}
 
-    /// A response that is written in chunks and may never end.
-    record Streamed(String type, StreamedBody body) implements ApiResponse {}
+    /// A response that is written in chunks.
+    record Streamed(String type, StreamedBody body) implements ApiResponse {
 
-    @FunctionalInterface
-    interface StreamedBody extends AutoCloseable {
+        /// Server-sent events continue until the client disconnects. All other responses are lists, which end.
+        boolean isEndless() {
+            return type.equals(EVENT_STREAM);
+        }
+    }
 
-        /// Writes the body and returns at its end. Runs on a virtual thread. An exception aborts the response,
-        /// so that the client notices that it is incomplete.
-        void writeTo(ResponseStream stream) throws InterruptedException;
+    /// A response that depends on a future. The server cancels the future if the client disconnects, and answers
+    /// with an error if the future fails.
+    ///
+    /// @param then runs on the HTTP event loop, like a [RouteHandler]
+    record Pending<T>(CompletableFuture<T> future, Function<T, ApiResponse> then) implements ApiResponse {}
 
-        /// Releases the resources of the body. Also called if [#writeTo] was not.
-        @Override
-        default void close() {}
+    static <T> ApiResponse after(CompletableFuture<T> future, Function<T, ApiResponse> then) {
+        return new Pending<>(future, then);
+    }
+
+    /// Encodes large data on another thread.
+    ///
+    /// @param bytes the size of the data before it is encoded
+    static ApiResponse encoding(long bytes, Supplier<ApiResponse> encoder) {
+        return bytes <= Worker.MAX_LOOP_BYTES ? encoder.get() : Worker.RESPONSES.respond(encoder);
     }
 
     static Full ok(String type, String body) {
@@ -47,17 +60,8 @@ public sealed interface ApiResponse {
         return ok("text/plain; charset=utf-8", line + "\n");
     }
 
-    /// An error in the format of RFC 9457.
-    static Full problem(int status, String detail) {
-        return problem(status, detail, Map.of());
-    }
-
-    static Full problem(int status, String detail, Map<String, String> headers) {
-        JsonObject problem = new JsonObject()
-                .put("type", "about:blank")
-                .put("title", HttpResponseStatus.valueOf(status).reasonPhrase())
-                .put("status", status)
-                .put("detail", detail);
-        return of(status, "application/problem+json", headers, problem + "\n");
+    /// The `ETag` of a key is the id of the write that has set its value.
+    static Map<String, String> tagHeader(String id) {
+        return Map.of("etag", '"' + id + '"');
     }
 }

@@ -1,45 +1,45 @@
 package dev.rumor.http;
 
+import dev.rumor.api.NodeException;
+import dev.rumor.api.Principal;
+import dev.rumor.client.ErrorCode;
 import dev.rumor.client.security.Rights;
 import dev.rumor.net.RateLimitedLog;
 import dev.rumor.net.Sockets;
-import io.netty.buffer.Unpooled;
+import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.DefaultHttpContent;
-import io.netty.handler.codec.http.DefaultHttpResponse;
-import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
-import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpRequest;
-import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
-import io.netty.handler.codec.http.TooLongHttpHeaderException;
-import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.netty.handler.ssl.SslHandler;
-import io.netty.util.concurrent.Future;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
+import io.netty.util.ReferenceCountUtil;
 import java.time.Duration;
-import java.util.Optional;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 
-/// One connection. It serves one request at a time and reads nothing while a handler runs. A client has a
-/// limited time to complete a request, and the same time to receive the response.
-final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
+/// One connection. It serves one request at a time, on the HTTP event loop. A client has a limited time to complete a
+/// request, and the same time to receive the response.
+///
+/// The connection continues to read while a request waits, so that it notices when the client disconnects. It stops
+/// reading only if the client sends another request before the response.
+final class HttpConnection extends ChannelInboundHandlerAdapter implements ResponseStream.Output {
 
     /// A client may pause reading a streamed response for this many timeouts, for example to show it in a pager.
     private static final int STREAM_TIMEOUTS = 10;
@@ -48,170 +48,237 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     /// at once would send a reset, and the client would lose the response.
     private static final Duration LINGER = Duration.ofSeconds(2);
 
-    private static final String LONG_CURSOR = "; to continue after a longer cursor, use the Java client";
+    /// The objects of a part of a request that waits in [#backlog].
+    private static final int BACKLOG_ENTRY_BYTES = 256;
 
-    private final Router router;
-    private final AccessControl access;
-    private final HttpConnectionLimits limits;
-    private final Duration timeout;
-    private final Consumer<HttpDropReason> onDrop;
-    private final Logger log;
-    private final RateLimitedLog warnings;
-    private Channel channel;
-    private Future<?> deadline;
-    private PendingRequest request;
-    private Thread handlerThread;
+    private static final byte[] NO_BODY = {};
+
+    /// The objects that all connections of a server share.
+    ///
+    /// @param events schedules event streams
+    /// @param lists schedules other streamed responses, which must not wait for thousands of event streams
+    record Shared(
+            Router router,
+            AccessControl access,
+            HttpConnectionLimits limits,
+            StreamScheduler events,
+            StreamScheduler lists,
+            Duration timeout,
+            Consumer<HttpDropReason> onDrop,
+            Logger log,
+            RateLimitedLog warnings) {}
+
+    /// The rights cannot change, because [#checkRights] then closes the connection.
+    private record Client(Rights rights, Channel channel) implements Principal {
+
+        @Override
+        public boolean isOnThisHost() {
+            return Sockets.isSameHost(channel.localAddress(), channel.remoteAddress());
+        }
+
+        @Override
+        public String address() {
+            return Sockets.text(channel.remoteAddress());
+        }
+    }
+
+    private final Shared server;
+    private final Channel channel;
+    private final Deadline deadline;
+    private HttpConnectionLimits.Slot slot;
+
+    /// Null during a streamed response, after which the connection closes.
+    private RequestDecoder decoder;
+
+    /// The route of the request that has not been answered yet, or null, and the credentials of this request.
+    private Route route;
+
+    private String authorization;
+    private Rights rights;
+    private boolean keepAlive;
+    private boolean isHead;
+    private boolean acceptsChunks;
+
+    /// The request whose body is being read, or null.
+    private Router.Match reading;
+
+    private byte[] body = NO_BODY;
     private int bodyBytes;
 
-    /// The request that has not been answered yet, or null, and the rights with which it started.
-    private Router.Match authorized;
+    /// The request whose handler has started, and the future for which it waits; or null.
+    private ApiRequest running;
 
-    private Rights rights;
+    private CompletableFuture<?> awaited;
+    private ResponseStream stream;
 
-    /// The last request was answered, and the next has not started. Closing such a connection is not counted as
-    /// a drop.
+    /// From the end of a request until the socket has accepted its response.
+    private boolean isAnswering;
+
+    /// The input that has arrived during this time, or null.
+    private Queue<Object> backlog;
+
+    private boolean isReadingBacklog;
+
+    /// The last request was answered, and the next has not started, or the connection is closing. Closing such a
+    /// connection is not counted as a drop.
     private boolean isKeptAlive;
 
     private boolean ignoresInput;
 
-    private static final class PendingRequest {
-        private final Router.Match match;
-        private final Rights rights;
-        private final boolean keepAlive;
-        private final boolean isHead;
-        private final HttpVersion version;
-        private final ByteArrayOutputStream body = new ByteArrayOutputStream(0);
-
-        private PendingRequest(Router.Match match, Rights rights, HttpRequest head) {
-            this.rights = rights;
-            this.match = match;
-            this.keepAlive = HttpUtil.isKeepAlive(head);
-            this.isHead = head.method().equals(HttpMethod.HEAD);
-            this.version = head.protocolVersion();
-        }
-
-        private ApiRequest withBody() {
-            ApiRequest head = match.request();
-            return new ApiRequest(
-                    head.pathParameters(), head.queryParameters(), head.headers(), body.toByteArray(), rights);
-        }
-    }
-
-    HttpConnection(
-            Router router,
-            AccessControl access,
-            HttpConnectionLimits limits,
-            Duration timeout,
-            Consumer<HttpDropReason> onDrop,
-            Logger log,
-            RateLimitedLog warnings) {
-        this.access = access;
-        this.warnings = warnings;
-        this.router = router;
-        this.limits = limits;
-        this.timeout = timeout;
-        this.onDrop = onDrop;
-        this.log = log;
+    HttpConnection(Shared server, Channel channel, RequestDecoder decoder) {
+        this.server = server;
+        this.channel = channel;
+        this.decoder = decoder;
+        this.deadline = new Deadline(channel, this::closeOnTimeout);
     }
 
     @Override
     public void channelActive(ChannelHandlerContext context) {
-        channel = context.channel();
-        setDeadline(timeout);
-        limits.add(channel);
+        deadline.set(server.timeout);
+        slot = server.limits.add(channel);
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        deadline.cancel(false);
-        if (handlerThread == null) {
-            releaseBody();
-        } else {
-            handlerThread.interrupt();
+        deadline.stopTimer();
+        ignoreInput();
+        if (awaited != null) {
+            awaited.cancel(false);
         }
+        endRequest();
+        closeStream();
+        server.limits.unsent().release(channel);
+        server.limits.heads().release(channel);
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        log.debug("closing an HTTP connection: {}", cause.getMessage());
+        server.log.debug("closing an HTTP connection: {}", cause.getMessage());
         context.close();
-    }
-
-    private void setDeadline(Duration duration) {
-        if (deadline != null) {
-            deadline.cancel(false);
-        }
-        if (channel.isActive()) {
-            deadline = channel.eventLoop().schedule(this::closeOnTimeout, duration.toNanos(), TimeUnit.NANOSECONDS);
-        }
     }
 
     private void closeOnTimeout() {
         if (!isKeptAlive) {
-            onDrop.accept(HttpDropReason.TIMEOUT);
+            server.onDrop.accept(HttpDropReason.TIMEOUT);
         }
         channel.close();
     }
 
-    // --- reading a request, on the event loop
+    // --- reading a request
 
     @Override
-    protected void channelRead0(ChannelHandlerContext context, HttpObject part) throws IOException {
-        if (!ignoresInput && part instanceof HttpRequest head) {
-            readHead(head);
+    public void channelRead(ChannelHandlerContext context, Object part) {
+        if (ignoresInput || !channel.isActive()) {
+            ReferenceCountUtil.release(part);
+        } else if (isAnswering || backlog != null) {
+            backlog = backlog == null ? new ArrayDeque<>() : backlog;
+            backlog.add(part);
+            decoder.adjust(BACKLOG_ENTRY_BYTES);
+            channel.config().setAutoRead(false);
+        } else {
+            read(part);
         }
-        if (!ignoresInput && request != null && part instanceof HttpContent content) {
-            readBody(content);
+    }
+
+    private void read(Object part) {
+        try {
+            if (part instanceof HttpRequest head) {
+                readHead(head);
+            }
+            if (reading != null && part instanceof HttpContent content) {
+                readBody(content);
+            }
+        } finally {
+            ReferenceCountUtil.release(part);
         }
+    }
+
+    /// A loop, because a recursion would be as deep as the number of requests that are answered at once.
+    private void readBacklog() {
+        if (isReadingBacklog) {
+            return;
+        }
+        isReadingBacklog = true;
+        while (backlog != null && !isAnswering) {
+            Object part = backlog.poll();
+            if (part == null) {
+                backlog = null;
+                decoder.reset();
+                channel.config().setAutoRead(true);
+            } else {
+                read(part);
+            }
+        }
+        isReadingBacklog = false;
+    }
+
+    /// Input is still read, to detect that the client disconnects.
+    private void ignoreInput() {
+        ignoresInput = true;
+        if (backlog != null) {
+            backlog.forEach(ReferenceCountUtil::release);
+            backlog = null;
+            channel.config().setAutoRead(true);
+        }
+        if (decoder != null && channel.isActive()) {
+            channel.pipeline().remove(decoder);
+            server.limits.heads().release(channel);
+        }
+        decoder = null;
     }
 
     private void readHead(HttpRequest head) {
         isKeptAlive = false;
-        rights = access.anonymousRights();
-        Throwable failure = head.decoderResult().cause();
-        if (failure != null) {
-            reject(malformed(failure), HttpDropReason.MALFORMED);
+        rights = server.access.anonymousRights();
+        keepAlive = HttpUtil.isKeepAlive(head);
+        isHead = head.method().equals(HttpMethod.HEAD);
+        acceptsChunks = head.protocolVersion().equals(HttpVersion.HTTP_1_1);
+        HttpError malformed = server.router.malformed(head);
+        if (malformed != null) {
+            reject(malformed, HttpDropReason.MALFORMED);
             return;
         }
-        Optional<HttpError> invalidHost = OriginCheck.invalidHost(head);
-        if (invalidHost.isPresent()) {
-            reject(invalidHost.get(), HttpDropReason.MALFORMED);
-            return;
-        }
+        boolean hasBody = HttpUtil.getContentLength(head, 0L) != 0 || HttpUtil.isTransferEncodingChunked(head);
         try {
-            Router.Match match = router.match(head);
-            if (!tryAuthenticate(match)) {
-                return;
-            }
-            request = new PendingRequest(match, rights, head);
-            setDeadline(timeout);
-            if (HttpUtil.is100ContinueExpected(head)) {
-                channel.writeAndFlush(new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
+            Router.Match match = server.router.match(head);
+            if (tryAuthenticate(match.route(), head)) {
+                reading = match;
+                if (hasBody) {
+                    expectBody(head);
+                }
             }
         } catch (HttpError error) {
-            HttpResponseStatus status = HttpResponseStatus.valueOf(error.status());
-            boolean hasBody = HttpUtil.getContentLength(head, 0L) != 0 || HttpUtil.isTransferEncodingChunked(head);
-            if (status.equals(HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE)) {
+            if (error.code() == ErrorCode.TOO_LARGE) {
                 reject(error, HttpDropReason.MALFORMED);
-            } else if (status.equals(HttpResponseStatus.FORBIDDEN)
-                    || status.equals(HttpResponseStatus.MISDIRECTED_REQUEST)) {
+            } else if (error.code() == ErrorCode.DENIED) {
                 reject(error, HttpDropReason.UNTRUSTED_ORIGIN);
             } else {
                 // An unread body would be parsed as the next request.
-                write(error.toResponse(), !hasBody && HttpUtil.isKeepAlive(head));
+                keepAlive &= !hasBody;
+                write(error.toResponse());
             }
         }
     }
 
+    private void expectBody(HttpRequest head) {
+        deadline.set(server.timeout);
+        if (HttpUtil.is100ContinueExpected(head)) {
+            channel.writeAndFlush(new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
+        }
+    }
+
     /// Runs before the body is read, so that strangers cannot occupy the memory for bodies.
-    private boolean tryAuthenticate(Router.Match match) {
+    private boolean tryAuthenticate(Route requested, HttpRequest head) {
         try {
-            rights = access.authenticate(channel, match);
-            authorized = match;
+            authorization = head.headers().get(HttpHeaderNames.AUTHORIZATION);
+            server.access.checkEncryption(channel, requested, head);
+            rights = server.access.authenticate(channel, requested, authorization);
+            route = requested;
             return true;
         } catch (HttpError refused) {
             countRefusal(HttpDropReason.AUTHENTICATION_FAILED, refused.getMessage());
-            write(refused.toResponse(), false);
+            keepAlive = false;
+            write(refused.toResponse());
             return false;
         }
     }
@@ -219,32 +286,43 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     /// Ends the current request or stream if the rights of its client have changed.
     void checkRights() {
         try {
-            if (authorized == null || access.authenticate(channel, authorized).equals(rights)) {
+            if (route == null
+                    || server.access.authenticate(channel, route, authorization).equals(rights)) {
                 return;
             }
             countRefusal(HttpDropReason.AUTHENTICATION_FAILED, "the rights of '" + rights.name() + "' have changed");
         } catch (HttpError revoked) {
             countRefusal(HttpDropReason.AUTHENTICATION_FAILED, "the access of '" + rights.name() + "' was revoked");
         }
-        ignoresInput = true;
+        // With TLS, closing takes some time. The client must receive no more data during this time.
+        ignoreInput();
+        endRequest();
+        closeStream();
         channel.close();
     }
 
     private void countRefusal(HttpDropReason reason, String message) {
-        onDrop.accept(reason);
-        warnings.log(reason, "refused an HTTP request from " + Sockets.text(channel.remoteAddress()) + ": " + message);
+        server.onDrop.accept(reason);
+        server.warnings.log(
+                reason, "refused an HTTP request from " + Sockets.text(channel.remoteAddress()) + ": " + message);
     }
 
-    private void readBody(HttpContent content) throws IOException {
-        int bytes = content.content().readableBytes();
+    private void readBody(HttpContent content) {
+        ByteBuf data = content.content();
+        int offset = bodyBytes;
+        int bytes = data.readableBytes();
+        decoder.adjust(-bytes);
         if (content.decoderResult().isFailure()) {
-            reject(malformed(content.decoderResult().cause()), HttpDropReason.MALFORMED);
-        } else if (request.body.size() + bytes > request.match.route().maxBodyBytes()) {
-            reject(Router.bodyTooLarge(request.match.route()), HttpDropReason.MALFORMED);
+            reject(Router.malformed(content.decoderResult().cause()), HttpDropReason.MALFORMED);
+        } else if (offset + bytes > route.maxBodyBytes()) {
+            reject(Router.bodyTooLarge(route), HttpDropReason.MALFORMED);
         } else if (!reserveBody(bytes)) {
-            rejectAsOverloaded(HttpServer.maxBufferedBytes() + " bytes of request bodies");
+            rejectAsOverloaded(server.limits.limits().bytes() + " bytes of request bodies");
         } else {
-            content.content().readBytes(request.body, bytes);
+            if (bodyBytes > body.length) {
+                body = Arrays.copyOf(body, Math.max(bodyBytes, Math.min(2 * body.length, route.maxBodyBytes())));
+            }
+            data.getBytes(data.readerIndex(), body, offset, bytes);
             if (content instanceof LastHttpContent) {
                 startHandler();
             }
@@ -253,238 +331,238 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     private boolean reserveBody(int bytes) {
         bodyBytes += bytes;
-        return limits.reserveBody(bytes);
+        return server.limits.reserveBody(bytes);
     }
 
-    private void releaseBody() {
-        limits.releaseBody(bodyBytes);
-        bodyBytes = 0;
-    }
+    // --- running the handler
 
-    private static HttpError malformed(Throwable failure) {
-        return switch (failure) {
-            case TooLongHttpLineException line ->
-                HttpError.of(
-                        HttpResponseStatus.REQUEST_URI_TOO_LONG,
-                        "the request line is too long: the limit is " + HttpServer.MAX_REQUEST_LINE_BYTES + " bytes"
-                                + LONG_CURSOR);
-            case TooLongHttpHeaderException header ->
-                HttpError.of(
-                        HttpResponseStatus.REQUEST_HEADER_FIELDS_TOO_LARGE,
-                        "the headers are too long: the limit is " + HttpServer.MAX_HEADER_BYTES + " bytes"
-                                + LONG_CURSOR);
-            default -> HttpError.of(HttpResponseStatus.BAD_REQUEST, "invalid HTTP request");
-        };
-    }
-
-    // --- running the handler, on a virtual thread
-
-    /// There is no deadline while the handler runs, because the client has already sent its request.
+    /// There is no deadline while the request waits, because the client has already sent it.
     private void startHandler() {
-        if (!request.match.route().isProbe() && !limits.tryStartRequest(channel)) {
-            rejectAsOverloaded(HttpServer.MAX_REQUESTS + " concurrent requests");
+        if (!route.isProbe() && !slot.tryStartRequest()) {
+            rejectAsOverloaded(server.limits.limits().requests() + " concurrent requests");
             return;
         }
-        PendingRequest received = request;
-        request = null;
-        deadline.cancel(false);
-        channel.config().setAutoRead(false);
-        limits.markBusy(channel);
-        handlerThread = Thread.ofVirtual().name("rumor-http-handler").unstarted(() -> handle(received));
-        handlerThread.start();
+        ApiRequest request = new ApiRequest(
+                reading.pathParameters(),
+                reading.queryParameters(),
+                reading.headers(),
+                body.length == bodyBytes ? body : Arrays.copyOf(body, bodyBytes),
+                new Client(rights, channel),
+                new CompletableFuture<>());
+        reading = null;
+        body = NO_BODY;
+        running = request;
+        isAnswering = true;
+        deadline.clear();
+        RouteHandler handler = route.handler();
+        respond(() -> handler.handle(request));
     }
 
-    private void handle(PendingRequest received) {
+    private void respond(Supplier<ApiResponse> step) {
+        ApiResponse response;
         try {
-            switch (callHandler(received)) {
-                case ApiResponse.Full full -> channel.eventLoop().execute(() -> write(full, received.keepAlive));
-                case ApiResponse.Streamed streamed -> stream(received, streamed);
-            }
-        } catch (RejectedExecutionException serverClosed) {
+            response = step.get();
+        } catch (RuntimeException | Error failure) {
+            response = running == null ? null : errorOf(failure).toResponse();
+        }
+        if (running == null) {
+            discard(response);
             return;
         }
+        switch (response) {
+            case ApiResponse.Full full -> write(full);
+            case ApiResponse.Streamed streamed -> startStream(streamed);
+            case ApiResponse.Pending<?> pending -> await(pending);
+        }
     }
 
-    private ApiResponse callHandler(PendingRequest received) {
-        Route route = received.match.route();
-        try {
-            return route.handler().handle(received.withBody());
-        } catch (HttpError error) {
-            if (error.status() == HttpResponseStatus.FORBIDDEN.code()) {
-                channel.eventLoop().execute(() -> countRefusal(HttpDropReason.PERMISSION_DENIED, error.getMessage()));
+    /// The client has disconnected, but the future had already completed.
+    private static void discard(ApiResponse response) {
+        if (response instanceof ApiResponse.Streamed streamed) {
+            streamed.body().close();
+        } else if (response instanceof ApiResponse.Pending<?> pending) {
+            pending.future().cancel(false);
+        }
+    }
+
+    private <T> void await(ApiResponse.Pending<T> pending) {
+        CompletableFuture<T> future = pending.future();
+        Runnable resume = () -> respond(() -> pending.then().apply(future.join()));
+        if (future.isDone()) {
+            resume.run();
+        } else {
+            slot.markBusy();
+            awaited = future;
+            future.whenComplete((result, failure) -> HttpEventLoop.post(channel.eventLoop(), resume));
+        }
+    }
+
+    private HttpError errorOf(Throwable failure) {
+        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        HttpError error = switch (cause) {
+            case HttpError known -> known;
+            case NodeException refusal -> HttpError.of(refusal);
+            case null, default -> {
+                server.log.error("internal error while answering {}", route, failure);
+                yield new HttpError(
+                        HttpResponseStatus.INTERNAL_SERVER_ERROR,
+                        ErrorCode.OUTCOME_UNKNOWN,
+                        "internal error; see the log of this node");
             }
-            return error.toResponse();
-        } catch (InterruptedException disconnected) {
-            return ApiResponse.problem(
-                    HttpResponseStatus.SERVICE_UNAVAILABLE.code(), "the client closed the connection");
-        } catch (RuntimeException | Error bug) {
-            log.error("internal error while answering {}", route, bug);
-            return ApiResponse.problem(
-                    HttpResponseStatus.INTERNAL_SERVER_ERROR.code(), "internal error; see the log of this node");
+        };
+        if (error.code() == ErrorCode.DENIED) {
+            countRefusal(HttpDropReason.PERMISSION_DENIED, error.getMessage());
+        }
+        return error;
+    }
+
+    private void endRequest() {
+        server.limits.releaseBody(bodyBytes);
+        bodyBytes = 0;
+        body = NO_BODY;
+        reading = null;
+        awaited = null;
+        ApiRequest ended = running;
+        running = null;
+        if (ended != null) {
+            ended.answered().complete(null);
         }
     }
 
-    private void stream(PendingRequest received, ApiResponse.Streamed response) {
-        try (ApiResponse.StreamedBody body = response.body()) {
-            if (startStream(received, response)) {
-                ResponseStream stream = new ResponseStream(this::sendChunk);
-                body.writeTo(stream);
-                stream.flush();
-                channel.eventLoop().execute(this::endStream);
-            }
-        } catch (ResponseStream.Closed | HttpError | InterruptedException stopped) {
-            channel.eventLoop().execute(this::abortStream);
-        } catch (RuntimeException | Error bug) {
-            log.error("internal error in the middle of the response to {}", received.match.route(), bug);
-            channel.eventLoop().execute(this::abortStream);
-        }
-    }
-
-    private boolean startStream(PendingRequest received, ApiResponse.Streamed response) throws InterruptedException {
-        try {
-            return CompletableFuture.supplyAsync(() -> writeStreamHead(received, response), channel.eventLoop())
-                    .get();
-        } catch (ExecutionException failed) {
-            throw new IllegalStateException(failed.getCause());
-        }
-    }
-
-    /// Completes when the socket has accepted the chunk.
-    private CompletableFuture<Void> sendChunk(byte[] chunk) {
-        CompletableFuture<Void> sent = new CompletableFuture<>();
-        try {
-            channel.eventLoop().execute(() -> writeChunk(chunk, sent));
-        } catch (RejectedExecutionException serverClosed) {
-            sent.completeExceptionally(serverClosed);
-        }
-        return sent;
-    }
-
-    // --- writing the response, on the event loop
+    // --- writing a complete response
 
     private void reject(HttpError error, HttpDropReason reason) {
-        onDrop.accept(reason);
-        write(error.toResponse(), false);
+        server.onDrop.accept(reason);
+        keepAlive = false;
+        write(error.toResponse());
     }
 
     private void rejectAsOverloaded(String limit) {
         reject(
-                HttpError.of(HttpResponseStatus.SERVICE_UNAVAILABLE, "this node is overloaded: the limit is " + limit),
+                new HttpError(ErrorCode.OVERLOADED, "this node is overloaded: the limit is " + limit),
                 HttpDropReason.OVERLOAD);
     }
 
-    private void write(ApiResponse.Full response, boolean keepAlive) {
-        ignoresInput |= !keepAlive;
-        authorized = null;
+    private void write(ApiResponse.Full response) {
+        endRequest();
+        route = null;
+        isAnswering = true;
+        if (!keepAlive) {
+            ignoreInput();
+        }
+        ChannelFuture written = channel.writeAndFlush(Responses.full(response, keepAlive, isHead));
+        if (written.isDone()) {
+            afterResponse(written);
+            return;
+        }
         if (rights.equals(AccessControl.ANONYMOUS)) {
             // A stranger that does not read its response must not keep other clients out.
-            limits.markIdle(channel);
+            slot.markIdle();
         } else {
-            limits.markBusy(channel);
+            slot.markBusy();
         }
-        channel.config().setAutoRead(false);
-        request = null;
-        handlerThread = null;
-        releaseBody();
-        setDeadline(timeout);
-        limits.setUnsentBytes(channel, response.body().length);
-        channel.writeAndFlush(encode(response, keepAlive)).addListener(written -> {
-            limits.setUnsentBytes(channel, 0);
-            limits.markIdle(channel);
-            if (!written.isSuccess()) {
-                channel.close();
-            } else if (keepAlive) {
-                isKeptAlive = true;
-                setDeadline(timeout);
-                channel.config().setAutoRead(true);
+        deadline.set(server.timeout);
+        server.limits.unsent().set(channel, response.body().length);
+        written.addListener(done -> {
+            server.limits.unsent().release(channel);
+            afterResponse(written);
+        });
+    }
+
+    private void afterResponse(ChannelFuture written) {
+        slot.markIdle();
+        if (!written.isSuccess()) {
+            channel.close();
+        } else if (ignoresInput) {
+            closeAfterResponse();
+        } else {
+            isAnswering = false;
+            isKeptAlive = true;
+            deadline.set(server.timeout);
+            if (backlog == null) {
+                decoder.reset();
             } else {
-                closeAfterResponse();
+                readBacklog();
+            }
+        }
+    }
+
+    private void closeAfterResponse() {
+        SslHandler tls = channel.pipeline().get(SslHandler.class);
+        (tls == null ? channel.newSucceededFuture() : tls.closeOutbound())
+                .addListener(sent -> ((SocketChannel) channel).shutdownOutput());
+        isKeptAlive = true;
+        deadline.set(LINGER);
+    }
+
+    // --- writing a streamed response, after which the connection closes
+
+    private void startStream(ApiResponse.Streamed response) {
+        keepAlive = false;
+        if (isHead) {
+            response.body().close();
+            write(ApiResponse.ok(response.type(), ""));
+        } else if (response.isEndless() ? !slot.tryStartStream() : !slot.tryStartList()) {
+            response.body().close();
+            HttpLimits limits = server.limits.limits();
+            rejectAsOverloaded(
+                    response.isEndless()
+                            ? limits.streams() + " concurrent streams (--http-max-streams)"
+                            : limits.lists() + " concurrent lists");
+        } else {
+            endRequest();
+            ignoreInput();
+            slot.markBusy();
+            StreamScheduler scheduler = response.isEndless() ? server.events : server.lists;
+            stream = new ResponseStream(channel, this, response.body(), scheduler, server.limits.unsent());
+            scheduler.start(stream);
+            channel.writeAndFlush(Responses.streamHead(response.type(), acceptsChunks));
+        }
+    }
+
+    @Override
+    public void writeChunk(ByteBuf chunk, Runnable then) {
+        int bytes = chunk.capacity();
+        ChannelFuture written = channel.writeAndFlush(new DefaultHttpContent(chunk));
+        if (written.isSuccess()) {
+            then.run();
+            return;
+        }
+        deadline.set(server.timeout.multipliedBy(STREAM_TIMEOUTS));
+        server.limits.unsent().set(channel, bytes);
+        written.addListener(done -> {
+            server.limits.unsent().set(channel, 0);
+            deadline.clear();
+            if (done.isSuccess()) {
+                then.run();
+            } else {
+                channel.close();
             }
         });
     }
 
-    private static FullHttpResponse encode(ApiResponse.Full response, boolean keepAlive) {
-        FullHttpResponse encoded = new DefaultFullHttpResponse(
-                HttpVersion.HTTP_1_1,
-                HttpResponseStatus.valueOf(response.status()),
-                Unpooled.wrappedBuffer(response.body()));
-        setCommonHeaders(encoded, response.type());
-        response.headers().forEach(encoded.headers()::set);
-        encoded.headers().set(HttpHeaderNames.CONTENT_LENGTH, response.body().length);
-        HttpUtil.setKeepAlive(encoded, keepAlive);
-        return encoded;
-    }
-
-    private static void setCommonHeaders(HttpResponse response, String type) {
-        response.headers()
-                .set(HttpHeaderNames.CONTENT_TYPE, type)
-                .set(HttpHeaderNames.CACHE_CONTROL, "no-store")
-                .set("x-content-type-options", "nosniff")
-                .set("cross-origin-resource-policy", "same-origin");
-    }
-
-    /// The connection closes after a streamed response. Until then, input is read only to detect that the client
-    /// disconnects.
-    ///
-    /// @return whether the body must be written
-    private boolean writeStreamHead(PendingRequest received, ApiResponse.Streamed response) {
-        if (received.isHead) {
-            write(ApiResponse.ok(response.type(), ""), false);
-            return false;
-        }
-        if (!limits.tryStartStream(channel)) {
-            rejectAsOverloaded(HttpServer.MAX_STREAMS + " concurrent streams");
-            return false;
-        }
-        ignoresInput = true;
-        releaseBody();
-        channel.config().setAutoRead(true);
-        HttpResponse head = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK);
-        setCommonHeaders(head, response.type());
-        HttpUtil.setTransferEncodingChunked(head, received.version.equals(HttpVersion.HTTP_1_1));
-        HttpUtil.setKeepAlive(head, false);
-        channel.writeAndFlush(head);
-        return true;
-    }
-
-    private void writeChunk(byte[] chunk, CompletableFuture<Void> sent) {
-        limits.setUnsentBytes(channel, chunk.length);
-        setDeadline(timeout.multipliedBy(STREAM_TIMEOUTS));
-        channel.writeAndFlush(new DefaultHttpContent(Unpooled.wrappedBuffer(chunk)))
-                .addListener(written -> {
-                    limits.setUnsentBytes(channel, 0);
-                    deadline.cancel(false);
-                    if (written.isSuccess()) {
-                        sent.complete(null);
-                    } else {
-                        sent.completeExceptionally(written.cause());
-                    }
-                });
-    }
-
-    private void endStream() {
-        handlerThread = null;
-        setDeadline(timeout);
-        channel.writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT).addListener(written -> {
-            limits.markIdle(channel);
-            closeAfterResponse();
-        });
+    @Override
+    public void endStream() {
+        closeStream();
+        deadline.set(server.timeout);
+        ChannelFuture written = channel.writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT);
+        written.addListener(done -> afterResponse(written));
     }
 
     /// Closes the connection without the last chunk, so that the client notices the incomplete response.
-    private void abortStream() {
-        handlerThread = null;
-        limits.markIdle(channel);
+    @Override
+    public void abortStream(Throwable cause) {
+        if (!(cause instanceof HttpError || cause instanceof NodeException)) {
+            server.log.error("internal error in the middle of the response to {}", route, cause);
+        }
+        closeStream();
         channel.close();
     }
 
-    private void closeAfterResponse() {
-        ignoresInput = true;
-        deadline.cancel(false);
-        SslHandler tls = channel.pipeline().get(SslHandler.class);
-        (tls == null ? channel.newSucceededFuture() : tls.closeOutbound())
-                .addListener(sent -> ((SocketChannel) channel).shutdownOutput());
-        channel.config().setAutoRead(true);
-        channel.eventLoop().schedule(() -> channel.close(), LINGER.toNanos(), TimeUnit.NANOSECONDS);
+    private void closeStream() {
+        if (stream != null) {
+            stream.close();
+            stream = null;
+        }
     }
 }

@@ -2,117 +2,162 @@ package dev.rumor.http;
 
 import dev.rumor.net.Sockets;
 import io.netty.channel.Channel;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.SequencedSet;
 import java.util.function.Consumer;
 
-/// Enforces the limits that all connections of a server share.
+/// Enforces the limits that all connections of a server share. No method depends on the number of connections,
+/// except [#channels].
 ///
 /// At the connection limit, a new connection replaces the one that has been idle for the longest time. A client
-/// that floods the port therefore closes mostly its own connections. If a connection closes while its handler
-/// runs, it counts until the handler returns. Probes do not count as requests, so health checks succeed at the
-/// request limit.
+/// that floods the port therefore closes mostly its own connections. Probes do not count as requests, so health
+/// checks succeed at the request limit.
 ///
 /// Used on the HTTP event loop only, except [#connections] and [#streams].
 final class HttpConnectionLimits {
 
-    private final Limits limits;
-    private final Consumer<HttpDropReason> onDrop;
-    private final Set<Channel> open = new LinkedHashSet<>();
-    private final Set<Channel> idle = new LinkedHashSet<>();
-    private final Set<Channel> requests = new HashSet<>();
-    private final Set<Channel> streams = new HashSet<>();
-
-    /// Response bytes that the socket has not accepted yet, the oldest first.
-    private final Map<Channel, Integer> unsent = new LinkedHashMap<>();
-
-    private long unsentBytes;
-    private long bodyBytes;
-    private volatile int connectionCount;
-    private volatile int streamCount;
-
-    /// @param streams number of requests with a streamed response
-    /// @param bytes total size of all request bodies, and separately of all unsent responses
-    record Limits(int connections, int requests, int streams, long bytes) {}
-
-    HttpConnectionLimits(Limits limits, Consumer<HttpDropReason> onDrop) {
-        this.limits = limits;
-        this.onDrop = onDrop;
+    /// The connections of the whole server, or of one other host.
+    private static final class Group {
+        private final SequencedSet<Slot> idle = new LinkedHashSet<>();
+        private int size;
     }
 
-    /// Closes the new connection if the limit is reached and no other connection is idle.
-    void add(Channel channel) {
-        List<Channel> sameAddress = fromSameAddress(channel);
-        boolean isAddressFull = sameAddress.size() >= limits.connections / 2;
-        if (isAddressFull || open.size() >= limits.connections) {
-            onDrop.accept(HttpDropReason.TOO_MANY_CONNECTIONS);
-            Channel evicted = idle.stream()
-                    .filter(each -> !isAddressFull || sameAddress.contains(each))
-                    .findFirst()
-                    .orElse(channel);
-            removeIfIdle(evicted);
-            evicted.close();
+    /// The place of one connection. A slot of a closed connection counts for no limit.
+    final class Slot {
+        private final Channel channel;
+
+        /// Null for this host, which has no limit of its own, because it may run a proxy.
+        private final InetAddress address;
+
+        private final Group host;
+        private boolean isOpen;
+        private boolean isIdle;
+        private boolean hasRequest;
+        private boolean hasStream;
+        private boolean hasList;
+
+        private Slot(Channel channel) {
+            this.channel = channel;
+            this.address = channel.remoteAddress() instanceof InetSocketAddress remote
+                            && !Sockets.isSameHost(channel.localAddress(), remote)
+                    ? remote.getAddress()
+                    : null;
+            this.host = address == null ? null : hosts.getOrDefault(address, new Group());
         }
-        if (channel.isOpen()) {
-            open.add(channel);
-            idle.add(channel);
-            connectionCount = open.size();
-            channel.closeFuture().addListener(closed -> removeIfIdle(channel));
-        }
-    }
 
-    /// Another host may use half of the connections. This host has no limit of its own, because it may run a proxy.
-    private List<Channel> fromSameAddress(Channel channel) {
-        if (!(channel.remoteAddress() instanceof InetSocketAddress remote)
-                || Sockets.isSameHost(channel.localAddress(), remote)) {
-            return List.of();
-        }
-        return open.stream()
-                .filter(each -> each.remoteAddress() instanceof InetSocketAddress other
-                        && other.getAddress().equals(remote.getAddress()))
-                .toList();
-    }
-
-    private void removeIfIdle(Channel channel) {
-        if (idle.remove(channel)) {
-            open.remove(channel);
-            connectionCount = open.size();
-        }
-    }
-
-    void markBusy(Channel channel) {
-        idle.remove(channel);
-    }
-
-    /// Ends the request and the stream of this connection.
-    void markIdle(Channel channel) {
-        requests.remove(channel);
-        streams.remove(channel);
-        streamCount = streams.size();
-        if (open.contains(channel)) {
-            idle.add(channel);
-            if (!channel.isOpen()) {
-                removeIfIdle(channel);
+        void markBusy() {
+            if (isIdle) {
+                isIdle = false;
+                all.idle.remove(this);
+                if (host != null) {
+                    host.idle.remove(this);
+                }
             }
         }
-    }
 
-    boolean tryStartRequest(Channel channel) {
-        return requests.size() < limits.requests && requests.add(channel);
-    }
-
-    boolean tryStartStream(Channel channel) {
-        if (streams.size() >= limits.streams) {
-            return false;
+        /// Ends the request and the stream of this connection.
+        void markIdle() {
+            endRequest();
+            if (isOpen) {
+                isIdle = true;
+                all.idle.addLast(this);
+                if (host != null) {
+                    host.idle.addLast(this);
+                }
+            }
         }
-        streams.add(channel);
-        streamCount = streams.size();
-        return true;
+
+        boolean tryStartRequest() {
+            hasRequest = isOpen && requests < limits.requests();
+            requests += hasRequest ? 1 : 0;
+            return hasRequest;
+        }
+
+        boolean tryStartStream() {
+            hasStream = isOpen && streams < limits.streams();
+            streams += hasStream ? 1 : 0;
+            return hasStream;
+        }
+
+        boolean tryStartList() {
+            hasList = isOpen && lists < limits.lists();
+            lists += hasList ? 1 : 0;
+            return hasList;
+        }
+
+        private void endRequest() {
+            requests -= hasRequest ? 1 : 0;
+            lists -= hasList ? 1 : 0;
+            if (hasStream) {
+                streams--;
+            }
+            hasRequest = false;
+            hasList = false;
+            hasStream = false;
+        }
+    }
+
+    private final HttpLimits limits;
+    private final Consumer<HttpDropReason> onDrop;
+    private final Map<Channel, Slot> open = new HashMap<>();
+    private final Group all = new Group();
+    private final Map<InetAddress, Group> hosts = new HashMap<>();
+    private final ByteBudget unsent;
+    private final ByteBudget heads;
+    private long bodyBytes;
+    private int requests;
+    private int lists;
+    private volatile int streams;
+    private volatile int connections;
+
+    HttpConnectionLimits(HttpLimits limits, Consumer<HttpDropReason> onDrop) {
+        this.limits = limits;
+        this.onDrop = onDrop;
+        this.unsent = new ByteBudget(limits.bytes(), () -> onDrop.accept(HttpDropReason.MEMORY_LIMIT));
+        this.heads = new ByteBudget(limits.bytes(), () -> onDrop.accept(HttpDropReason.MEMORY_LIMIT));
+    }
+
+    /// Closes the new connection if the limit is reached and no other connection is idle. Another host may use half
+    /// of the connections.
+    Slot add(Channel channel) {
+        Slot slot = new Slot(channel);
+        boolean isHostFull = slot.host != null && slot.host.size >= limits.connections() / 2;
+        if (isHostFull || all.size >= limits.connections()) {
+            onDrop.accept(HttpDropReason.TOO_MANY_CONNECTIONS);
+            SequencedSet<Slot> idle = isHostFull ? slot.host.idle : all.idle;
+            Slot evicted = idle.isEmpty() ? slot : idle.getFirst();
+            remove(evicted);
+            evicted.channel.close();
+        }
+        if (channel.isOpen()) {
+            slot.isOpen = true;
+            open.put(channel, slot);
+            connections = ++all.size;
+            if (slot.host != null && slot.host.size++ == 0) {
+                hosts.put(slot.address, slot.host);
+            }
+            slot.markIdle();
+            channel.closeFuture().addListener(closed -> remove(slot));
+        }
+        return slot;
+    }
+
+    private void remove(Slot slot) {
+        if (slot.isOpen) {
+            slot.isOpen = false;
+            slot.markBusy();
+            slot.endRequest();
+            open.remove(slot.channel);
+            connections = --all.size;
+            if (slot.host != null && --slot.host.size == 0) {
+                hosts.remove(slot.address);
+            }
+        }
     }
 
     /// Counts the bytes of a request body even if they exceed the limit; the caller must release them.
@@ -120,39 +165,37 @@ final class HttpConnectionLimits {
     /// @return whether the total is within the limit
     boolean reserveBody(int bytes) {
         bodyBytes += bytes;
-        return bodyBytes <= limits.bytes;
+        return bodyBytes <= limits.bytes();
     }
 
     void releaseBody(int bytes) {
         bodyBytes -= bytes;
     }
 
-    /// Closes the connections with the oldest data until the total is within the limit. A single response may
-    /// exceed the limit.
-    void setUnsentBytes(Channel channel, int bytes) {
-        Integer before = unsent.remove(channel);
-        unsentBytes += bytes - (before == null ? 0 : before);
-        if (bytes > 0) {
-            unsent.put(channel, bytes);
-        }
-        while (unsentBytes > limits.bytes && unsent.size() > 1) {
-            Channel oldest = unsent.keySet().iterator().next();
-            onDrop.accept(HttpDropReason.MEMORY_LIMIT);
-            unsentBytes -= unsent.remove(oldest);
-            oldest.close();
-        }
+    /// Response data that the sockets have not accepted yet.
+    ByteBudget unsent() {
+        return unsent;
+    }
+
+    /// Large request heads, and requests that wait for the response to an earlier one.
+    ByteBudget heads() {
+        return heads;
+    }
+
+    HttpLimits limits() {
+        return limits;
     }
 
     int connections() {
-        return connectionCount;
+        return connections;
     }
 
     int streams() {
-        return streamCount;
+        return streams;
     }
 
     List<Channel> channels() {
-        return List.copyOf(open);
+        return List.copyOf(open.keySet());
     }
 
     void closeAllConnections() {

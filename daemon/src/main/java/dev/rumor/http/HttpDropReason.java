@@ -17,8 +17,8 @@ public enum HttpDropReason {
     AUTHENTICATION_FAILED,
     /// The client lacks the right for the request.
     PERMISSION_DENIED,
-    /// The limit for request bodies, concurrent requests or concurrent streams was reached.
+    /// The limit for request bodies, or for concurrent requests, streams or lists was reached.
     OVERLOAD,
-    /// The limit for unsent response data was reached, and this connection had the oldest data.
+    /// The limit for unsent responses or for large request heads was reached, and this connection had the oldest data.
     MEMORY_LIMIT
 }

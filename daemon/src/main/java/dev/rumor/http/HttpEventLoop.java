@@ -1,5 +1,6 @@
 package dev.rumor.http;
 
+import java.util.concurrent.RejectedExecutionException;
 import io.netty.channel.EventLoop;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.ServerChannel;
@@ -38,6 +39,15 @@ final class HttpEventLoop {
     static synchronized void release() {
         if (--users == 0) {
             group.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+        }
+    }
+
+    /// Discards the task if the loop has stopped, because all connections are closed then.
+    static void post(EventLoop loop, Runnable task) {
+        try {
+            loop.execute(task);
+        } catch (RejectedExecutionException stopped) {
+            return;
         }
     }
 

@@ -1,7 +1,9 @@
 package dev.rumor.http;
 
+import dev.rumor.api.Authenticator;
+import io.netty.handler.codec.http.HttpResponseEncoder;
+import java.util.concurrent.ScheduledExecutorService;
 import dev.rumor.net.RateLimitedLog;
-import dev.rumor.security.NodeSecurity;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -9,15 +11,11 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.socket.SocketChannel;
-import io.netty.handler.codec.http.HttpDecoderConfig;
-import io.netty.handler.codec.http.HttpServerCodec;
-import io.netty.handler.flow.FlowControlHandler;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 
@@ -25,16 +23,7 @@ import org.slf4j.Logger;
 /// duration of requests, the number of connections, requests and streams, and the total size of bodies.
 public final class HttpServer implements AutoCloseable {
 
-    public static final int MAX_CONNECTIONS = 256;
-
-    /// Fewer than [#MAX_REQUESTS], so that other requests succeed even if all streams are in use.
-    public static final int MAX_STREAMS = 192;
-
-    /// Probes are not counted.
-    static final int MAX_REQUESTS = 240;
-
-    /// The request line or a header can contain a cursor, which has about 30 bytes for each origin. The limit
-    /// is low because each connection can occupy memory of this size.
+    /// The request line or a header can contain a cursor, which has about 30 bytes for each origin.
     static final int MAX_REQUEST_LINE_BYTES = 32 << 10;
 
     static final int MAX_HEADER_BYTES = 32 << 10;
@@ -42,40 +31,39 @@ public final class HttpServer implements AutoCloseable {
     /// Longer than the usual scrape interval of 15 s, so that Prometheus can reuse its connection.
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
+    /// An event stream without events sends a comment after this time.
+    private static final Duration QUIET_TIME = Duration.ofSeconds(2);
+
     private final EventLoop loop;
     private final Duration timeout;
     private final Consumer<HttpDropReason> onDrop;
     private final Logger log;
     private final HttpConnectionLimits limits;
-    private final RateLimitedLog warnings;
     private Channel server;
     private InetSocketAddress address;
-    private volatile Router router = Router.EMPTY;
-    private volatile AccessControl access = new AccessControl(null);
+    private AccessControl access = new AccessControl(null);
+    private volatile HttpConnection.Shared shared;
 
-    private HttpServer(EventLoop loop, Duration timeout, Consumer<HttpDropReason> onDrop, Logger log) {
-        this.loop = loop;
+    private HttpServer(HttpLimits limits, Duration timeout, Consumer<HttpDropReason> onDrop, Logger log) {
+        this.loop = HttpEventLoop.acquire();
         this.timeout = timeout;
         this.onDrop = onDrop;
         this.log = log;
-        this.warnings = new RateLimitedLog(log::warn, System::nanoTime);
-        this.limits = new HttpConnectionLimits(
-                new HttpConnectionLimits.Limits(MAX_CONNECTIONS, MAX_REQUESTS, MAX_STREAMS, maxBufferedBytes()),
-                onDrop);
+        this.limits = new HttpConnectionLimits(limits, onDrop);
     }
 
     /// Binds the port. Connections are accepted after [#serve].
     ///
     /// @param onDrop called on the HTTP event loop for each rejected request and closed connection
     /// @throws IOException if the address cannot be bound
-    public static HttpServer listen(InetSocketAddress address, Consumer<HttpDropReason> onDrop, Logger log)
+    public static HttpServer listen(InetSocketAddress address, HttpLimits limits, Consumer<HttpDropReason> onDrop, Logger log)
             throws IOException {
-        return listen(address, TIMEOUT, onDrop, log);
+        return listen(address, limits, TIMEOUT, onDrop, log);
     }
 
-    static HttpServer listen(InetSocketAddress address, Duration timeout, Consumer<HttpDropReason> onDrop, Logger log)
+    static HttpServer listen(InetSocketAddress address, HttpLimits limits, Duration timeout, Consumer<HttpDropReason> onDrop, Logger log)
             throws IOException {
-        HttpServer server = new HttpServer(HttpEventLoop.acquire(), timeout, onDrop, log);
+        HttpServer server = new HttpServer(limits, timeout, onDrop, log);
         ChannelFuture bound = server.bootstrap().bind(address).awaitUninterruptibly();
         if (!bound.isSuccess()) {
             HttpEventLoop.release();
@@ -87,9 +75,6 @@ public final class HttpServer implements AutoCloseable {
     }
 
     private ServerBootstrap bootstrap() {
-        HttpDecoderConfig decoder = new HttpDecoderConfig()
-                .setMaxInitialLineLength(MAX_REQUEST_LINE_BYTES)
-                .setMaxHeaderSize(MAX_HEADER_BYTES);
         return new ServerBootstrap()
                 .group(loop)
                 .channel(HttpEventLoop.channelType())
@@ -99,32 +84,18 @@ public final class HttpServer implements AutoCloseable {
                 .childHandler(new ChannelInitializer<SocketChannel>() {
                     @Override
                     protected void initChannel(SocketChannel channel) {
+                        RequestDecoder decoder = new RequestDecoder(channel, limits.heads());
                         channel.pipeline()
-                                .addLast(
-                                        new HttpServerCodec(decoder),
-                                        new FlowControlHandler(),
-                                        new HttpConnection(router, access, limits, timeout, onDrop, log, warnings));
-                        access.addEncryption(channel);
+                                .addLast(decoder, new HttpResponseEncoder(), new HttpConnection(shared, channel, decoder));
+                        shared.access().addEncryption(channel);
                     }
                 });
     }
 
-    /// The limit for the total size of all request bodies. The same limit applies separately to all unsent
-    /// responses.
-    static long maxBufferedBytes() {
-        return Math.clamp(Runtime.getRuntime().maxMemory() / 8, 32L << 20, 256L << 20);
-    }
-
     /// Offers HTTPS, and requires credentials. Call this method before [#serve].
-    public void secure(NodeSecurity security) {
+    public void secure(Authenticator security) {
         access = new AccessControl(security);
-        security.onChange(() -> {
-            try {
-                loop.execute(this::checkRights);
-            } catch (RejectedExecutionException serverClosed) {
-                return;
-            }
-        });
+        security.onChange(() -> HttpEventLoop.post(loop, this::checkRights));
     }
 
     private void checkRights() {
@@ -140,7 +111,20 @@ public final class HttpServer implements AutoCloseable {
     ///
     /// @param hostNames additional host names that the `Host` header may contain, in lower case
     public void serve(List<Route> routes, Set<String> hostNames) {
-        router = new Router(routes, hostNames);
+        serve(routes, hostNames, QUIET_TIME);
+    }
+
+    void serve(List<Route> routes, Set<String> hostNames, Duration quietTime) {
+        shared = new HttpConnection.Shared(
+                new Router(routes, hostNames),
+                access,
+                limits,
+                new StreamScheduler(loop, quietTime),
+                new StreamScheduler(loop, Duration.ZERO),
+                timeout,
+                onDrop,
+                log,
+                new RateLimitedLog(log::warn, System::nanoTime));
         server.config().setAutoRead(true);
     }
 
@@ -148,12 +132,21 @@ public final class HttpServer implements AutoCloseable {
         return address;
     }
 
+    /// The thread on which all handlers run.
+    public ScheduledExecutorService loop() {
+        return loop;
+    }
+
+    public HttpLimits limits() {
+        return limits.limits();
+    }
+
     /// The number of open connections.
     public int connections() {
         return limits.connections();
     }
 
-    /// The number of responses that are being streamed.
+    /// The number of open event streams.
     public int streams() {
         return limits.streams();
     }

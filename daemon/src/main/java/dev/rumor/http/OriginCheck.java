@@ -1,5 +1,7 @@
 package dev.rumor.http;
 
+import dev.rumor.client.ErrorCode;
+import io.netty.util.AsciiString;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpRequest;
@@ -8,7 +10,6 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.util.NetUtil;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -25,42 +26,52 @@ final class OriginCheck {
     /// A host and an optional port (RFC 9110, section 7.2).
     private static final Pattern HOST = Pattern.compile("(\\[[0-9A-Fa-f:.]+]|[\\w.~%!$&'()*+,;=-]*)(:[0-9]*)?");
 
+    private static final AsciiString FETCH_SITE = AsciiString.cached("sec-fetch-site");
+
     private final Set<String> hostNames;
+
+    /// The last `Host` header that was valid and trusted. Nearly all requests have the same one. Used on the HTTP
+    /// event loop only.
+    private String knownHost = LOCALHOST;
 
     /// @param hostNames configured host names, in lower case
     OriginCheck(Set<String> hostNames) {
         this.hostNames = hostNames;
     }
 
-    /// The error for a missing, repeated or invalid `Host` header (RFC 9112, section 3.2).
-    static Optional<HttpError> invalidHost(HttpRequest request) {
+    /// The error for a missing, repeated or invalid `Host` header (RFC 9112, section 3.2), or null.
+    HttpError invalidHost(HttpRequest request) {
         List<String> hosts = request.headers().getAll(HttpHeaderNames.HOST);
-        boolean optional = request.protocolVersion().compareTo(HttpVersion.HTTP_1_1) < 0;
-        if (hosts.size() > 1 || hosts.isEmpty() && !optional) {
-            return Optional.of(HttpError.of(
-                    HttpResponseStatus.BAD_REQUEST,
-                    "a request must have exactly one Host header, not " + hosts.size()));
+        if (hosts.size() > 1 || hosts.isEmpty() && request.protocolVersion().compareTo(HttpVersion.HTTP_1_1) >= 0) {
+            return HttpError.invalid("a request must have exactly one Host header, not " + hosts.size());
         }
-        return hosts.stream()
-                .filter(host -> !HOST.matcher(host).matches())
-                .map(host ->
-                        HttpError.of(HttpResponseStatus.BAD_REQUEST, "invalid Host header: it must be host[:port]"))
-                .findFirst();
+        boolean isValid = hosts.isEmpty()
+                || hosts.getFirst().equals(knownHost)
+                || HOST.matcher(hosts.getFirst()).matches();
+        return isValid ? null : HttpError.invalid("invalid Host header: it must be host[:port]");
     }
 
+    /// Call this after [#invalidHost].
+    ///
     /// @throws HttpError if the request must be rejected
     void check(HttpHeaders headers, boolean isWrite) {
         String host = headers.get(HttpHeaderNames.HOST, "");
-        String origin = headers.get(HttpHeaderNames.ORIGIN);
-        String site = headers.get("sec-fetch-site", "none");
-        if (!isTrustedHost(hostName(host))) {
-            throw HttpError.of(
+        if (!host.equals(knownHost) && !isTrustedHost(hostName(host))) {
+            throw new HttpError(
                     HttpResponseStatus.MISDIRECTED_REQUEST,
+                    ErrorCode.DENIED,
                     "unknown host name: use an IP address, or add the name to --http-hosts");
-        } else if (isWrite && origin != null && !isSameOrigin(origin, host)) {
-            throw HttpError.of(HttpResponseStatus.FORBIDDEN, "web pages of another origin must not write data");
-        } else if (isWrite && !site.equals("none") && !site.equals("same-origin")) {
-            throw HttpError.of(HttpResponseStatus.FORBIDDEN, "web pages of another site must not write data");
+        }
+        knownHost = host;
+        if (!isWrite) {
+            return;
+        }
+        String origin = headers.get(HttpHeaderNames.ORIGIN);
+        String site = headers.get(FETCH_SITE, "none");
+        if (origin != null && !isSameOrigin(origin, host)) {
+            throw new HttpError(ErrorCode.DENIED, "web pages of another origin must not write data");
+        } else if (!site.equals("none") && !site.equals("same-origin")) {
+            throw new HttpError(ErrorCode.DENIED, "web pages of another site must not write data");
         }
     }
 

@@ -1,67 +1,205 @@
 package dev.rumor.http;
 
-import java.util.Arrays;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.function.Function;
+import dev.rumor.http.StreamedBody.Part;
+import dev.rumor.http.StreamedBody.Piece;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
-/// Sends a streamed response in chunks. Each chunk waits until the socket has accepted the previous one, so a
-/// slow client occupies the memory of only one chunk.
-public final class ResponseStream {
+/// Writes a [StreamedBody] to a connection, one chunk in each turn that the [StreamScheduler] grants. At any time,
+/// the stream waits for exactly one of these: a part, a turn, a [Worker], or the socket.
+///
+/// Used on the HTTP event loop only.
+@NullMarked
+final class ResponseStream {
 
     private static final int CHUNK_BYTES = 64 << 10;
 
-    /// The client has closed the connection.
-    public static final class Closed extends RuntimeException {
-        private static final long serialVersionUID = 1;
+    /// Proxies and clients close a connection that is silent for long.
+    private static final Part COMMENT = new Part(List.of(Piece.of(":\n\n")), 0, false);
 
-        Closed() {
-            super("the client closed the connection", null, false, false);
+    /// The connection of a stream.
+    interface Output {
+
+        /// Calls `then` when the socket has accepted the chunk, possibly before this method returns.
+        void writeChunk(ByteBuf chunk, Runnable then);
+
+        void endStream();
+
+        void abortStream(Throwable cause);
+    }
+
+    private final Channel channel;
+    private final Output output;
+    private final StreamedBody body;
+    private final StreamScheduler scheduler;
+    private final ByteBudget unsent;
+    private final Consumer<Supplier<Part>> receiver = this::receive;
+    private final Runnable afterChunk = this::afterChunk;
+
+    private @Nullable Part part;
+    private Iterator<Piece> pieces = Collections.emptyIterator();
+
+    /// The piece that did not fit into the last chunk, and the number of its bytes that were written.
+    private @Nullable Piece piece;
+
+    private int offset;
+
+    /// A part that has arrived while a comment was being written.
+    private @Nullable Part waiting;
+
+    private boolean isClosed;
+
+    ResponseStream(Channel channel, Output output, StreamedBody body, StreamScheduler scheduler, ByteBudget unsent) {
+        this.channel = channel;
+        this.output = output;
+        this.body = body;
+        this.scheduler = scheduler;
+        this.unsent = unsent;
+    }
+
+    void requestPart() {
+        if (!isClosed) {
+            scheduler.markQuiet(this);
+            guarded(() -> body.next(receiver));
         }
     }
 
-    private final Function<byte[], CompletableFuture<Void>> sender;
-    private byte[] buffer = new byte[1 << 10];
-    private int size;
-
-    /// @param sender sends a chunk; the future completes when the socket has accepted it
-    ResponseStream(Function<byte[], CompletableFuture<Void>> sender) {
-        this.sender = sender;
+    private void receive(Supplier<Part> supplier) {
+        HttpEventLoop.post(channel.eventLoop(), () -> {
+            if (!isClosed) {
+                guarded(() -> accept(supplier.get()));
+            }
+        });
     }
 
-    /// Waits while the client reads too slowly.
-    ///
-    /// @throws Closed if the client has closed the connection
-    public void write(byte[] bytes) throws InterruptedException {
-        if (size + bytes.length > CHUNK_BYTES) {
-            flush();
+    private void accept(Part next) {
+        scheduler.remove(this);
+        unsent.hold(channel, next, next.bytes());
+        if (part == null) {
+            begin(next);
+            scheduler.addReady(this);
+        } else {
+            waiting = next;
         }
-        if (bytes.length >= CHUNK_BYTES) {
-            send(bytes);
+    }
+
+    private void begin(Part next) {
+        part = next;
+        pieces = next.pieces().iterator();
+    }
+
+    /// Call this only while the stream waits for a part.
+    void writeComment() {
+        begin(COMMENT);
+        writeChunk();
+    }
+
+    void writeChunk() {
+        if (!isClosed) {
+            guarded(this::writeOrEncode);
+        }
+    }
+
+    private void writeOrEncode() {
+        Piece first = currentPiece();
+        if (first == null) {
+            afterChunk();
+        } else if (first.isSlow()) {
+            Worker.STREAMS
+                    .run(() -> channel.isActive() ? first.bytes() : new byte[0])
+                    .whenComplete((bytes, failure) -> HttpEventLoop.post(channel.eventLoop(), () -> encoded(failure)));
+        } else {
+            output.writeChunk(fillChunk(), afterChunk);
+        }
+    }
+
+    private void encoded(@Nullable Throwable failure) {
+        if (failure != null) {
+            output.abortStream(failure);
+        } else if (!isClosed) {
+            scheduler.addReady(this);
+        }
+    }
+
+    private @Nullable Piece currentPiece() {
+        if (piece == null && pieces.hasNext()) {
+            piece = pieces.next();
+            offset = 0;
+        }
+        return piece;
+    }
+
+    private ByteBuf fillChunk() {
+        ByteBuf chunk = channel.alloc().ioBuffer();
+        try {
+            Piece next;
+            while (chunk.readableBytes() < CHUNK_BYTES && (next = currentPiece()) != null && !next.isSlow()) {
+                byte[] bytes = next.bytes();
+                int length = Math.min(bytes.length - offset, CHUNK_BYTES - chunk.readableBytes());
+                chunk.writeBytes(bytes, offset, length);
+                offset += length;
+                if (offset == bytes.length) {
+                    piece = null;
+                }
+            }
+            return chunk;
+        } catch (RuntimeException | Error failure) {
+            chunk.release();
+            throw failure;
+        }
+    }
+
+    private void afterChunk() {
+        Part written = part;
+        if (isClosed || written == null) {
             return;
         }
-        if (size + bytes.length > buffer.length) {
-            int capacity = Math.min(CHUNK_BYTES, Math.max(2 * buffer.length, size + bytes.length));
-            buffer = Arrays.copyOf(buffer, capacity);
+        if (piece != null || pieces.hasNext()) {
+            scheduler.addReady(this);
+            return;
         }
-        System.arraycopy(bytes, 0, buffer, size, bytes.length);
-        size += bytes.length;
+        part = null;
+        pieces = Collections.emptyIterator();
+        if (waiting != null) {
+            begin(waiting);
+            waiting = null;
+            scheduler.addReady(this);
+        } else if (written == COMMENT) {
+            scheduler.markQuiet(this);
+        } else if (written.isLast()) {
+            output.endStream();
+        } else {
+            unsent.release(channel);
+            requestPart();
+        }
     }
 
-    /// Sends the buffered data. Call it before you wait for more data.
-    public void flush() throws InterruptedException {
-        if (size > 0) {
-            byte[] chunk = Arrays.copyOf(buffer, size);
-            size = 0;
-            send(chunk);
-        }
+    /// The size of the data that this stream still has to write.
+    long partBytes() {
+        return part == null ? 0 : part.bytes();
     }
 
-    private void send(byte[] chunk) throws InterruptedException {
+    private void guarded(Runnable step) {
         try {
-            sender.apply(chunk).get();
-        } catch (ExecutionException closed) {
-            throw new Closed();
+            step.run();
+        } catch (RuntimeException | Error failure) {
+            output.abortStream(failure);
+        }
+    }
+
+    void close() {
+        if (!isClosed) {
+            isClosed = true;
+            scheduler.remove(this);
+            unsent.release(channel);
+            body.close();
         }
     }
 }

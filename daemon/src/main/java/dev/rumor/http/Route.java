@@ -1,9 +1,7 @@
 package dev.rumor.http;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /// A method and path, and the handler for them. `http.api.Routes` lists all routes of a node.
@@ -29,7 +27,7 @@ public record Route(
         OPEN,
         /// The request uses HTTPS, or comes from the same host.
         ENCRYPTED,
-        /// The request also has a token or a client certificate. The handler checks the rights.
+        /// The request also has a token or a client certificate. The node checks the rights.
         AUTHENTICATED
     }
 
@@ -62,27 +60,29 @@ public record Route(
         return new Route(method, path, maxBodyBytes, queryParameters, isProbe, isWrite, required, handler);
     }
 
-    static List<String> segments(String path) {
-        return Arrays.asList(path.split("/", -1));
+    private static List<String> segments(String path) {
+        return List.of(path.split("/", -1));
     }
 
-    /// The segments that match a `*`, and the text that matches `**`. Empty if the path does not match.
-    Optional<List<String>> match(List<String> segments) {
-        boolean hasRest = path.getLast().equals(REST);
-        if (hasRest ? segments.size() < path.size() : segments.size() != path.size()) {
-            return Optional.empty();
-        }
-        List<String> parameters = new ArrayList<>();
-        for (int k = 0; k < path.size(); k++) {
-            if (path.get(k).equals(REST)) {
-                parameters.add(String.join("/", segments.subList(k, segments.size())));
-            } else if (path.get(k).equals(ANY)) {
-                parameters.add(segments.get(k));
-            } else if (!path.get(k).equals(segments.get(k))) {
-                return Optional.empty();
+    /// The segments that match a `*`, and the text that matches `**`. Null if the path does not match.
+    List<String> match(String requested) {
+        List<String> parameters = List.of();
+        int start = 0;
+        for (String segment : path) {
+            if (start > requested.length()) {
+                return null;
             }
+            int slash = segment.equals(REST) ? -1 : requested.indexOf('/', start);
+            int end = slash < 0 ? requested.length() : slash;
+            if (segment.equals(ANY) || segment.equals(REST)) {
+                parameters = parameters.isEmpty() ? new ArrayList<>() : parameters;
+                parameters.add(requested.substring(start, end));
+            } else if (end - start != segment.length() || !requested.startsWith(segment, start)) {
+                return null;
+            }
+            start = end + 1;
         }
-        return Optional.of(parameters);
+        return start > requested.length() ? parameters : null;
     }
 
     /// A route for `GET` also accepts `HEAD`.

@@ -3,8 +3,8 @@ package dev.rumor.http;
 @FunctionalInterface
 public interface RouteHandler {
 
-    /// Runs on a virtual thread, so it may block. The thread is interrupted if the client disconnects.
+    /// Runs on the HTTP event loop, so it must not block. To wait, it returns an [ApiResponse.Pending].
     ///
     /// @throws HttpError to answer with an error
-    ApiResponse handle(ApiRequest request) throws InterruptedException;
+    ApiResponse handle(ApiRequest request);
 }

@@ -1,6 +1,9 @@
 package dev.rumor.http;
 
-import io.netty.handler.codec.http.HttpMethod;
+import dev.rumor.client.ErrorCode;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.TooLongHttpLineException;
+import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
@@ -8,9 +11,7 @@ import io.netty.handler.codec.http.QueryStringDecoder;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -18,8 +19,7 @@ import java.util.stream.Collectors;
 /// Finds the [Route] for a request and validates the request line and the headers.
 final class Router {
 
-    static final Router EMPTY = new Router(List.of(), Set.of());
-
+    private static final String LONG_CURSOR = "; to continue after a longer cursor, use the Java client";
     private static final int MAX_QUOTED_LENGTH = 80;
 
     private final List<Route> routes;
@@ -31,54 +31,70 @@ final class Router {
         this.originCheck = new OriginCheck(hostNames);
     }
 
-    /// @param request without its body
-    record Match(Route route, ApiRequest request) {}
+    record Match(Route route, List<String> pathParameters, Map<String, String> queryParameters, HttpHeaders headers) {}
+
+    /// The error for a request that is not valid HTTP, or null.
+    HttpError malformed(HttpRequest request) {
+        Throwable failure = request.decoderResult().cause();
+        return failure == null ? originCheck.invalidHost(request) : malformed(failure);
+    }
+
+    static HttpError malformed(Throwable failure) {
+        return switch (failure) {
+            case TooLongHttpLineException line ->
+                new HttpError(
+                        HttpResponseStatus.REQUEST_URI_TOO_LONG,
+                        ErrorCode.TOO_LARGE,
+                        "the request line is too long: the limit is " + HttpServer.MAX_REQUEST_LINE_BYTES + " bytes"
+                                + LONG_CURSOR);
+            case TooLongHttpHeaderException header ->
+                new HttpError(
+                        HttpResponseStatus.REQUEST_HEADER_FIELDS_TOO_LARGE,
+                        ErrorCode.TOO_LARGE,
+                        "the headers are too long: the limit is " + HttpServer.MAX_HEADER_BYTES + " bytes"
+                                + LONG_CURSOR);
+            default -> HttpError.invalid("invalid HTTP request");
+        };
+    }
 
     /// @throws HttpError if no route accepts the request
     Match match(HttpRequest request) {
         try {
             QueryStringDecoder url = new QueryStringDecoder(request.uri());
-            Map.Entry<Route, List<String>> found = find(request.method(), url.path());
-            Route route = found.getKey();
-            if (!route.isProbe()) {
-                originCheck.check(request.headers(), route.isWrite());
+            String path = url.path();
+            for (Route route : routes) {
+                List<String> parameters = route.acceptsMethod(request.method().name()) ? route.match(path) : null;
+                if (parameters != null) {
+                    if (!route.isProbe()) {
+                        originCheck.check(request.headers(), route.isWrite());
+                    }
+                    checkBodyLength(request, route);
+                    return new Match(route, parameters, queryParameters(route, url), request.headers());
+                }
             }
-            checkBodyLength(request, route);
-            Map<String, String> headers = new HashMap<>();
-            request.headers()
-                    .forEach(each -> headers.putIfAbsent(each.getKey().toLowerCase(Locale.ROOT), each.getValue()));
-            return new Match(
-                    route,
-                    new ApiRequest(
-                            found.getValue(),
-                            queryParameters(route, url),
-                            headers,
-                            new byte[0],
-                            AccessControl.ANONYMOUS));
+            throw noRoute(path);
         } catch (IllegalArgumentException invalid) {
-            throw HttpError.of(HttpResponseStatus.BAD_REQUEST, "invalid percent-encoding in the URL");
+            throw HttpError.invalid("invalid percent-encoding in the URL");
         }
     }
 
-    private Map.Entry<Route, List<String>> find(HttpMethod method, String path) {
-        List<String> segments = Route.segments(path);
-        Set<String> methods = new TreeSet<>();
-        for (Route each : routes) {
-            Optional<List<String>> parameters = each.match(segments);
-            if (parameters.isPresent() && each.acceptsMethod(method.name())) {
-                return Map.entry(each, parameters.get());
-            }
-            parameters.ifPresent(any -> methods.add(each.method()));
-        }
+    private HttpError noRoute(String path) {
+        Set<String> methods = routes.stream()
+                .filter(each -> each.match(path) != null)
+                .map(Route::method)
+                .collect(Collectors.toCollection(TreeSet::new));
         if (methods.isEmpty()) {
-            throw HttpError.of(
-                    HttpResponseStatus.NOT_FOUND, "unknown path " + printable(path) + "; known paths: " + knownPaths());
+            return new HttpError(
+                    HttpResponseStatus.NOT_FOUND,
+                    ErrorCode.INVALID,
+                    "unknown path " + printable(path) + "; known paths: " + knownPaths());
         }
         if (methods.contains("GET")) {
             methods.add("HEAD");
         }
-        throw new HttpError(
-                HttpResponseStatus.METHOD_NOT_ALLOWED.code(),
+        return new HttpError(
+                HttpResponseStatus.METHOD_NOT_ALLOWED,
+                ErrorCode.INVALID,
                 printable(path) + " supports only " + String.join(", ", methods),
                 Map.of("allow", String.join(", ", methods)));
     }
@@ -95,33 +111,29 @@ final class Router {
     private static void checkBodyLength(HttpRequest request, Route route) {
         long length = HttpUtil.getContentLength(request, 0L);
         if (route.maxBodyBytes() == 0 && (length != 0 || HttpUtil.isTransferEncodingChunked(request))) {
-            throw HttpError.of(HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE, "this request must not have a body");
+            throw new HttpError(ErrorCode.TOO_LARGE, "this request must not have a body");
         } else if (length > route.maxBodyBytes()) {
             throw bodyTooLarge(route);
         }
     }
 
     static HttpError bodyTooLarge(Route route) {
-        return HttpError.of(
-                HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE,
+        return new HttpError(ErrorCode.TOO_LARGE,
                 "the body is too large: the limit is " + route.maxBodyBytes() + " bytes");
     }
 
     private static Map<String, String> queryParameters(Route route, QueryStringDecoder url) {
-        Map<String, String> parameters = new HashMap<>();
-        if (route.isProbe()) {
-            return parameters;
+        if (route.isProbe() || url.parameters().isEmpty()) {
+            return Map.of();
         }
+        Map<String, String> parameters = new HashMap<>();
         url.parameters().forEach((name, values) -> {
             if (!route.queryParameters().contains(name)) {
                 String known = String.join(", ", new TreeSet<>(route.queryParameters()));
-                throw HttpError.of(
-                        HttpResponseStatus.BAD_REQUEST,
-                        "unknown parameter '" + printable(name) + "'"
+                throw HttpError.invalid("unknown parameter '" + printable(name) + "'"
                                 + (known.isEmpty() ? "" : "; known parameters: " + known));
             } else if (values.size() > 1) {
-                throw HttpError.of(
-                        HttpResponseStatus.BAD_REQUEST, "the parameter '" + name + "' occurs more than once");
+                throw HttpError.invalid("the parameter '" + name + "' occurs more than once");
             }
             parameters.put(name, values.getFirst());
         });

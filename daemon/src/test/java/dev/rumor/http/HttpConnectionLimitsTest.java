@@ -2,6 +2,9 @@ package dev.rumor.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Map;
+import java.util.HashMap;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
@@ -18,8 +21,9 @@ class HttpConnectionLimitsTest {
     private static final ApiResponse.Full LARGE = ApiResponse.text("x".repeat(150));
 
     private final List<HttpDropReason> drops = new ArrayList<>();
+    private final Map<Channel, HttpConnectionLimits.Slot> slots = new HashMap<>();
     private final HttpConnectionLimits limits =
-            new HttpConnectionLimits(new HttpConnectionLimits.Limits(10, 2, 1, 200), drops::add);
+            new HttpConnectionLimits(new HttpLimits(10, 2, 200), drops::add);
 
     /// Opens a connection whose client does not read.
     private EmbeddedChannel openChannel() {
@@ -29,12 +33,12 @@ class HttpConnectionLimitsTest {
                 ReferenceCountUtil.release(message);
             }
         });
-        limits.add(channel);
+        slots.put(channel, limits.add(channel));
         return channel;
     }
 
     private void respond(EmbeddedChannel channel, ApiResponse.Full response) {
-        limits.setUnsentBytes(channel, response.body().length);
+        limits.unsent().set(channel, response.body().length);
     }
 
     @Test
@@ -60,13 +64,36 @@ class HttpConnectionLimitsTest {
     @Test
     void aFinishedRequestMakesRoomForAnother() {
         EmbeddedChannel first = openChannel();
-        EmbeddedChannel second = openChannel();
-        EmbeddedChannel third = openChannel();
-        assertThat(limits.tryStartRequest(first)).isTrue();
-        assertThat(limits.tryStartRequest(second)).isTrue();
-        assertThat(limits.tryStartRequest(third)).isFalse();
-        limits.markIdle(first);
-        assertThat(limits.tryStartRequest(third)).isTrue();
+        assertThat(slots.get(first).tryStartRequest()).isTrue();
+        for (int k = 1; k < 8; k++) {
+            assertThat(slots.get(openChannel()).tryStartRequest()).isTrue();
+        }
+        EmbeddedChannel last = openChannel();
+        assertThat(slots.get(last).tryStartRequest()).isFalse();
+        slots.get(first).markIdle();
+        assertThat(slots.get(last).tryStartRequest()).isTrue();
+    }
+
+    @Test
+    void sharedDataCountsOnce() {
+        ByteBudget budget = new ByteBudget(3_000, () -> {});
+        Object batch = new Object();
+        List<EmbeddedChannel> holders = List.of(openChannel(), openChannel());
+        holders.forEach(each -> budget.hold(each, batch, 2_000));
+        assertThat(holders).allMatch(Channel::isOpen);
+        EmbeddedChannel other = openChannel();
+        budget.hold(other, new Object(), 2_000);
+        assertThat(holders).noneMatch(Channel::isOpen);
+        assertThat(other.isOpen()).isTrue();
+    }
+
+    @Test
+    void theDefaultsFitTheHeapAndTheFileLimit() {
+        int connections = HttpLimits.defaultConnections(1 << 20, 4L << 30, true);
+        assertThat(connections / 2).as("the share of one host").isGreaterThanOrEqualTo(10_000);
+        assertThat(HttpLimits.defaultStreams(connections)).isGreaterThanOrEqualTo(10_000);
+        assertThat(HttpLimits.defaultConnections(1024, 4L << 30, false)).isEqualTo(768);
+        assertThat(HttpLimits.defaultConnections(1 << 20, 48 << 20, false)).isEqualTo(1024);
     }
 
     @Test
@@ -74,7 +101,7 @@ class HttpConnectionLimitsTest {
         EmbeddedChannel other = connectFrom("192.0.2.1");
         EmbeddedChannel idle = connectFrom("192.0.2.2");
         for (int k = 0; k < 5; k++) {
-            limits.markBusy(connectFrom("192.0.2.2"));
+            slots.get(connectFrom("192.0.2.2")).markBusy();
         }
         assertThat(idle.isOpen()).isFalse();
         assertThat(connectFrom("192.0.2.2").isOpen()).isFalse();
@@ -89,7 +116,7 @@ class HttpConnectionLimitsTest {
                 return new InetSocketAddress(host, 1);
             }
         };
-        limits.add(channel);
+        slots.put(channel, limits.add(channel));
         return channel;
     }
 }

@@ -4,6 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.rumor.api.NodeException;
+import dev.rumor.client.ErrorCode;
+import dev.rumor.http.StreamedBody.Part;
+import dev.rumor.http.StreamedBody.Piece;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -12,7 +22,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -22,21 +31,29 @@ class HttpServerIT {
 
     private static final Duration LONG_TIMEOUT = Duration.ofMinutes(5);
     private static final int MAX_BODY_BYTES = 1000;
-    private static final AtomicLong streamedBytes = new AtomicLong();
+    private static final int MAX_CONNECTIONS = 32;
+    private static final int MAX_REQUESTS = 30;
+    private static final int MAX_STREAMS = 24;
+    private static final int MAX_LISTS = 4;
+    private static final HttpLimits LIMITS = new HttpLimits(MAX_CONNECTIONS, MAX_STREAMS);
+    private static final String CHUNK = "x".repeat(16 << 10);
 
     private final List<HttpDropReason> drops = new CopyOnWriteArrayList<>();
-    private final List<Thread> handlerThreads = new CopyOnWriteArrayList<>();
-    private final CountDownLatch slowResponse = new CountDownLatch(1);
+    private final List<CompletableFuture<String>> slowResponses = new CopyOnWriteArrayList<>();
+    private final AtomicLong streamedBytes = new AtomicLong();
+    private final AtomicLong closedBodies = new AtomicLong();
+    private final BlockingQueue<Consumer<Supplier<Part>>> receivers = new LinkedBlockingQueue<>();
+    private HttpLimits limits = LIMITS;
+    private Duration quietTime = LONG_TIMEOUT;
     private HttpServer server;
 
     @AfterEach
     void close() {
-        slowResponse.countDown();
         server.close();
     }
 
     private void start(Duration timeout) throws IOException {
-        server = HttpServer.listen(anyPort(), timeout, drops::add, NOPLogger.NOP_LOGGER);
+        server = HttpServer.listen(anyPort(), limits, timeout, drops::add, NOPLogger.NOP_LOGGER);
         server.serve(
                 List.of(
                         Route.probe("/live", request -> ApiResponse.text("live")),
@@ -46,49 +63,60 @@ class HttpServerIT {
                         Route.get(
                                 "/items/*", request -> ApiResponse.text("item " + request.pathParameters()), "colour"),
                         Route.get("/files/**", request -> ApiResponse.text("file " + request.pathParameters())),
-                        Route.get(
-                                "/endless",
-                                request -> new ApiResponse.Streamed("text/plain", HttpServerIT::writeEndlessly)),
+                        Route.get("/endless", this::writeEndlessly, "list"),
+                        Route.get("/events", request -> events()),
                         Route.write(
                                 "POST",
                                 "/write",
                                 MAX_BODY_BYTES,
                                 request -> ApiResponse.text("received " + request.body().length))),
-                Set.of("rumor.example.org"));
+                Set.of("rumor.example.org"), quietTime);
     }
 
     private static InetSocketAddress anyPort() {
         return new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     }
 
-    private static void writeEndlessly(ResponseStream stream) throws InterruptedException {
-        while (true) {
-            stream.write(new byte[64 << 10]);
-            streamedBytes.addAndGet(64 << 10);
-        }
+    private ApiResponse writeEndlessly(ApiRequest request) {
+        String type = request.parameter("list").isPresent() ? ApiResponse.JSON_LINES : ApiResponse.EVENT_STREAM;
+        return new ApiResponse.Streamed(type, receiver -> {
+            streamedBytes.addAndGet(CHUNK.length());
+            receiver.accept(() -> part(CHUNK, false));
+        });
+    }
+
+    private static Part part(String text, boolean isLast) {
+        return new Part(List.of(new Piece(text.length(), () -> text)), text.length(), isLast);
+    }
+
+    /// The test sends the parts through [#receivers].
+    private ApiResponse events() {
+        return new ApiResponse.Streamed(ApiResponse.EVENT_STREAM, new StreamedBody() {
+            @Override
+            public void next(Consumer<Supplier<Part>> receiver) {
+                receivers.add(receiver);
+            }
+
+            @Override
+            public void close() {
+                closedBodies.incrementAndGet();
+            }
+        });
     }
 
     private ApiResponse respondSlowly(ApiRequest request) {
-        handlerThreads.add(Thread.currentThread());
-        awaitUninterruptibly();
-        return ApiResponse.text("slow response");
+        CompletableFuture<String> response = new CompletableFuture<>();
+        slowResponses.add(response);
+        return ApiResponse.after(response, ApiResponse::text);
+    }
+
+    private void completeSlowResponses(int count) {
+        await().until(() -> slowResponses.size() == count);
+        slowResponses.forEach(each -> each.complete("slow response"));
     }
 
     private static ApiResponse fail(ApiRequest request) {
         throw new IllegalStateException("a failure of this test");
-    }
-
-    /// Ignores interrupts, like a handler that waits for a disk.
-    private void awaitUninterruptibly() {
-        boolean waiting = true;
-        while (waiting) {
-            try {
-                slowResponse.await();
-                waiting = false;
-            } catch (InterruptedException interrupted) {
-                waiting = true;
-            }
-        }
     }
 
     private RawHttpClient client() throws IOException {
@@ -165,7 +193,7 @@ class HttpServerIT {
                 .startsWith("HTTP/1.1 404 Not Found\r\n")
                 .contains("content-type: application/problem+json\r\n")
                 .contains("unknown path /metric; "
-                        + "known paths: /broken, /endless, /files/…, /items/…, /live, /slow, /slow-probe, /write\"");
+                        + "known paths: /broken, /endless, /events, /files/…, /items/…, /live, /slow, /slow-probe, /write\"");
     }
 
     @Test
@@ -191,7 +219,7 @@ class HttpServerIT {
         try (RawHttpClient waiting = client()) {
             waiting.send("GET /slow-probe HTTP/1.1\r\nHost: x\r\n\r\n");
             assertThat(request("GET /live HTTP/1.1\r\nHost: x\r\n\r\n")).endsWith("live\n");
-            slowResponse.countDown();
+            completeSlowResponses(1);
             assertThat(waiting.readResponse()).endsWith("slow response\n");
         }
     }
@@ -199,7 +227,7 @@ class HttpServerIT {
     @Test
     void anOccupiedPortIsAnError() throws IOException {
         start(LONG_TIMEOUT);
-        assertThatThrownBy(() -> HttpServer.listen(server.address(), drops::add, NOPLogger.NOP_LOGGER))
+        assertThatThrownBy(() -> HttpServer.listen(server.address(), LIMITS, drops::add, NOPLogger.NOP_LOGGER))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("in use");
     }
@@ -208,10 +236,10 @@ class HttpServerIT {
     void aClosedPortCanBeReusedImmediately() throws IOException {
         start(LONG_TIMEOUT);
         for (int k = 0; k < 50; k++) {
-            HttpServer first = HttpServer.listen(anyPort(), drops::add, NOPLogger.NOP_LOGGER);
+            HttpServer first = HttpServer.listen(anyPort(), LIMITS, drops::add, NOPLogger.NOP_LOGGER);
             first.serve(List.of(), Set.of());
             first.close();
-            HttpServer.listen(first.address(), drops::add, NOPLogger.NOP_LOGGER).close();
+            HttpServer.listen(first.address(), LIMITS, drops::add, NOPLogger.NOP_LOGGER).close();
         }
     }
 
@@ -254,6 +282,10 @@ class HttpServerIT {
         start(LONG_TIMEOUT);
         assertRejected("not an HTTP request\r\n\r\n", "400", "invalid HTTP request");
         assertRejected("GET /live HTTP/1.1\r\nHost: x\r\nContent-Length: many\r\n\r\n", "400", "invalid HTTP request");
+        assertRejected(
+                "POST /write HTTP/1.1\r\nHost: x\r\nContent-Length: 1\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n\r\n",
+                "400",
+                "invalid HTTP request");
         assertRejected("RUMP\0\0\0\1\n\n", "400", "invalid HTTP request");
     }
 
@@ -274,13 +306,13 @@ class HttpServerIT {
         start(LONG_TIMEOUT);
         List<RawHttpClient> silent = new ArrayList<>();
         try {
-            for (int k = 0; k < 300; k++) {
+            for (int k = 0; k < 50; k++) {
                 silent.add(client());
             }
             assertThat(request("GET /live HTTP/1.1\r\nHost: x\r\n\r\n")).endsWith("live\n");
-            assertThat(server.connections()).isLessThanOrEqualTo(HttpServer.MAX_CONNECTIONS);
+            assertThat(server.connections()).isLessThanOrEqualTo(MAX_CONNECTIONS);
             assertThat(silent.getFirst().readAll()).isEmpty();
-            assertThat(drops).hasSizeGreaterThanOrEqualTo(300 + 1 - HttpServer.MAX_CONNECTIONS);
+            assertThat(drops).hasSizeGreaterThanOrEqualTo(50 + 1 - MAX_CONNECTIONS);
             assertThat(silent.getLast()
                             .send("GET /live HTTP/1.1\r\nHost: x\r\n\r\n")
                             .readResponse())
@@ -298,14 +330,14 @@ class HttpServerIT {
         start(LONG_TIMEOUT);
         List<RawHttpClient> waiting = new ArrayList<>();
         try {
-            for (int k = 0; k < HttpServer.MAX_CONNECTIONS; k++) {
+            for (int k = 0; k < MAX_CONNECTIONS; k++) {
                 waiting.add(client().send("GET /slow-probe HTTP/1.1\r\nHost: x\r\n\r\n"));
             }
-            await().until(() -> handlerThreads.size() == HttpServer.MAX_CONNECTIONS);
+            await().until(() -> slowResponses.size() == MAX_CONNECTIONS);
             try (RawHttpClient rejected = client()) {
                 assertThat(rejected.readAll()).isEmpty();
             }
-            slowResponse.countDown();
+            completeSlowResponses(MAX_CONNECTIONS);
             for (RawHttpClient each : waiting) {
                 assertThat(each.readResponse()).endsWith("slow response\n");
             }
@@ -321,20 +353,21 @@ class HttpServerIT {
         start(LONG_TIMEOUT);
         List<RawHttpClient> waiting = new ArrayList<>();
         try {
-            for (int k = 0; k < HttpServer.MAX_REQUESTS; k++) {
+            for (int k = 0; k < MAX_REQUESTS; k++) {
                 waiting.add(client().send("GET /slow HTTP/1.1\r\nHost: x\r\n\r\n"));
             }
-            await().until(() -> handlerThreads.size() == HttpServer.MAX_REQUESTS);
+            await().until(() -> slowResponses.size() == MAX_REQUESTS);
             assertThat(request("GET /slow HTTP/1.1\r\nHost: x\r\n\r\n"))
                     .startsWith("HTTP/1.1 503 Service Unavailable\r\n")
-                    .contains("overloaded: the limit is 240 concurrent requests");
+                    .contains("\"code\":\"overloaded\"")
+                    .contains("overloaded: the limit is 30 concurrent requests");
             assertThat(drops).containsExactly(HttpDropReason.OVERLOAD);
             assertThat(request("GET /live HTTP/1.1\r\nHost: x\r\n\r\n")).endsWith("live\n");
-            slowResponse.countDown();
+            completeSlowResponses(MAX_REQUESTS);
             for (RawHttpClient each : waiting) {
                 assertThat(each.readResponse()).endsWith("slow response\n");
             }
-            assertThat(request("GET /slow HTTP/1.1\r\nHost: x\r\n\r\n")).endsWith("slow response\n");
+            assertThat(request("GET /items/1 HTTP/1.1\r\nHost: x\r\n\r\n")).endsWith("item [1]\n");
         } finally {
             for (RawHttpClient each : waiting) {
                 each.close();
@@ -354,21 +387,67 @@ class HttpServerIT {
     }
 
     @Test
-    void aDisconnectedClientCountsUntilItsHandlerReturns() throws IOException {
+    void aRequestEndsWhenItsClientDisconnects() throws IOException {
         start(LONG_TIMEOUT);
-        for (int k = 0; k < HttpServer.MAX_CONNECTIONS; k++) {
-            try (RawHttpClient client = client()) {
-                client.send("GET /slow-probe HTTP/1.1\r\nHost: x\r\n\r\n");
-                int started = k + 1;
-                await().until(() -> handlerThreads.size() == started);
+        try (RawHttpClient client = client()) {
+            client.send("GET /slow HTTP/1.1\r\nHost: x\r\n\r\n");
+            await().until(() -> slowResponses.size() == 1);
+        }
+        await().until(() -> slowResponses.getFirst().isCancelled() && server.connections() == 0);
+        assertThat(drops).isEmpty();
+    }
+
+    @Test
+    void pipelinedRequestsWaitForASlowResponse() throws IOException {
+        start(LONG_TIMEOUT);
+        try (RawHttpClient client = client()) {
+            String live = "GET /live HTTP/1.1\r\nHost: x\r\n\r\n";
+            client.send("GET /slow HTTP/1.1\r\nHost: x\r\n\r\n" + live.repeat(1_000));
+            completeSlowResponses(1);
+            assertThat(client.readResponse()).endsWith("slow response\n");
+            client.send("GET /items/1 HTTP/1.1\r\nHost: x\r\n\r\n");
+            for (int k = 0; k < 1_000; k++) {
+                assertThat(client.readResponse()).endsWith("live\n");
+            }
+            assertThat(client.readResponse()).endsWith("item [1]\n");
+        }
+    }
+
+    @Test
+    void aFailureOfTheNodeHasAStatusAndACode() throws IOException {
+        start(LONG_TIMEOUT);
+        Map<ErrorCode, Integer> statuses = Map.of(
+                ErrorCode.INVALID, 400,
+                ErrorCode.DENIED, 403,
+                ErrorCode.NOT_KNOWN, 404,
+                ErrorCode.CONDITION_FAILED, 412,
+                ErrorCode.TOO_LARGE, 413);
+        try (RawHttpClient client = client()) {
+            for (ErrorCode code : ErrorCode.values()) {
+                client.send("GET /slow HTTP/1.1\r\nHost: x\r\n\r\n");
+                await().pollInterval(Duration.ofMillis(5)).until(() -> !slowResponses.isEmpty());
+                slowResponses.removeFirst().completeExceptionally(new NodeException(code, "the reason"));
+                assertThat(client.readResponse())
+                        .startsWith("HTTP/1.1 " + statuses.getOrDefault(code, 503))
+                        .endsWith("\"code\":\"" + code.label() + "\",\"detail\":\"the reason\"}\n");
             }
         }
-        try (RawHttpClient rejected = client()) {
-            assertThat(rejected.readAll()).isEmpty();
+        assertThat(drops).containsExactly(HttpDropReason.PERMISSION_DENIED);
+    }
+
+    @Test
+    void largeIncompleteHeadsShareAMemoryLimit() throws IOException {
+        limits = new HttpLimits(MAX_CONNECTIONS, MAX_STREAMS, 50_000);
+        start(LONG_TIMEOUT);
+        String head = "GET /live HTTP/1.1\r\nHost: x\r\nCookie: " + "a".repeat(30_000);
+        try (RawHttpClient first = client();
+                RawHttpClient second = client()) {
+            assertThat(first.send(head + "\r\n\r\n").readResponse()).endsWith("live\n");
+            second.send(head);
+            assertThat(first.readAll()).isEmpty();
+            assertThat(second.send("\r\n\r\n").readResponse()).endsWith("live\n");
         }
-        slowResponse.countDown();
-        await().until(() -> server.connections() == 0);
-        assertThat(request("GET /live HTTP/1.1\r\nHost: x\r\n\r\n")).endsWith("live\n");
+        assertThat(drops).containsExactly(HttpDropReason.MEMORY_LIMIT);
     }
 
     private static void sendSlowly(RawHttpClient client) {
@@ -496,9 +575,48 @@ class HttpServerIT {
     // --- streams
 
     @Test
+    void aQuietStreamSendsCommentsAndEndsWhenItsClientDisconnects() throws Exception {
+        quietTime = Duration.ofMillis(20);
+        start(LONG_TIMEOUT);
+        try (RawHttpClient client = client()) {
+            client.send("GET /events HTTP/1.1\r\nHost: x\r\n\r\n").readHead();
+            client.readUntil(":\n\n");
+            client.readUntil(":\n\n");
+            receivers.take().accept(() -> part("data: 1\n\n", false));
+            client.readUntil("data: 1\n\n");
+            client.readUntil(":\n\n");
+        }
+        await().until(() -> closedBodies.get() == 1 && server.streams() == 0);
+    }
+
+    @Test
+    void aLargePartArrivesCompletely() throws Exception {
+        start(LONG_TIMEOUT);
+        try (RawHttpClient client = client()) {
+            client.send("GET /events HTTP/1.0\r\n\r\n").readHead();
+            String text = "0123456789".repeat(100_000);
+            receivers.take().accept(() -> part(text, true));
+            assertThat(client.readAll()).isEqualTo(text);
+        }
+        assertThat(closedBodies).hasValue(1);
+    }
+
+    @Test
+    void aFailedStreamLacksItsLastChunk() throws Exception {
+        start(LONG_TIMEOUT);
+        try (RawHttpClient client = client()) {
+            client.send("GET /events HTTP/1.1\r\nHost: x\r\n\r\n").readHead();
+            receivers.take().accept(() -> {
+                throw new IllegalStateException("a failure of this test");
+            });
+            assertThat(client.readAll()).isEmpty();
+        }
+        assertThat(closedBodies).hasValue(1);
+    }
+
+    @Test
     void aStreamThatTheClientDoesNotReadUsesLittleMemoryAndTimesOut() throws IOException {
         start(Duration.ofSeconds(3));
-        streamedBytes.set(0);
         try (RawHttpClient idle = client()) {
             idle.send("GET /endless HTTP/1.1\r\nHost: x\r\n\r\n");
             assertThat(idle.readHead()).startsWith("HTTP/1.1 200 OK").contains("transfer-encoding: chunked");
@@ -514,13 +632,20 @@ class HttpServerIT {
         start(LONG_TIMEOUT);
         List<RawHttpClient> readers = new ArrayList<>();
         try {
-            for (int k = 0; k < HttpServer.MAX_STREAMS; k++) {
+            for (int k = 0; k < MAX_STREAMS; k++) {
                 readers.add(client().send("GET /endless HTTP/1.1\r\nHost: x\r\n\r\n"));
                 assertThat(readers.getLast().readHead()).startsWith("HTTP/1.1 200 ");
             }
             assertThat(request("GET /endless HTTP/1.1\r\nHost: x\r\n\r\n"))
                     .startsWith("HTTP/1.1 503 ")
-                    .contains("the limit is 192 concurrent streams");
+                    .contains("the limit is 24 concurrent streams");
+            for (int k = 0; k < MAX_LISTS; k++) {
+                readers.add(client().send("GET /endless?list HTTP/1.1\r\nHost: x\r\n\r\n"));
+                assertThat(readers.getLast().readHead()).startsWith("HTTP/1.1 200 ");
+            }
+            assertThat(request("GET /endless?list HTTP/1.1\r\nHost: x\r\n\r\n"))
+                    .contains("the limit is 4 concurrent lists");
+            assertThat(request("GET /items/1 HTTP/1.1\r\nHost: x\r\n\r\n")).endsWith("item [1]\n");
             assertThat(request("GET /live HTTP/1.1\r\nHost: x\r\n\r\n")).endsWith("live\n");
         } finally {
             for (RawHttpClient each : readers) {

@@ -26,8 +26,12 @@ final class RawHttpClient implements AutoCloseable {
 
     /// Reads the head of a response.
     String readHead() throws IOException {
+        return readUntil("\r\n\r\n");
+    }
+
+    String readUntil(String end) throws IOException {
         StringBuilder head = new StringBuilder();
-        while (head.indexOf("\r\n\r\n") < 0) {
+        while (head.indexOf(end) < 0) {
             int next = socket.getInputStream().read();
             if (next < 0) {
                 throw new IOException("closed after: " + head);

@@ -60,9 +60,13 @@ public final class Setting<T> {
     }
 
     public static Setting<Integer> number(String name, int min, int max, int defaultValue, String description) {
+        return number(name, min, max, description).withDefault(String.valueOf(defaultValue));
+    }
+
+    /// A number without a default.
+    public static Setting<Integer> number(String name, int min, int max, String description) {
         String range = min + " to " + max;
-        return of(name, "NUMBER", range, text -> parseNumber(text, min, max, range), description)
-                .withDefault(String.valueOf(defaultValue));
+        return of(name, "NUMBER", range, text -> parseNumber(text, min, max, range), description);
     }
 
     private static int parseNumber(String text, int min, int max, String range) {

@@ -3,7 +3,6 @@ package dev.rumor.compat.program;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.Release01Client;
 import dev.rumor.client.text.JsonObject;
-import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Set;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -36,10 +35,8 @@ public final class Release01Program {
 
     /// For the event `cluster` of `/v1/watch`.
     ///
-    /// @param metrics the metrics of the node, which already count its broadcasts
-    public static JsonObject addClusterFields(JsonObject json, long stored, MeterRegistry metrics) {
-        long broadcast =
-                (long) metrics.get("rumor.records.broadcast").functionCounter().count();
+    /// @param broadcast the number of records that were broadcast on the node
+    public static JsonObject addClusterFields(JsonObject json, long stored, long broadcast) {
         return json.put("shown", stored).put("broadcast", broadcast);
     }
 

@@ -1,23 +1,18 @@
 package dev.rumor.http.api;
 
+import dev.rumor.client.ErrorCode;
+import dev.rumor.http.StreamedBody;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.Wait;
-import dev.rumor.client.security.Rights;
 import dev.rumor.client.text.JsonFormat;
 import dev.rumor.client.text.Quantity;
-import dev.rumor.host.ApiMapper;
-import dev.rumor.host.Callback;
 import dev.rumor.http.ApiRequest;
 import dev.rumor.http.ApiResponse;
 import dev.rumor.http.HttpError;
-import dev.rumor.protocol.log.Run;
-import dev.rumor.tcp.TcpHost;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 
 final class BroadcastEndpoint {
 
@@ -26,30 +21,26 @@ final class BroadcastEndpoint {
 
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(5);
 
-    private final TcpHost host;
-    private final int maxPayload;
+    private final Sessions sessions;
     private final boolean readOnly;
 
-    BroadcastEndpoint(TcpHost host, int maxPayload, boolean readOnly) {
-        this.host = host;
-        this.maxPayload = maxPayload;
+    BroadcastEndpoint(Sessions sessions, boolean readOnly) {
+        this.sessions = sessions;
         this.readOnly = readOnly;
     }
 
     /// The body is the payload. Its content type is ignored.
-    ApiResponse broadcast(ApiRequest request) throws InterruptedException {
+    ApiResponse broadcast(ApiRequest request) {
         String topic = request.parameter("topic").orElse("");
-        request.require(Rights.Action.WRITE, topic);
-        return broadcast(topic, request.body(), parseWait(request));
+        return broadcast(request, topic, request.body(), parseWait(request));
     }
 
-    ApiResponse broadcastVersion(ApiRequest request) throws InterruptedException {
-        request.require(Rights.Action.WRITE, VERSION_TOPIC);
+    ApiResponse broadcastVersion(ApiRequest request) {
         String version = new String(request.body(), StandardCharsets.US_ASCII).strip();
         if (!version.matches("[0-9]{1,18}")) {
-            throw new HttpError(400, "the body must be a version: a number of 1 to 18 digits");
+            throw HttpError.invalid("the body must be a version: a number of 1 to 18 digits");
         }
-        return broadcast(VERSION_TOPIC, version.getBytes(StandardCharsets.US_ASCII), Wait.local());
+        return broadcast(request, VERSION_TOPIC, version.getBytes(StandardCharsets.US_ASCII), Wait.local());
     }
 
     /// The parameters `wait` and `within`.
@@ -60,37 +51,21 @@ final class BroadcastEndpoint {
                     request.parameter("wait").orElse("local"),
                     timeout.map(Quantity::parseTimeout).orElse(DEFAULT_TIMEOUT));
             if (timeout.isPresent() && wait.isLocal()) {
-                throw new HttpError(400, "the parameter 'within' needs 'wait' with a number, majority or all");
+                throw HttpError.invalid("the parameter 'within' needs 'wait' with a number, majority or all");
             }
             return wait;
         } catch (IllegalArgumentException invalid) {
-            throw new HttpError(400, invalid.getMessage());
+            throw HttpError.invalid(invalid.getMessage());
         }
     }
 
-    private ApiResponse broadcast(String topic, byte[] payload, Wait wait) throws InterruptedException {
+    private ApiResponse broadcast(ApiRequest request, String topic, byte[] payload, Wait wait) {
         if (readOnly) {
-            throw new HttpError(403, "this node refuses broadcasts over HTTP (--http-read-only)");
+            throw new HttpError(ErrorCode.DENIED, "this node refuses broadcasts over HTTP (--http-read-only)");
         }
-        try {
-            return response(awaitAcknowledgement(ApiMapper.draft(topic, payload, maxPayload), wait), wait);
-        } catch (IllegalArgumentException invalid) {
-            throw new HttpError(400, invalid.getMessage());
-        } catch (ExecutionException refused) {
-            throw new HttpError(503, refused.getCause().getMessage());
-        }
-    }
-
-    private Acknowledgement awaitAcknowledgement(Run.Draft draft, Wait wait)
-            throws InterruptedException, ExecutionException {
-        CompletableFuture<Acknowledgement> result = new CompletableFuture<>();
-        Runnable cancel = host.broadcast(draft, wait, Callback.completing(result));
-        try {
-            return result.get();
-        } catch (InterruptedException disconnected) {
-            cancel.run();
-            throw disconnected;
-        }
+        return ApiResponse.after(
+                sessions.of(request).broadcast(topic, payload, wait),
+                acknowledgement -> response(acknowledgement, wait));
     }
 
     /// Returns 201 if enough members have stored the record in time, otherwise 202. This node has stored it in

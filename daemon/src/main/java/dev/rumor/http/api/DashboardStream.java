@@ -1,21 +1,25 @@
 package dev.rumor.http.api;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.rumor.api.Session;
+import dev.rumor.api.NodeException;
+import dev.rumor.client.Member;
+import dev.rumor.http.StreamedBody;
+import dev.rumor.http.StreamedBody.Part;
+import dev.rumor.http.StreamedBody.Piece;
+import java.util.ArrayList;
+import java.util.Set;
+import java.util.LinkedHashSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import dev.rumor.client.text.JsonObject;
 import dev.rumor.compat.program.Release01Program;
-import dev.rumor.host.CommitLag;
-import dev.rumor.host.NodeState;
 import dev.rumor.http.ApiRequest;
 import dev.rumor.http.ApiResponse;
-import dev.rumor.http.ResponseStream;
-import dev.rumor.protocol.Status.MemberStatus;
-import dev.rumor.protocol.Status.Reachability;
-import dev.rumor.tcp.TcpHost;
-import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
 /// Sends the state of the cluster and the progress of new records to the dashboard, as server-sent events.
@@ -27,108 +31,161 @@ final class DashboardStream {
     /// While records are broadcast, every member lacks the newest ones for a moment.
     private static final Duration MIN_LAG = Duration.ofSeconds(2);
 
-    /// The state of the cluster, and when it was read.
-    private record Sample(String json, long nanos) {}
-
-    private final TcpHost host;
-    private final SpreadTracker tracker;
-    private final MeterRegistry metrics;
+    private final Sessions sessions;
+    private final Spreads tracker;
+    private final Metrics metrics;
     private final boolean readOnly;
-    private final CommitLag commitLag = new CommitLag(System::nanoTime);
-    private Sample latest = new Sample("", System.nanoTime() - UPDATE_NANOS);
+    private final ScheduledExecutorService loop;
 
-    DashboardStream(TcpHost host, SpreadTracker tracker, MeterRegistry metrics, boolean readOnly) {
-        this.host = host;
+    /// The dashboards that have requested a part. They share one timer.
+    private final Set<Dashboard> waiting = new LinkedHashSet<>();
+
+    private boolean isPolling;
+
+    /// The latest state of the cluster, which all dashboards share; null if the node has not answered yet.
+    private Piece sample;
+
+    private long sampleNanos = System.nanoTime() - UPDATE_NANOS;
+    private CompletableFuture<Session.Overview> requested;
+
+    /// @param loop the HTTP event loop, on which all methods run
+    DashboardStream(
+            Sessions sessions, Spreads tracker, Metrics metrics, boolean readOnly, ScheduledExecutorService loop) {
+        this.sessions = sessions;
         this.tracker = tracker;
         this.metrics = metrics;
         this.readOnly = readOnly;
+        this.loop = loop;
     }
 
     /// Like the status and the receipts, the events are for all clients, so they must not contain topics or keys.
     ApiResponse watch(ApiRequest request) {
-        return new ApiResponse.Streamed(ApiResponse.EVENT_STREAM, this::writeTo);
+        return new ApiResponse.Streamed(ApiResponse.EVENT_STREAM, new Dashboard(sessions.of(request)));
     }
 
-    /// Sends each sample, even if the state has not changed: the dashboard needs the samples to advance its plots
-    /// and to know that the node still responds.
-    private void writeTo(ResponseStream stream) throws InterruptedException {
-        tracker.addWatcher();
-        try {
-            Sample sent = null;
-            long sentVersion = 0;
-            while (true) {
-                Sample sample = sample();
-                if (!sample.equals(sent)) {
-                    stream.write(event("cluster", sample.json()));
-                    sent = sample;
-                }
-                long newestVersion = sentVersion;
-                for (SpreadTracker.Spread each : tracker.spreads()) {
-                    if (each.version() > sentVersion) {
-                        stream.write(event("spread", json(each)));
-                        newestVersion = Math.max(newestVersion, each.version());
-                    }
-                }
-                sentVersion = newestVersion;
-                stream.flush();
-                Thread.sleep(POLL_MILLIS);
+    private void poll() {
+        isPolling = false;
+        if (waiting.isEmpty()) {
+            sample = null;
+            requested = null;
+            return;
+        }
+        startPolling();
+        List<Dashboard> dashboards = List.copyOf(waiting);
+        if (requested != null && requested.isDone()) {
+            CompletableFuture<Session.Overview> answer = requested;
+            requested = null;
+            if (answer.isCompletedExceptionally()) {
+                dashboards.forEach(each -> each.send(() -> {
+                    throw NodeException.of(answer.exceptionNow());
+                }));
+                return;
             }
-        } finally {
+            sample = Piece.of(event("cluster", json(answer.join())));
+        }
+        requestSample(dashboards.getFirst().session);
+        dashboards.forEach(Dashboard::sendNews);
+    }
+
+    private void requestSample(Session session) {
+        if (requested == null && (sample == null || System.nanoTime() - sampleNanos >= UPDATE_NANOS)) {
+            sampleNanos = System.nanoTime();
+            requested = session.overview();
+        }
+    }
+
+    private void startPolling() {
+        if (!isPolling) {
+            isPolling = true;
+            loop.schedule(this::poll, POLL_MILLIS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private final class Dashboard implements StreamedBody {
+
+        private final Session session;
+        private Consumer<Supplier<Part>> receiver;
+        private Piece sentSample;
+        private long sentVersion;
+
+        Dashboard(Session session) {
+            this.session = session;
+            tracker.addWatcher();
+        }
+
+        @Override
+        public void next(Consumer<Supplier<Part>> next) {
+            receiver = next;
+            waiting.add(this);
+            requestSample(session);
+            startPolling();
+        }
+
+        /// Sends each sample, even if the state has not changed: the dashboard needs the samples to advance its
+        /// plots and to know that the node still responds.
+        void sendNews() {
+            if (sample == null) {
+                return;
+            }
+            List<Piece> pieces = new ArrayList<>(sample == sentSample ? List.of() : List.of(sample));
+            sentSample = sample;
+            long knownVersion = sentVersion;
+            for (Spreads.Spread each : tracker.spreads()) {
+                if (each.version() > knownVersion) {
+                    pieces.add(new Piece(0, () -> event("spread", json(each))));
+                    sentVersion = Math.max(sentVersion, each.version());
+                }
+            }
+            if (!pieces.isEmpty()) {
+                send(() -> new Part(pieces, 0, false));
+            }
+        }
+
+        void send(Supplier<Part> part) {
+            waiting.remove(this);
+            receiver.accept(part);
+        }
+
+        @Override
+        public void close() {
+            waiting.remove(this);
             tracker.removeWatcher();
         }
     }
 
-    private static byte[] event(String name, Object data) {
-        return ("event: " + name + "\ndata: " + data + "\n\n").getBytes(UTF_8);
+    private static String event(String name, Object data) {
+        return "event: " + name + "\ndata: " + data + "\n\n";
     }
 
-    private static JsonObject json(SpreadTracker.Spread spread) {
+    private static JsonObject json(Spreads.Spread spread) {
         JsonObject storedAfterMillis = new JsonObject();
         spread.storedAfterNanos().forEach((name, nanos) -> storedAfterMillis.put(name, nanos / 1_000 / 1e3));
         JsonObject json = new JsonObject().put("id", spread.id().toString()).put("stored_after_ms", storedAfterMillis);
         return Release01Program.addSpreadFields(json, spread.id(), storedAfterMillis);
     }
 
-    /// All dashboards share the result.
-    private synchronized Sample sample() throws InterruptedException {
-        if (System.nanoTime() - latest.nanos() >= UPDATE_NANOS) {
-            latest = new Sample(json(NodeResponse.await(host.state())).toString(), System.nanoTime());
-        }
-        return latest;
-    }
-
-    private JsonObject json(NodeState state) {
-        boolean isLagging = commitLag.update(state).compareTo(MIN_LAG) >= 0;
-        List<MemberStatus> members = state.status().members();
+    private JsonObject json(Session.Overview node) {
+        List<String> lagging = node.lag().compareTo(MIN_LAG) >= 0 ? node.lagging() : List.of();
         long stored = tracker.storedCount();
         JsonObject json = new JsonObject()
-                .put("name", state.settings().name())
-                .put("cluster", state.settings().cluster())
-                .put("version", state.settings().software())
+                .put("name", node.status().name())
+                .put("cluster", node.status().cluster())
+                .put("version", node.status().version())
                 .put("writes", !readOnly)
-                .put("records", state.records())
-                .put("bytes", state.status().bytes())
+                .put("records", node.status().records())
+                .put("bytes", node.status().bytes())
                 .put("stored", stored)
-                .put("receipts", members.stream().noneMatch(each -> each.reachability() == Reachability.INDIRECT))
-                .put(
-                        "members",
-                        members.stream()
-                                .map(each -> member(
-                                        each,
-                                        isLagging
-                                                && state.laggingMembers()
-                                                        .contains(each.member().name())))
-                                .toList());
-        return Release01Program.addClusterFields(json, stored, metrics);
+                .put("receipts", node.members().stream().noneMatch(each -> each.reachability().equals("indirect")))
+                .put("members", node.members().stream().map(each -> member(each, lagging.contains(each.name()))).toList());
+        return Release01Program.addClusterFields(json, stored, metrics.broadcastCount());
     }
 
-    private static JsonObject member(MemberStatus status, boolean isLagging) {
-        String reachability = status.reachability().name().toLowerCase(Locale.ROOT);
+    private static JsonObject member(Member member, boolean isLagging) {
         JsonObject json = new JsonObject()
-                .put("name", status.member().name())
-                .put("state", status.member().isActive() ? "active" : "joining")
-                .put("reachability", reachability)
+                .put("name", member.name())
+                .put("state", member.state())
+                .put("reachability", member.reachability())
                 .put("lagging", isLagging);
-        return Release01Program.addMemberFields(json, reachability);
+        return Release01Program.addMemberFields(json, member.reachability());
     }
 }

@@ -1,31 +1,28 @@
 package dev.rumor.http.api;
 
+import dev.rumor.api.Session;
+import dev.rumor.client.ErrorCode;
+import dev.rumor.http.StreamedBody;
 import dev.rumor.client.text.Quantity;
-import dev.rumor.host.NodeState;
 import dev.rumor.http.ApiRequest;
 import dev.rumor.http.ApiResponse;
 import dev.rumor.http.HttpError;
-import dev.rumor.node.Config;
-import dev.rumor.node.NodeSettings;
-import dev.rumor.tcp.TcpHost;
 import java.time.Duration;
-import java.util.function.Supplier;
 
 /// Health checks for load balancers and orchestrators.
 final class HealthEndpoint {
 
     private static final Duration MAX_SILENCE = Duration.ofSeconds(10);
-    private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
-    private final Config config;
-    private final TcpHost host;
-    private final Supplier<Duration> loopSilence;
+    private final Sessions sessions;
+    private final Metrics metrics;
+    private final boolean isJoining;
 
-    /// @param loopSilence returns the time since the event loop last responded
-    HealthEndpoint(Config config, TcpHost host, Supplier<Duration> loopSilence) {
-        this.config = config;
-        this.host = host;
-        this.loopSilence = loopSilence;
+    /// @param isJoining whether the node must catch up with another node before it is ready
+    HealthEndpoint(Sessions sessions, Metrics metrics, boolean isJoining) {
+        this.sessions = sessions;
+        this.metrics = metrics;
+        this.isJoining = isJoining;
     }
 
     ApiResponse live(ApiRequest request) {
@@ -34,27 +31,27 @@ final class HealthEndpoint {
     }
 
     private void checkLive() {
-        Duration silence = loopSilence.get();
+        Duration silence = metrics.loopSilence();
         if (silence.compareTo(MAX_SILENCE) >= 0) {
-            throw new HttpError(503, "the node has not responded for " + Quantity.format(silence));
+            throw new HttpError(ErrorCode.NOT_READY, "the node has not responded for " + Quantity.format(silence));
         }
     }
 
     /// A node that joins a cluster is ready when it has caught up. Until then, clients would miss records.
-    ApiResponse ready(ApiRequest request) throws InterruptedException {
+    ApiResponse ready(ApiRequest request) {
         checkLive();
-        NodeState state = NodeResponse.poll(host.state(), TIMEOUT)
-                .orElseThrow(() -> new HttpError(503, "the node did not answer within " + TIMEOUT.toSeconds() + " s"));
-        if (!state.isReady()) {
-            throw new HttpError(503, "the node is starting");
+        return ApiResponse.after(sessions.of(request).overview(), this::readiness);
+    }
+
+    private ApiResponse readiness(Session.Overview node) {
+        if (node.status().origin().isEmpty()) {
+            throw new HttpError(ErrorCode.NOT_READY, "the node is starting");
         }
-        boolean isJoining = !config.get(HttpSettings.FIRST)
-                && !config.get(NodeSettings.SEEDS).isEmpty();
-        if (isJoining && state.status().members().size() == 1) {
-            throw new HttpError(503, "the node has not reached any of its --seeds yet");
+        if (isJoining && node.members().size() == 1) {
+            throw new HttpError(ErrorCode.NOT_READY, "the node has not reached any of its --seeds yet");
         }
-        if (isJoining && !state.status().isCaughtUp()) {
-            throw new HttpError(503, "the node is still receiving records from the cluster");
+        if (isJoining && !node.isCaughtUp()) {
+            throw new HttpError(ErrorCode.NOT_READY, "the node is still receiving records from the cluster");
         }
         return ApiResponse.text("ready");
     }

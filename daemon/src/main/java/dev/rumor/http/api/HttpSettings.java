@@ -35,6 +35,21 @@ public final class HttpSettings {
                             + "protect the node from malicious web pages (DNS rebinding).")
             .withDefault(""));
 
+    public static final Setting<Integer> MAX_CONNECTIONS = GROUP.add(Setting.number(
+                    "http-max-connections",
+                    8,
+                    1_000_000,
+                    "Maximum number of HTTP connections, including event streams. Another host can use half of them.")
+            .withComputedDefault("20000, or less if the heap or the limit for open files is small"));
+
+    public static final Setting<Integer> MAX_STREAMS = GROUP.add(Setting.number(
+                    "http-max-streams",
+                    1,
+                    1_000_000,
+                    "Maximum number of event streams over HTTP, such as watchers of keys. Must be less than"
+                            + " --http-max-connections.")
+            .withComputedDefault("three quarters of --http-max-connections"));
+
     public static final Setting<Boolean> METRICS_OPEN = GROUP.add(Setting.flag(
             "metrics-open", "Serve /metrics without a token and without HTTPS, even if the node uses security."));
 

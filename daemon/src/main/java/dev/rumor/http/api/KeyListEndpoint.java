@@ -1,113 +1,122 @@
 package dev.rumor.http.api;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import dev.rumor.api.Batches;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.protocol.KeyBatch;
-import dev.rumor.client.security.Rights;
 import dev.rumor.client.text.JsonFormat;
-import dev.rumor.host.KeyWatcher;
 import dev.rumor.http.ApiRequest;
 import dev.rumor.http.ApiResponse;
-import dev.rumor.http.HttpError;
-import dev.rumor.http.ResponseStream;
-import dev.rumor.tcp.TcpHost;
-import java.util.concurrent.CompletableFuture;
+import dev.rumor.http.StreamedBody;
+import dev.rumor.http.StreamedBody.Part;
+import dev.rumor.http.StreamedBody.Piece;
+import java.lang.ref.WeakReference;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.Function;
 
-/// Lists the keys with a prefix, and follows their changes. Each client occupies the memory of one batch, as in
-/// [RecordEndpoint].
+/// Lists the keys with a prefix, and follows their changes.
 final class KeyListEndpoint {
 
-    private final TcpHost host;
+    private record Encoded(KeyBatch batch, Part part) {}
 
-    KeyListEndpoint(TcpHost host) {
-        this.host = host;
+    private final Sessions sessions;
+
+    /// After a change, all watchers of a prefix receive equal batches, one after the other. They share its JSON.
+    /// The reference is weak, because a batch can be large.
+    private WeakReference<Encoded> latest = new WeakReference<>(null);
+
+    KeyListEndpoint(Sessions sessions) {
+        this.sessions = sessions;
     }
 
     /// The current values as JSON lines. For a client that accepts server-sent events, the current values and then
     /// all changes.
-    ApiResponse list(ApiRequest request) throws InterruptedException {
+    ApiResponse list(ApiRequest request) {
         String prefix = request.parameter("prefix").orElse("");
-        request.refuseIf(request.rights().watchDenial(prefix));
-        boolean asEvents = request.accepts(ApiResponse.EVENT_STREAM);
-        String cursor = asEvents ? request.header("last-event-id").orElse("") : "";
-        CompletableFuture<KeyWatcher> watcher = host.watch(prefix, cursor, asEvents);
-        try {
-            KeyWatcher opened = NodeResponse.await(watcher);
-            return asEvents
-                    ? new ApiResponse.Streamed(
-                            ApiResponse.EVENT_STREAM, new EventStream(opened, request.rights(), cursor.isEmpty()))
-                    : new ApiResponse.Streamed(ApiResponse.JSON_LINES, new ValueLines(opened, request.rights()));
-        } catch (HttpError | InterruptedException failed) {
-            // The node may still open the watcher.
-            watcher.thenAccept(KeyWatcher::close);
-            throw failed;
+        if (!request.accepts(ApiResponse.EVENT_STREAM)) {
+            return ApiResponse.after(
+                    sessions.of(request).list(prefix),
+                    values -> new ApiResponse.Streamed(ApiResponse.JSON_LINES, lines(values)));
         }
+        String cursor = request.header("last-event-id").orElse("");
+        return ApiResponse.after(
+                sessions.of(request).watch(prefix, cursor, true),
+                batches -> new ApiResponse.Streamed(ApiResponse.EVENT_STREAM, events(batches, cursor.isEmpty())));
     }
 
-    private record ValueLines(KeyWatcher watcher, Rights rights) implements ApiResponse.StreamedBody {
-
-        @Override
-        public void writeTo(ResponseStream stream) throws InterruptedException {
-            boolean isComplete = false;
-            while (!isComplete) {
-                KeyBatch batch = rights.filter(NodeResponse.awaitBatch(watcher::next));
-                for (KeyEvent event : batch.events()) {
-                    if (event instanceof KeyEvent.Changed(KeyValue value)) {
-                        stream.write((JsonFormat.value(value) + "\n").getBytes(UTF_8));
-                    }
-                    isComplete |= event instanceof KeyEvent.Live;
-                }
-                stream.flush();
-                if (batch.isLast() && !isComplete) {
-                    throw new HttpError(503, "the node has stopped");
-                }
+    private static StreamedBody lines(Iterator<KeyValue> values) {
+        Iterator<Piece> lines = new Iterator<>() {
+            @Override
+            public boolean hasNext() {
+                return values.hasNext();
             }
-        }
 
-        @Override
-        public void close() {
-            watcher.close();
-        }
+            @Override
+            public Piece next() {
+                KeyValue value = values.next();
+                return new Piece(KeyEndpoint.size(value), () -> JsonFormat.value(value) + "\n");
+            }
+        };
+        return receiver -> receiver.accept(() -> new Part(() -> lines, 0, true));
     }
 
-    /// @param isNew whether the client has not received any values yet. If its last connection was lost before the
-    ///     first cursor, it has some, and must discard them.
-    private record EventStream(KeyWatcher watcher, Rights rights, boolean isNew) implements ApiResponse.StreamedBody {
+    /// @param isNew whether the client has no cursor. If its last connection was lost before the first cursor, it
+    ///     has some values, and must discard them
+    private StreamedBody events(Batches<KeyBatch> batches, boolean isNew) {
+        return new BatchStream<>(batches, new Function<>() {
+            private boolean needsReset = isNew;
 
-        @Override
-        public void writeTo(ResponseStream stream) throws InterruptedException {
-            if (isNew) {
-                write(stream, new KeyEvent.Reset());
+            @Override
+            public Part apply(KeyBatch batch) {
+                Part part = encode(needsReset ? withReset(batch) : batch);
+                needsReset = false;
+                return part;
             }
-            KeyBatch batch;
-            do {
-                batch = rights.filter(NodeResponse.awaitBatch(watcher::next));
-                for (KeyEvent event : batch.events()) {
-                    write(stream, event);
-                }
-                if (batch.events().isEmpty()) {
-                    stream.write(":\n\n".getBytes(UTF_8));
-                }
-                stream.flush();
-            } while (!batch.isLast());
-        }
+        });
+    }
 
-        /// Only values have no event name, because `EventSource.onmessage` receives only events without a name.
-        private static void write(ResponseStream stream, KeyEvent event) throws InterruptedException {
-            String fields = switch (event) {
-                case KeyEvent.Changed changed -> "";
-                case KeyEvent.Conflict conflict -> "event: conflict\n";
-                case KeyEvent.Reset reset -> "event: reset\n";
-                case KeyEvent.Live live -> "id: " + live.cursor() + "\nevent: live\n";
-            };
-            stream.write((fields + "data: " + JsonFormat.event(event) + "\n\n").getBytes(UTF_8));
-        }
+    private static KeyBatch withReset(KeyBatch batch) {
+        List<KeyEvent> events = new ArrayList<>(List.of(new KeyEvent.Reset()));
+        events.addAll(batch.events());
+        return new KeyBatch(events, batch.isLast());
+    }
 
-        @Override
-        public void close() {
-            watcher.close();
+    private Part encode(KeyBatch batch) {
+        Encoded known = latest.get();
+        if (known != null && known.batch().equals(batch)) {
+            return known.part();
         }
+        List<Piece> pieces = new ArrayList<>(batch.events().size());
+        long bytes = 0;
+        for (KeyEvent event : batch.events()) {
+            pieces.add(new Piece(size(event), () -> text(event)));
+            bytes += BatchStream.EVENT_BYTES + size(event);
+        }
+        // The pieces keep their JSON for the other watchers, which doubles the size.
+        Part part = new Part(pieces, 2 * bytes, batch.isLast());
+        latest = new WeakReference<>(new Encoded(batch, part));
+        return part;
+    }
+
+    private static int size(KeyEvent event) {
+        return switch (event) {
+            case KeyEvent.Changed(KeyValue value) -> KeyEndpoint.size(value);
+            case KeyEvent.Conflict(KeyValue lost, KeyValue winner) -> KeyEndpoint.size(lost) + KeyEndpoint.size(winner);
+            case KeyEvent.Live(String cursor) -> cursor.length();
+            case KeyEvent.Reset reset -> 0;
+        };
+    }
+
+    /// Only values have no event name, because `EventSource.onmessage` receives only events without a name.
+    private static String text(KeyEvent event) {
+        String fields = switch (event) {
+            case KeyEvent.Changed changed -> "";
+            case KeyEvent.Conflict conflict -> "event: conflict\n";
+            case KeyEvent.Reset reset -> "event: reset\n";
+            case KeyEvent.Live live -> "id: " + live.cursor() + "\nevent: live\n";
+        };
+        return fields + "data: " + JsonFormat.event(event) + "\n\n";
     }
 }

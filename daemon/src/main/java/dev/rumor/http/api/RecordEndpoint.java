@@ -1,140 +1,108 @@
 package dev.rumor.http.api;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.rumor.client.ReadOptions;
+import dev.rumor.http.StreamedBody;
+import dev.rumor.http.StreamedBody.Part;
+import dev.rumor.http.StreamedBody.Piece;
+import java.util.List;
 import dev.rumor.client.ReadEvent;
 import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
-import dev.rumor.client.protocol.Format1Id;
 import dev.rumor.client.protocol.RecordBatch;
 import dev.rumor.client.text.JsonFormat;
-import dev.rumor.client.text.JsonObject;
-import dev.rumor.host.ApiMapper;
-import dev.rumor.host.LogReader;
-import dev.rumor.host.Subscriptions;
 import dev.rumor.http.ApiRequest;
 import dev.rumor.http.ApiResponse;
 import dev.rumor.http.HttpError;
-import dev.rumor.http.ResponseStream;
-import dev.rumor.tcp.TcpHost;
-import dev.rumor.wire.StoredRecord;
-import java.util.Iterator;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
 
 /// Reads records. Each client occupies the memory of one batch: the node reads the next batch from the log when
 /// the socket has accepted the previous one.
 final class RecordEndpoint {
 
-    /// Limits the memory for single records: each can be large, and its JSON several times larger.
-    private static final int MAX_CONCURRENT_RECORDS = 4;
+    private final Sessions sessions;
+    private final ConcurrencyLimit singleRecords = new ConcurrencyLimit();
 
-    private final TcpHost host;
-    private final Semaphore concurrentRecords = new Semaphore(MAX_CONCURRENT_RECORDS);
-
-    RecordEndpoint(TcpHost host) {
-        this.host = host;
+    RecordEndpoint(Sessions sessions) {
+        this.sessions = sessions;
     }
 
-    ApiResponse record(ApiRequest request) throws InterruptedException {
+    ApiResponse record(ApiRequest request) {
         RecordId id = StatusEndpoint.recordId(request);
-        request.refuseIf(request.rights().readDenial(Optional.empty()));
-        concurrentRecords.acquire();
-        try {
-            StoredRecord record = NodeResponse.await(host.findRecord(id))
-                    .orElseThrow(
-                            () -> new HttpError(404, "this node does not have the record " + Format1Id.describe(id)));
-            ReceivedRecord found = ApiMapper.record(record);
-            if (!request.rights().mayRead(found.topic())) {
-                throw new HttpError(
-                        403,
-                        "permission denied: client '" + request.rights().name()
-                                + "' lacks the right 'read' for the topic of this record");
-            }
-            return ApiResponse.json(JsonFormat.record(found));
-        } finally {
-            concurrentRecords.release();
-        }
+        return singleRecords.run(
+                request, () -> ApiResponse.after(sessions.of(request).record(id), RecordEndpoint::json));
+    }
+
+    private static ApiResponse json(ReceivedRecord record) {
+        return ApiResponse.encoding(record.payload().length, () -> ApiResponse.json(JsonFormat.record(record)));
     }
 
     /// All retained records after a cursor, as JSON lines.
-    ApiResponse records(ApiRequest request) throws InterruptedException {
-        String after = request.parameter("after").orElse(Subscriptions.FROM_START);
-        long limit = request.parameter("limit").map(RecordEndpoint::limit).orElse(Long.MAX_VALUE);
-        return new ApiResponse.Streamed(
-                ApiResponse.JSON_LINES, new LogStream(openReader(request, after, limit, false), false));
+    ApiResponse records(ApiRequest request) {
+        String after = request.parameter("after").orElse(ReadOptions.start().from());
+        return read(request, after, request.parameter("limit").map(RecordEndpoint::limit).orElse(0L), false);
     }
 
     private static long limit(String text) {
         if (!text.matches("[0-9]{1,18}") || Long.parseLong(text) < 1) {
-            throw new HttpError(400, "the parameter 'limit' must be 1 or more, not '" + text + "'");
+            throw HttpError.invalid("the parameter 'limit' must be 1 or more, not '" + text + "'");
         }
         return Long.parseLong(text);
     }
 
     /// All retained records after a cursor, and then new records, as server-sent events.
-    ApiResponse stream(ApiRequest request) throws InterruptedException {
+    ApiResponse stream(ApiRequest request) {
         String from = request.header("last-event-id")
                 .or(() -> request.parameter("from"))
-                .orElse(Subscriptions.FROM_NOW);
-        return new ApiResponse.Streamed(
-                ApiResponse.EVENT_STREAM, new LogStream(openReader(request, from, Long.MAX_VALUE, true), true));
+                .orElse(ReadOptions.now().from());
+        return read(request, from, 0, true);
     }
 
-    private LogReader openReader(ApiRequest request, String from, long limit, boolean follow)
-            throws InterruptedException {
-        Optional<String> topic = request.parameter("topic");
-        request.refuseIf(request.rights().readDenial(topic));
-        CompletableFuture<LogReader> reader = host.openReader(from, topic, limit, follow, request.rights()::mayRead);
-        try {
-            return NodeResponse.await(reader);
-        } catch (HttpError | InterruptedException failed) {
-            // The node may still open the reader.
-            reader.thenAccept(LogReader::close);
-            throw failed;
+    private ApiResponse read(ApiRequest request, String from, long limit, boolean asEvents) {
+        return ApiResponse.after(
+                sessions.of(request).read(new ReadOptions(from, request.parameter("topic"), limit), asEvents),
+                batches -> new ApiResponse.Streamed(
+                        asEvents ? ApiResponse.EVENT_STREAM : ApiResponse.JSON_LINES,
+                        new BatchStream<>(batches, new Encoder(asEvents)::part)));
+    }
+
+    /// Encodes the batches of one response.
+    private static final class Encoder {
+
+        /// Whether to write server-sent events instead of JSON lines.
+        private final boolean asEvents;
+
+        private String sentCursor = "";
+
+        Encoder(boolean asEvents) {
+            this.asEvents = asEvents;
         }
-    }
 
-    /// @param asEvents whether to write server-sent events instead of JSON lines
-    private record LogStream(LogReader reader, boolean asEvents) implements ApiResponse.StreamedBody {
-
-        @Override
-        public void writeTo(ResponseStream stream) throws InterruptedException {
-            RecordBatch batch;
-            String cursor = "";
-            do {
-                batch = NodeResponse.awaitBatch(reader::next);
-                Iterator<ReadEvent> events = batch.events().iterator();
-                while (events.hasNext()) {
-                    ReadEvent event = events.next();
-                    write(stream, event);
-                    cursor = event.cursor();
-                }
-                if (asEvents && batch.isEmpty()) {
-                    stream.write(keepAlive(batch.startCursor(), cursor));
-                    cursor = batch.startCursor();
-                }
-                stream.flush();
-            } while (!batch.isLast());
+        Part part(RecordBatch batch) {
+            if (asEvents && batch.isEmpty()) {
+                return new Part(List.of(keepAlive(batch.startCursor())), 0, batch.isLast());
+            }
+            long bytes = batch.records().stream()
+                    .mapToLong(each -> BatchStream.EVENT_BYTES + each.payload().length)
+                    .sum();
+            return new Part(() -> batch.events().map(this::piece).iterator(), bytes, batch.isLast());
         }
 
         /// Only gaps have an event name, because `EventSource.onmessage` receives only events without a name.
-        private void write(ResponseStream stream, ReadEvent event) throws InterruptedException {
-            JsonObject json = JsonFormat.event(event);
-            String name = event instanceof ReadEvent.Gap ? "event: gap\n" : "";
-            String text = asEvents ? "id: " + event.cursor() + "\n" + name + "data: " + json + "\n\n" : json + "\n";
-            stream.write(text.getBytes(UTF_8));
+        private Piece piece(ReadEvent event) {
+            sentCursor = event.cursor();
+            int size = event instanceof ReadEvent.Received received ? received.record().payload().length : 0;
+            return new Piece(size, () -> {
+                Object json = JsonFormat.event(event);
+                String name = event instanceof ReadEvent.Gap ? "event: gap\n" : "";
+                return asEvents ? "id: " + event.cursor() + "\n" + name + "data: " + json + "\n\n" : json + "\n";
+            });
         }
 
         /// Returns a comment, or the new cursor if the reader has skipped records of other topics.
-        private static byte[] keepAlive(String cursor, String sentCursor) {
-            return (cursor.equals(sentCursor) ? ":\n\n" : "id: " + cursor + "\n\n").getBytes(UTF_8);
-        }
-
-        @Override
-        public void close() {
-            reader.close();
+        private Piece keepAlive(String cursor) {
+            String text = cursor.equals(sentCursor) ? ":\n\n" : "id: " + cursor + "\n\n";
+            sentCursor = cursor;
+            return Piece.of(text);
         }
     }
 }

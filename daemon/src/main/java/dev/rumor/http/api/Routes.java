@@ -1,36 +1,44 @@
 package dev.rumor.http.api;
 
+import dev.rumor.api.NodeApi;
+import dev.rumor.http.StreamedBody;
+import java.util.concurrent.ScheduledExecutorService;
 import dev.rumor.http.Route;
-import dev.rumor.node.Config;
-import dev.rumor.tcp.TcpHost;
 import java.util.List;
 
 /// All routes of the HTTP interface. `openapi.yaml` describes them for clients.
-final class Routes {
+public final class Routes {
 
     /// A version has at most 18 digits.
     private static final int MAX_VERSION_BYTES = 32;
 
     private Routes() {}
 
-    static List<Route> of(Config config, TcpHost host, SpreadTracker spreads, MetricsEndpoint metrics) {
-        BroadcastEndpoint broadcast =
-                new BroadcastEndpoint(host, config.maxPayload(), config.get(HttpSettings.READ_ONLY));
-        KeyEndpoint keys = new KeyEndpoint(host, config.get(HttpSettings.READ_ONLY));
-        KeyListEndpoint keyList = new KeyListEndpoint(host);
-        RecordEndpoint records = new RecordEndpoint(host);
-        StatusEndpoint status = new StatusEndpoint(host);
-        DashboardStream dashboard =
-                new DashboardStream(host, spreads, metrics.registry(), config.get(HttpSettings.READ_ONLY));
-        HealthEndpoint health = new HealthEndpoint(config, host, metrics::loopSilence);
+    /// @param isReadOnly see [HttpSettings#READ_ONLY]
+    /// @param hasOpenMetrics see [HttpSettings#METRICS_OPEN]
+    /// @param isJoining whether the node must catch up with another node before it is ready
+    public record Options(boolean isReadOnly, boolean hasOpenMetrics, boolean isJoining) {}
+
+    /// @param loop the HTTP event loop
+    public static List<Route> of(
+            NodeApi node, Options options, Metrics daemonMetrics, Spreads spreads, ScheduledExecutorService loop) {
+        Sessions sessions = new Sessions(node);
+        BroadcastEndpoint broadcast = new BroadcastEndpoint(sessions, options.isReadOnly());
+        KeyEndpoint keys = new KeyEndpoint(sessions, options.isReadOnly());
+        KeyListEndpoint keyList = new KeyListEndpoint(sessions);
+        RecordEndpoint records = new RecordEndpoint(sessions);
+        StatusEndpoint status = new StatusEndpoint(sessions);
+        DashboardStream dashboard = new DashboardStream(sessions, spreads, daemonMetrics, options.isReadOnly(), loop);
+        HealthEndpoint health = new HealthEndpoint(sessions, daemonMetrics, options.isJoining());
+        MetricsEndpoint metrics = new MetricsEndpoint(daemonMetrics);
         StaticPages pages = new StaticPages();
         return List.of(
                 Route.write(
-                        "POST", "/v1/broadcast", config.maxPayload(), broadcast::broadcast, "topic", "wait", "within"),
+                        "POST", "/v1/broadcast", node.maxPayload(), broadcast::broadcast, "topic", "wait", "within"),
                 Route.write("PUT", "/gossip", MAX_VERSION_BYTES, broadcast::broadcastVersion),
                 Route.get("/v1/keys", keyList::list, "prefix"),
                 Route.get("/v1/keys/**", keys::get, "after", "history"),
-                Route.write("PUT", "/v1/keys/**", config.maxPayload(), keys::set, "ttl", "while_up", "wait", "within"),
+                Route.write("PUT", "/v1/keys/**", node.maxPayload(), keys::set, "ttl", "while_up", "wait", "within"),
                 Route.write("DELETE", "/v1/keys/**", 0, keys::delete, "wait", "within"),
                 Route.get("/v1/records", records::records, "after", "topic", "limit"),
                 Route.get("/v1/records/*/*", records::record),
@@ -45,7 +53,7 @@ final class Routes {
                 Route.get("/openapi.yaml", pages::openApi).with(Route.Access.OPEN),
                 Route.probe("/live", health::live).with(Route.Access.OPEN),
                 Route.probe("/ready", health::ready).with(Route.Access.OPEN),
-                config.get(HttpSettings.METRICS_OPEN)
+                options.hasOpenMetrics()
                         ? Route.probe("/metrics", metrics::scrape).with(Route.Access.OPEN)
                         : Route.probe("/metrics", metrics::scrapeIfAllowed));
     }

@@ -643,11 +643,19 @@ components:
     Problem:
       description: A problem as defined by RFC 9457.
       type: object
-      required: [type, title, status, detail]
+      required: [type, title, status, code, detail]
       properties:
         type: { const: "about:blank" }
         title: { type: string }
         status: { type: integer, minimum: 400, maximum: 599 }
+        code:
+          description: |
+            The cause, for programs. After `quota`, `not_ready`, `overloaded` and `stopped`, the request had no effect,
+            and can succeed later or at another node. After `outcome_unknown`, it may have had its effect. After
+            `invalid`, `too_large`, `denied`, `not_known`, `condition_failed` and `needs_upgrade`, it had no effect.
+            Later releases can add codes.
+          type: string
+          pattern: "^[a-z_]+$"
         detail:
           description: An explanation for people.
           type: string

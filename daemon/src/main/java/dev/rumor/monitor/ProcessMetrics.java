@@ -1,4 +1,4 @@
-package dev.rumor.http.api;
+package dev.rumor.monitor;
 
 import com.sun.management.OperatingSystemMXBean;
 import io.micrometer.core.instrument.FunctionCounter;

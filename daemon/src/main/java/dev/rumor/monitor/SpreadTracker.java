@@ -1,6 +1,6 @@
-package dev.rumor.http.api;
+package dev.rumor.monitor;
 
-import dev.rumor.client.RecordId;
+import dev.rumor.http.api.Spreads;
 import dev.rumor.host.ApiMapper;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.protocol.Effect;
@@ -22,24 +22,12 @@ import java.util.function.LongSupplier;
 /// record immediately only if a client waits for them, so other records are not tracked.
 ///
 /// The node calls [#observe] on its event loop. The methods for dashboards are thread-safe.
-final class SpreadTracker implements NodeObserver {
+public final class SpreadTracker implements NodeObserver, Spreads {
 
     static final int MAX_SPREADS = 24;
 
     /// The number of broadcasts that are tracked before this node has stored them.
     private static final int MAX_REQUESTS = 64;
-
-    /// The progress of one record.
-    ///
-    /// @param startNanos time of the broadcast
-    /// @param storedAfterNanos time from the broadcast to the receipt, by the name of the member
-    /// @param version increases with each change of any spread
-    record Spread(Origin origin, long number, long startNanos, Map<String, Long> storedAfterNanos, long version) {
-
-        RecordId id() {
-            return ApiMapper.id(origin, number);
-        }
-    }
 
     private final LongSupplier clock;
     private final AtomicInteger watchers = new AtomicInteger();
@@ -53,27 +41,29 @@ final class SpreadTracker implements NodeObserver {
     private volatile List<Spread> published = List.of();
 
     /// @param clock monotonic nanoseconds
-    SpreadTracker(LongSupplier clock) {
+    public SpreadTracker(LongSupplier clock) {
         this.clock = clock;
     }
 
     // --- for dashboards, on any thread
 
-    void addWatcher() {
+    @Override
+    public void addWatcher() {
         watchers.incrementAndGet();
     }
 
-    void removeWatcher() {
+    @Override
+    public void removeWatcher() {
         watchers.decrementAndGet();
     }
 
-    /// The latest records, the oldest first.
-    List<Spread> spreads() {
+    @Override
+    public List<Spread> spreads() {
         return published;
     }
 
-    /// The number of records of all members that this node has stored since its start.
-    long storedCount() {
+    @Override
+    public long storedCount() {
         return storedCount;
     }
 
@@ -114,7 +104,7 @@ final class SpreadTracker implements NodeObserver {
         if (start != null) {
             long last = stored.first() + stored.count() - 1;
             Map<String, Long> storedAfter = Map.of(stored.origin().name(), clock.getAsLong() - start);
-            spreads.add(new Spread(stored.origin(), last, start, storedAfter, ++lastVersion));
+            spreads.add(new Spread(ApiMapper.id(stored.origin(), last), start, storedAfter, ++lastVersion));
             if (spreads.size() > MAX_SPREADS) {
                 spreads.remove();
             }
@@ -133,14 +123,15 @@ final class SpreadTracker implements NodeObserver {
     }
 
     private Spread update(Spread spread, List<Message.Receipt> receipts) {
-        Map<String, Long> storedAfter = new LinkedHashMap<>(spread.storedAfterNanos);
+        Map<String, Long> storedAfter = new LinkedHashMap<>(spread.storedAfterNanos());
+        Origin origin = ApiMapper.origin(spread.id());
         for (Message.Receipt receipt : receipts) {
-            if (receipt.origin().equals(spread.origin) && receipt.upTo().number() >= spread.number) {
-                storedAfter.putIfAbsent(receipt.member().name(), clock.getAsLong() - spread.startNanos);
+            if (receipt.origin().equals(origin) && receipt.upTo().number() >= spread.id().number()) {
+                storedAfter.putIfAbsent(receipt.member().name(), clock.getAsLong() - spread.startNanos());
             }
         }
-        return storedAfter.size() == spread.storedAfterNanos.size()
+        return storedAfter.size() == spread.storedAfterNanos().size()
                 ? spread
-                : new Spread(spread.origin, spread.number, spread.startNanos, storedAfter, ++lastVersion);
+                : new Spread(spread.id(), spread.startNanos(), storedAfter, ++lastVersion);
     }
 }

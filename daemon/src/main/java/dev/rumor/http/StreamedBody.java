@@ -1,0 +1,59 @@
+package dev.rumor.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// The source of a streamed response. The server requests the next part when the socket has accepted the last one,
+/// so a slow client occupies the memory of one part, and an idle one occupies no thread.
+///
+/// The server calls both methods on the HTTP event loop.
+@NullMarked
+public interface StreamedBody {
+
+    /// @param receiver accepts the part on any thread. The supplier runs on the HTTP event loop. If it throws an
+    ///     exception, the server aborts the response, so that the client notices that it is incomplete
+    void next(Consumer<Supplier<Part>> receiver);
+
+    /// Called once, also if no part was requested.
+    default void close() {}
+
+    /// Several responses can share a part, which then counts only once for the memory limit.
+    ///
+    /// @param bytes the memory that the part occupies until its last piece is written
+    record Part(Iterable<Piece> pieces, long bytes, boolean isLast) {}
+
+    /// A line or an event. It is encoded when the first response needs it.
+    final class Piece {
+
+        private final int dataBytes;
+        private final Supplier<String> encoder;
+        private volatile byte @Nullable [] encoded;
+
+        /// @param dataBytes the size of the value or payload. The encoder of a large one runs on another thread
+        public Piece(int dataBytes, Supplier<String> encoder) {
+            this.dataBytes = dataBytes;
+            this.encoder = encoder;
+        }
+
+        public static Piece of(String text) {
+            return new Piece(0, () -> text);
+        }
+
+        boolean isSlow() {
+            return dataBytes > Worker.MAX_LOOP_BYTES && encoded == null;
+        }
+
+        byte[] bytes() {
+            byte[] bytes = encoded;
+            if (bytes == null) {
+                bytes = encoder.get().getBytes(UTF_8);
+                encoded = bytes;
+            }
+            return bytes;
+        }
+    }
+}

@@ -1,0 +1,28 @@
+package dev.rumor.http.api;
+
+import dev.rumor.api.Batches;
+import dev.rumor.http.StreamedBody;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+
+/// The batches of the node as a streamed response.
+///
+/// @param encoder runs on the HTTP event loop
+@NullMarked
+record BatchStream<T>(Batches<T> batches, Function<T, StreamedBody.Part> encoder) implements StreamedBody {
+
+    /// The memory of an event without its value or payload.
+    static final int EVENT_BYTES = 256;
+
+    @Override
+    public void next(Consumer<Supplier<Part>> receiver) {
+        batches.next(batch -> receiver.accept(() -> encoder.apply(batch)));
+    }
+
+    @Override
+    public void close() {
+        batches.close();
+    }
+}
