@@ -1,22 +1,22 @@
 package dev.rumor;
 
-import dev.rumor.api.NodeApi;
-import dev.rumor.http.HttpLimits;
-import dev.rumor.http.api.Routes;
-import dev.rumor.http.api.HttpSettings;
-import dev.rumor.monitor.DaemonMetrics;
-import dev.rumor.monitor.SpreadTracker;
-import java.lang.management.ManagementFactory;
 import com.sun.management.UnixOperatingSystemMXBean;
+import dev.rumor.api.NodeApi;
 import dev.rumor.client.Address;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.http.HttpDropReason;
+import dev.rumor.http.HttpLimits;
 import dev.rumor.http.HttpServer;
+import dev.rumor.http.api.HttpSettings;
+import dev.rumor.http.api.Routes;
+import dev.rumor.monitor.DaemonMetrics;
+import dev.rumor.monitor.SpreadTracker;
+import dev.rumor.net.Sockets;
 import dev.rumor.node.Config;
 import dev.rumor.node.NodeSettings;
 import dev.rumor.node.Rumor;
-import dev.rumor.net.Sockets;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.net.InetSocketAddress;
 import java.util.Locale;
 import java.util.Set;
@@ -51,7 +51,8 @@ final class HttpApi implements AutoCloseable {
                 ? system.getMaxFileDescriptorCount()
                 : Long.MAX_VALUE;
         int connections = config.find(HttpSettings.MAX_CONNECTIONS)
-                .orElse(HttpLimits.defaultConnections(maxFiles, Runtime.getRuntime().maxMemory(), config.isSecured()));
+                .orElse(HttpLimits.defaultConnections(
+                        maxFiles, Runtime.getRuntime().maxMemory(), config.isSecured()));
         int streams = config.find(HttpSettings.MAX_STREAMS).orElse(HttpLimits.defaultStreams(connections));
         if (streams >= connections) {
             throw new IOException("--http-max-streams is " + streams + ", but must be less than --http-max-connections,"
@@ -66,7 +67,8 @@ final class HttpApi implements AutoCloseable {
         return new HttpLimits(connections, streams);
     }
 
-    private static HttpServer listen(Address address, HttpLimits limits, AtomicLongArray drops, Logger log) throws IOException {
+    private static HttpServer listen(Address address, HttpLimits limits, AtomicLongArray drops, Logger log)
+            throws IOException {
         InetSocketAddress resolved = Sockets.resolve(address);
         try {
             return HttpServer.listen(resolved, limits, reason -> drops.incrementAndGet(reason.ordinal()), log);
@@ -87,7 +89,8 @@ final class HttpApi implements AutoCloseable {
         Routes.Options options = new Routes.Options(
                 config.get(HttpSettings.READ_ONLY),
                 config.get(HttpSettings.METRICS_OPEN),
-                !config.get(HttpSettings.FIRST) && !config.get(NodeSettings.SEEDS).isEmpty());
+                !config.get(HttpSettings.FIRST)
+                        && !config.get(NodeSettings.SEEDS).isEmpty());
         server.serve(Routes.of(node, options, metrics, spreads, server.loop()), hostNames());
     }
 

@@ -1,10 +1,12 @@
 package dev.rumor;
 
 import dev.rumor.client.Acknowledgement;
+import dev.rumor.client.ErrorCode;
 import dev.rumor.client.ReadOptions;
 import dev.rumor.client.Receipts;
 import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
+import dev.rumor.client.RumorException;
 import dev.rumor.client.Selection;
 import dev.rumor.client.Told;
 import dev.rumor.client.Wait;
@@ -75,7 +77,14 @@ public final class Rumor implements AutoCloseable {
     /// Like [dev.rumor.node.Rumor#receipts], but empty if the node does not know which members have stored the
     /// record.
     public Optional<Receipts> holders(RecordId id) {
-        return node.host().receipts(id).join();
+        try {
+            return Optional.of(node.receipts(id));
+        } catch (RumorException failure) {
+            if (failure.code() == ErrorCode.NOT_KNOWN) {
+                return Optional.empty();
+            }
+            throw failure;
+        }
     }
 
     public Subscription subscribe(Consumer<ReceivedRecord> records) {

@@ -1,5 +1,9 @@
 package dev.rumor;
 
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
+import dev.rumor.node.ListenerSubscription;
+import dev.rumor.api.Authenticator;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
@@ -36,6 +40,9 @@ class ArchitectureTest {
             "wire",
             "storage",
             "host",
+            "api",
+            "requests",
+            "net",
             "security",
             "tcp",
             "maelstrom",
@@ -48,6 +55,9 @@ class ArchitectureTest {
             "bench",
             "compat",
             "client");
+
+    private static final DescribedPredicate<JavaClass> OUTSIDE_THE_API = resideInAPackage("dev.rumor..")
+            .and(DescribedPredicate.not(resideInAnyPackage("dev.rumor.api", "dev.rumor.net", "dev.rumor.client..")));
 
     @Test
     void allPackagesHaveClasses() {
@@ -64,19 +74,22 @@ class ArchitectureTest {
         protocol   | protocol
         state      | state protocol
         simulation | simulation state protocol
-        wire       | wire state protocol proto client
+        wire       | wire api state protocol proto client
         storage    | storage wire state protocol
-        security   | security client
-        tcp        | tcp security host wire storage protocol client
-        host       | host wire storage state protocol client
+        security   | security api client
+        tcp        | tcp requests api net security host wire storage protocol client
+        host       | host api net wire storage state protocol client
+        api        | api protocol.log client
+        requests   | requests api security host wire state protocol client
+        net        | net client
         maelstrom  | maelstrom host wire storage state protocol client
         metrics    | metrics host wire protocol compat.node
         settings   | settings client compat.node
-        node       | node security settings tcp host wire storage state protocol client
+        node       | node requests api security settings tcp host wire storage state protocol client
         http       | http api net settings client compat.program
         monitor    | monitor http metrics host protocol client
         simulate   | simulate simulation client compat.program
-        bench      | bench tcp client
+        bench      | bench tcp net client
         client     | client proto
         compat     | compat client
         """)
@@ -93,6 +106,31 @@ class ArchitectureTest {
                 .check(CLASSES);
     }
 
+    /// The table above has the same rule for HTTP. This front end shares its package with the transport.
+    @Test
+    void theClientProtocolUsesOnlyTheNodeApi() {
+        DescribedPredicate<JavaClass> own = nameMatching(
+                        "dev\\.rumor\\.(tcp\\.(ClientHandler|ClientTransport|ConnectionLimits|FairQueue)"
+                                + "|wire\\.(ClientCodec|Request|Reply|Framing|MalformedException))(\\$.*)?")
+                .forSubtype();
+        noClasses()
+                .that()
+                .haveNameMatching("dev\\.rumor\\.tcp\\.ClientHandler(\\$.*)?")
+                .should()
+                .dependOnClassesThat(OUTSIDE_THE_API.and(DescribedPredicate.not(own)))
+                .check(CLASSES);
+    }
+
+    /// The signatures of release 0.2 name some other classes, so this rule is about calls and fields.
+    @Test
+    void theEmbeddedNodeUsesOnlyTheNodeApi() {
+        noClasses()
+                .that(belongToAnyOf(dev.rumor.node.Rumor.class, ListenerSubscription.class))
+                .should()
+                .accessClassesThat(OUTSIDE_THE_API.and(DescribedPredicate.not(resideInAPackage("dev.rumor.node"))))
+                .check(CLASSES);
+    }
+
     @Test
     void onlyNetworkingPackagesUseNetty() {
         DescribedPredicate<JavaClass> framing = simpleName("Framing").or(simpleName("Decoder"));
@@ -100,18 +138,17 @@ class ArchitectureTest {
                         "io.netty..",
                         resideInAnyPackage(
                                         "dev.rumor.tcp..",
+                                        "dev.rumor.net..",
                                         "dev.rumor.security..",
                                         "dev.rumor.http..",
                                         "dev.rumor.bench..")
-                                .or(resideInAPackage("dev.rumor.wire").and(framing)))
+                                .or(resideInAPackage("dev.rumor.wire").and(framing)).or(belongToAnyOf(Authenticator.class)))
                 .check(CLASSES);
     }
 
     @Test
     void onlyTheMetricsUseMicrometer() {
-        onlyIn(
-                        "io.micrometer..",
-                        resideInAnyPackage("dev.rumor.metrics..", "dev.rumor.monitor"))
+        onlyIn("io.micrometer..", resideInAnyPackage("dev.rumor.metrics..", "dev.rumor.monitor"))
                 .check(CLASSES);
     }
 

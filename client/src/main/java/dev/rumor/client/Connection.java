@@ -1,8 +1,8 @@
 package dev.rumor.client;
 
-import dev.rumor.client.protocol.ProtobufMapper;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.rumor.client.protocol.ProtobufMapper;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest;
 import dev.rumor.proto.client.v2.Failure;
@@ -77,7 +77,8 @@ final class Connection implements AutoCloseable {
             throw RumorException.timedOut(ErrorCode.UNREACHABLE, address, timeout);
         }
         String hint = first instanceof ConnectException ? "; is a daemon running there?" : "";
-        throw RumorException.unreachable(ErrorCode.UNREACHABLE, "cannot reach " + address + ": " + reason(first) + hint, first);
+        throw RumorException.unreachable(
+                ErrorCode.UNREACHABLE, "cannot reach " + address + ": " + reason(first) + hint, first);
     }
 
     private static InetAddress[] resolve(Address address) {
@@ -236,7 +237,8 @@ final class Connection implements AutoCloseable {
     }
 
     RumorException connectionLost(IOException e) {
-        return RumorException.unreachable(ErrorCode.OUTCOME_UNKNOWN, "the connection to " + address + " was lost: " + reason(e), e);
+        return RumorException.unreachable(
+                ErrorCode.OUTCOME_UNKNOWN, "the connection to " + address + " was lost: " + reason(e), e);
     }
 
     private RumorException protocolError(String reason) {

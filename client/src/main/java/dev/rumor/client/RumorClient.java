@@ -157,10 +157,12 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     private static void checkLimits(String topic, List<byte[]> payloads) {
         int topicBytes = topic.getBytes(StandardCharsets.UTF_8).length;
         if (topicBytes > MAX_TOPIC_BYTES) {
-            throw RumorException.of(ErrorCode.INVALID, "the topic has " + topicBytes + " bytes, and the limit is " + MAX_TOPIC_BYTES);
+            throw RumorException.of(
+                    ErrorCode.INVALID, "the topic has " + topicBytes + " bytes, and the limit is " + MAX_TOPIC_BYTES);
         }
         if (payloads.isEmpty() || payloads.size() > MAX_RECORDS) {
-            throw RumorException.of(ErrorCode.INVALID,
+            throw RumorException.of(
+                    ErrorCode.INVALID,
                     "a broadcast must have 1 to " + MAX_RECORDS + " records, not " + payloads.size());
         }
         long bytes = payloads.stream().mapToLong(each -> each.length).sum();
@@ -168,7 +170,9 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
             bytes += (long) topicBytes * payloads.size();
         }
         if (bytes > MAX_PAYLOAD_BYTES) {
-            throw RumorException.of(ErrorCode.TOO_LARGE, "the broadcast has " + bytes + " bytes, and the limit is " + MAX_PAYLOAD_BYTES);
+            throw RumorException.of(
+                    ErrorCode.TOO_LARGE,
+                    "the broadcast has " + bytes + " bytes, and the limit is " + MAX_PAYLOAD_BYTES);
         }
     }
 

@@ -28,7 +28,8 @@ public final class RumorException extends RuntimeException implements Release01C
     private final int recordIndex;
     private final boolean temporary;
 
-    private RumorException(Kind kind, ErrorCode code, String message, int recordIndex, boolean temporary, Throwable cause) {
+    private RumorException(
+            Kind kind, ErrorCode code, String message, int recordIndex, boolean temporary, Throwable cause) {
         super(message, cause);
         this.kind = kind;
         this.code = code;

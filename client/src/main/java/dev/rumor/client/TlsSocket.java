@@ -104,7 +104,8 @@ final class TlsSocket {
                 token.stream().map(each -> each.key().prove(statement)).toList();
         byte[] refusal = exchange(socket, Handshake.frame(new byte[0], own));
         if (refusal.length > 0) {
-            throw RumorException.of(ErrorCode.DENIED, "the node refused this client: " + new String(refusal, StandardCharsets.UTF_8));
+            throw RumorException.of(
+                    ErrorCode.DENIED, "the node refused this client: " + new String(refusal, StandardCharsets.UTF_8));
         }
     }
 

@@ -2,12 +2,12 @@ package dev.rumor.http;
 
 import dev.rumor.api.Authenticator;
 import dev.rumor.client.ErrorCode;
-import io.netty.handler.codec.http.HttpHeaderNames;
-import io.netty.handler.codec.http.HttpRequest;
 import dev.rumor.client.security.Rights;
 import dev.rumor.net.Sockets;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.ssl.OptionalSslHandler;
 import io.netty.handler.ssl.SslContext;

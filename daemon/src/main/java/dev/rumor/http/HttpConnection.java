@@ -34,8 +34,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 
-/// One connection. It serves one request at a time, on the HTTP event loop. A client has a limited time to complete a
-/// request, and the same time to receive the response.
+/// One connection. It serves one request at a time, on the HTTP event loop. A client has a limited time to complete
+/// a request, and the same time to receive the response.
 ///
 /// The connection continues to read while a request waits, so that it notices when the client disconnects. It stops
 /// reading only if the client sends another request before the response.

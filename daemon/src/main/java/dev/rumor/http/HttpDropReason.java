@@ -19,6 +19,7 @@ public enum HttpDropReason {
     PERMISSION_DENIED,
     /// The limit for request bodies, or for concurrent requests, streams or lists was reached.
     OVERLOAD,
-    /// The limit for unsent responses or for large request heads was reached, and this connection had the oldest data.
+    /// The limit for unsent responses or for large request heads was reached, and this connection had the oldest
+    /// data.
     MEMORY_LIMIT
 }

@@ -2,8 +2,8 @@ package dev.rumor.http;
 
 import org.jspecify.annotations.NullMarked;
 
-/// The limits of a server. Event streams, lists and waiting requests can each occupy only a part of the connections,
-/// so there is always room for other requests and for probes.
+/// The limits of a server. Event streams, lists and waiting requests can each occupy only a part of the
+/// connections, so there is always room for other requests and for probes.
 ///
 /// @param streams the number of event streams; less than `connections`
 /// @param bytes the total size of all request bodies, and separately of large request heads and of unsent responses
@@ -22,8 +22,8 @@ public record HttpLimits(int connections, int streams, long bytes) {
         this(connections, streams, Math.clamp(Runtime.getRuntime().maxMemory() / 8, 32L << 20, 256L << 20));
     }
 
-    /// As many connections as fit into a third of the heap, and into three quarters of the file limit. The node needs
-    /// the rest for its peers, its other clients and its data.
+    /// As many connections as fit into a third of the heap, and into three quarters of the file limit. The node
+    /// needs the rest for its peers, its other clients and its data.
     public static int defaultConnections(long maxFiles, long heapBytes, boolean isEncrypted) {
         long byHeap = heapBytes / 3 / (isEncrypted ? TLS_CONNECTION_BYTES : CONNECTION_BYTES);
         return (int) Math.min(maxFiles / 4 * 3, Math.clamp(byHeap, MIN_DEFAULT_CONNECTIONS, MAX_DEFAULT_CONNECTIONS));

@@ -1,8 +1,6 @@
 package dev.rumor.http;
 
 import dev.rumor.api.Authenticator;
-import io.netty.handler.codec.http.HttpResponseEncoder;
-import java.util.concurrent.ScheduledExecutorService;
 import dev.rumor.net.RateLimitedLog;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
@@ -11,11 +9,13 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.socket.SocketChannel;
+import io.netty.handler.codec.http.HttpResponseEncoder;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 
@@ -56,12 +56,14 @@ public final class HttpServer implements AutoCloseable {
     ///
     /// @param onDrop called on the HTTP event loop for each rejected request and closed connection
     /// @throws IOException if the address cannot be bound
-    public static HttpServer listen(InetSocketAddress address, HttpLimits limits, Consumer<HttpDropReason> onDrop, Logger log)
+    public static HttpServer listen(
+            InetSocketAddress address, HttpLimits limits, Consumer<HttpDropReason> onDrop, Logger log)
             throws IOException {
         return listen(address, limits, TIMEOUT, onDrop, log);
     }
 
-    static HttpServer listen(InetSocketAddress address, HttpLimits limits, Duration timeout, Consumer<HttpDropReason> onDrop, Logger log)
+    static HttpServer listen(
+            InetSocketAddress address, HttpLimits limits, Duration timeout, Consumer<HttpDropReason> onDrop, Logger log)
             throws IOException {
         HttpServer server = new HttpServer(limits, timeout, onDrop, log);
         ChannelFuture bound = server.bootstrap().bind(address).awaitUninterruptibly();
@@ -86,7 +88,10 @@ public final class HttpServer implements AutoCloseable {
                     protected void initChannel(SocketChannel channel) {
                         RequestDecoder decoder = new RequestDecoder(channel, limits.heads());
                         channel.pipeline()
-                                .addLast(decoder, new HttpResponseEncoder(), new HttpConnection(shared, channel, decoder));
+                                .addLast(
+                                        decoder,
+                                        new HttpResponseEncoder(),
+                                        new HttpConnection(shared, channel, decoder));
                         shared.access().addEncryption(channel);
                     }
                 });

@@ -1,12 +1,12 @@
 package dev.rumor.http;
 
 import dev.rumor.client.ErrorCode;
-import io.netty.util.AsciiString;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
+import io.netty.util.AsciiString;
 import io.netty.util.NetUtil;
 import java.util.List;
 import java.util.Locale;

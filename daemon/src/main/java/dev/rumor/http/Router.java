@@ -2,12 +2,12 @@ package dev.rumor.http;
 
 import dev.rumor.client.ErrorCode;
 import io.netty.handler.codec.http.HttpHeaders;
-import io.netty.handler.codec.http.TooLongHttpLineException;
-import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.QueryStringDecoder;
+import io.netty.handler.codec.http.TooLongHttpHeaderException;
+import io.netty.handler.codec.http.TooLongHttpLineException;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -118,8 +118,8 @@ final class Router {
     }
 
     static HttpError bodyTooLarge(Route route) {
-        return new HttpError(ErrorCode.TOO_LARGE,
-                "the body is too large: the limit is " + route.maxBodyBytes() + " bytes");
+        return new HttpError(
+                ErrorCode.TOO_LARGE, "the body is too large: the limit is " + route.maxBodyBytes() + " bytes");
     }
 
     private static Map<String, String> queryParameters(Route route, QueryStringDecoder url) {
@@ -131,7 +131,7 @@ final class Router {
             if (!route.queryParameters().contains(name)) {
                 String known = String.join(", ", new TreeSet<>(route.queryParameters()));
                 throw HttpError.invalid("unknown parameter '" + printable(name) + "'"
-                                + (known.isEmpty() ? "" : "; known parameters: " + known));
+                        + (known.isEmpty() ? "" : "; known parameters: " + known));
             } else if (values.size() > 1) {
                 throw HttpError.invalid("the parameter '" + name + "' occurs more than once");
             }

@@ -10,8 +10,8 @@ import java.util.SequencedSet;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
 
-/// Shares the event loop between streams and other requests. Streams write for a short time, and then the loop reads
-/// from its sockets again. A change for thousands of watchers therefore delays a request only by that time.
+/// Shares the event loop between streams and other requests. Streams write for a short time, and then the loop
+/// reads from its sockets again. A change for thousands of watchers therefore delays a request only by that time.
 ///
 /// Used on the HTTP event loop only.
 @NullMarked

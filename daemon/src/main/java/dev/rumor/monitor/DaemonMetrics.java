@@ -1,10 +1,10 @@
 package dev.rumor.monitor;
 
-import dev.rumor.http.api.Metrics;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.host.QueueLevel.Unit;
 import dev.rumor.http.HttpDropReason;
 import dev.rumor.http.HttpServer;
+import dev.rumor.http.api.Metrics;
 import dev.rumor.metrics.NodeMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -22,8 +22,10 @@ public final class DaemonMetrics implements Metrics, AutoCloseable {
     /// @param httpDrops a counter for each [HttpDropReason]
     public DaemonMetrics(HttpServer server, AtomicLongArray httpDrops) {
         metrics.bindTo(registry);
-        metrics.addQueue("http", Unit.ENTRIES, server::connections, server.limits().connections());
-        metrics.addQueue("http_streams", Unit.ENTRIES, server::streams, server.limits().streams());
+        metrics.addQueue(
+                "http", Unit.ENTRIES, server::connections, server.limits().connections());
+        metrics.addQueue(
+                "http_streams", Unit.ENTRIES, server::streams, server.limits().streams());
         for (HttpDropReason reason : HttpDropReason.values()) {
             metrics.addDropCounter(
                     "http_" + reason.name().toLowerCase(Locale.ROOT), () -> httpDrops.get(reason.ordinal()));

@@ -1,8 +1,8 @@
 package dev.rumor.monitor;
 
-import dev.rumor.http.api.Spreads;
 import dev.rumor.host.ApiMapper;
 import dev.rumor.host.NodeObserver;
+import dev.rumor.http.api.Spreads;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Quorum;
@@ -126,7 +126,8 @@ public final class SpreadTracker implements NodeObserver, Spreads {
         Map<String, Long> storedAfter = new LinkedHashMap<>(spread.storedAfterNanos());
         Origin origin = ApiMapper.origin(spread.id());
         for (Message.Receipt receipt : receipts) {
-            if (receipt.origin().equals(origin) && receipt.upTo().number() >= spread.id().number()) {
+            if (receipt.origin().equals(origin)
+                    && receipt.upTo().number() >= spread.id().number()) {
                 storedAfter.putIfAbsent(receipt.member().name(), clock.getAsLong() - spread.startNanos());
             }
         }

@@ -2,8 +2,6 @@ package dev.rumor.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Map;
-import java.util.HashMap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
@@ -13,7 +11,9 @@ import io.netty.util.ReferenceCountUtil;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class HttpConnectionLimitsTest {
@@ -22,8 +22,7 @@ class HttpConnectionLimitsTest {
 
     private final List<HttpDropReason> drops = new ArrayList<>();
     private final Map<Channel, HttpConnectionLimits.Slot> slots = new HashMap<>();
-    private final HttpConnectionLimits limits =
-            new HttpConnectionLimits(new HttpLimits(10, 2, 200), drops::add);
+    private final HttpConnectionLimits limits = new HttpConnectionLimits(new HttpLimits(10, 2, 200), drops::add);
 
     /// Opens a connection whose client does not read.
     private EmbeddedChannel openChannel() {

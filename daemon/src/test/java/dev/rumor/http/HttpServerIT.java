@@ -8,21 +8,21 @@ import dev.rumor.api.NodeException;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.http.StreamedBody.Part;
 import dev.rumor.http.StreamedBody.Piece;
-import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.slf4j.helpers.NOPLogger;
@@ -70,7 +70,8 @@ class HttpServerIT {
                                 "/write",
                                 MAX_BODY_BYTES,
                                 request -> ApiResponse.text("received " + request.body().length))),
-                Set.of("rumor.example.org"), quietTime);
+                Set.of("rumor.example.org"),
+                quietTime);
     }
 
     private static InetSocketAddress anyPort() {
@@ -192,8 +193,9 @@ class HttpServerIT {
         assertThat(request("GET /metric HTTP/1.1\r\nHost: x\r\n\r\n"))
                 .startsWith("HTTP/1.1 404 Not Found\r\n")
                 .contains("content-type: application/problem+json\r\n")
-                .contains("unknown path /metric; "
-                        + "known paths: /broken, /endless, /events, /files/…, /items/…, /live, /slow, /slow-probe, /write\"");
+                .contains(
+                        "unknown path /metric; "
+                                + "known paths: /broken, /endless, /events, /files/…, /items/…, /live, /slow, /slow-probe, /write\"");
     }
 
     @Test
@@ -239,7 +241,8 @@ class HttpServerIT {
             HttpServer first = HttpServer.listen(anyPort(), LIMITS, drops::add, NOPLogger.NOP_LOGGER);
             first.serve(List.of(), Set.of());
             first.close();
-            HttpServer.listen(first.address(), LIMITS, drops::add, NOPLogger.NOP_LOGGER).close();
+            HttpServer.listen(first.address(), LIMITS, drops::add, NOPLogger.NOP_LOGGER)
+                    .close();
         }
     }
 

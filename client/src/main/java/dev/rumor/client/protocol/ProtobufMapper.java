@@ -1,9 +1,8 @@
 package dev.rumor.client.protocol;
 
-import dev.rumor.proto.client.v2.Failure;
-import dev.rumor.client.ErrorCode;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.rumor.client.Acknowledgement;
+import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
@@ -17,6 +16,7 @@ import dev.rumor.client.Versions;
 import dev.rumor.client.Wait;
 import dev.rumor.proto.client.v2.BroadcastReply;
 import dev.rumor.proto.client.v2.BroadcastRequest;
+import dev.rumor.proto.client.v2.Failure;
 import dev.rumor.proto.client.v2.Gap;
 import dev.rumor.proto.client.v2.Limits;
 import dev.rumor.proto.client.v2.Log;

@@ -69,9 +69,10 @@ final class Departures {
 
     void requested(Event.LeaveRequested event) {
         if (state != State.MEMBER || presence.isStarting()) {
-            context.add(presence.isStarting()
-                    ? new Effect.Reject(event.request(), "this node is starting", Kind.NOT_READY)
-                    : new Effect.Reject(event.request(), "this node is leaving already", Kind.STOPPING));
+            context.add(
+                    presence.isStarting()
+                            ? new Effect.Reject(event.request(), "this node is starting", Kind.NOT_READY)
+                            : new Effect.Reject(event.request(), "this node is leaving already", Kind.STOPPING));
             return;
         }
         state = State.HANDING_OVER;

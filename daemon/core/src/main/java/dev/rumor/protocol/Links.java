@@ -470,7 +470,9 @@ final class Links {
             return new Rejection(Kind.NEEDS_UPGRADE, problem);
         }
         if (!areAllPeersMembers()) {
-            return new Rejection(Kind.NOT_READY, "this request needs the cluster version " + needed + ", and a member is joining; try again");
+            return new Rejection(
+                    Kind.NOT_READY,
+                    "this request needs the cluster version " + needed + ", and a member is joining; try again");
         }
         raiseVersion(needed);
         return null;

@@ -295,14 +295,18 @@ final class Presence {
         if (member == null) {
             List<String> names = new ArrayList<>();
             membership.all().forEach(each -> names.add(each.name()));
-            return new Rejection(Kind.INVALID, "there is no member '" + event.name() + "'; the members are " + String.join(", ", names));
+            return new Rejection(
+                    Kind.INVALID,
+                    "there is no member '" + event.name() + "'; the members are " + String.join(", ", names));
         }
         if (directory.isOwn(member.origin())) {
             return new Rejection(Kind.INVALID, "'" + event.name() + "' is this node; use leave to remove it");
         }
         return event.isForced() || reachesMajority()
                 ? null
-                : new Rejection(Kind.NOT_READY, "this node cannot reach a majority of the members, so it removes '" + event.name()
-                        + "' only if you force it");
+                : new Rejection(
+                        Kind.NOT_READY,
+                        "this node cannot reach a majority of the members, so it removes '" + event.name()
+                                + "' only if you force it");
     }
 }

@@ -85,19 +85,27 @@ final class Publisher {
         }
         for (byte[] each : draft.records()) {
             if (each.length > settings.maxPayload() + MAX_RECORD_OVERHEAD) {
-                return new Rejection(Kind.TOO_LARGE, "the record has " + each.length + " bytes, but the limit is "
-                        + (settings.maxPayload() + MAX_RECORD_OVERHEAD));
+                return new Rejection(
+                        Kind.TOO_LARGE,
+                        "the record has " + each.length + " bytes, but the limit is "
+                                + (settings.maxPayload() + MAX_RECORD_OVERHEAD));
             }
         }
         if (!logs.hasRoom(waitingBytes + Run.RUN_OVERHEAD_BYTES + draft.size())) {
-            return new Rejection(Kind.FULL, "the log is full: it has reached " + settings.retention().maxBytes()
-                    + " bytes, and other members have not stored the oldest records yet");
+            return new Rejection(
+                    Kind.FULL,
+                    "the log is full: it has reached " + settings.retention().maxBytes()
+                            + " bytes, and other members have not stored the oldest records yet");
         }
         if (!quorum.equals(Quorum.ONE) && receipts.waits() + writing.size() + waiting.size() >= MAX_REQUESTS) {
-            return new Rejection(Kind.OVERLOADED, "too many requests wait until other members have stored their records; the limit is " + MAX_REQUESTS);
+            return new Rejection(
+                    Kind.OVERLOADED,
+                    "too many requests wait until other members have stored their records; the limit is "
+                            + MAX_REQUESTS);
         }
         if (waitingBytes > MAX_WAITING_BYTES) {
-            return new Rejection(Kind.OVERLOADED, "the disk is too slow: " + waitingBytes + " bytes are waiting to be written");
+            return new Rejection(
+                    Kind.OVERLOADED, "the disk is too slow: " + waitingBytes + " bytes are waiting to be written");
         }
         // This comes last, because a request that fails for another reason must not raise the version.
         return requireVersion.apply(draft.clusterVersion());

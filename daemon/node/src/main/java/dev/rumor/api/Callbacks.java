@@ -1,6 +1,5 @@
 package dev.rumor.api;
 
-import org.jspecify.annotations.NullUnmarked;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
@@ -8,6 +7,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
+import org.jspecify.annotations.NullUnmarked;
 
 /// Runs code of the application on virtual threads. A task that blocks does not delay the others.
 ///

@@ -1,8 +1,8 @@
 package dev.rumor.host;
 
 import dev.rumor.api.NodeException;
-import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Acknowledgement;
+import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Member;
 import dev.rumor.client.Receipts;
 import dev.rumor.client.ReceivedRecord;
@@ -15,11 +15,9 @@ import dev.rumor.protocol.Quorum;
 import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.log.Origin;
-import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.wire.MalformedException;
 import dev.rumor.wire.OriginCodec;
-import dev.rumor.wire.RecordCodec;
 import dev.rumor.wire.StoredRecord;
 import java.time.Instant;
 import java.util.List;

@@ -3,7 +3,6 @@ package dev.rumor.host;
 import dev.rumor.api.RecordViews;
 import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordView;
-import dev.rumor.client.protocol.RecordBatch;
 import dev.rumor.protocol.log.Run;
 import java.util.AbstractList;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package dev.rumor.host;
 
-import dev.rumor.state.Preparation;
 import dev.rumor.api.NodeException;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyChange;
@@ -11,6 +10,7 @@ import dev.rumor.state.Change;
 import dev.rumor.state.Draft;
 import dev.rumor.state.KeyEntry;
 import dev.rumor.state.Lifetime;
+import dev.rumor.state.Preparation;
 import dev.rumor.state.StateEvent;
 import dev.rumor.state.StateRecordId;
 import java.time.Instant;

@@ -1,11 +1,10 @@
 package dev.rumor.host;
 
 import dev.rumor.api.NodeException;
-import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Acknowledgement;
+import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
-import dev.rumor.client.RecordId;
 import dev.rumor.client.Wait;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
@@ -14,7 +13,6 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.state.Change;
-import dev.rumor.state.Draft;
 import dev.rumor.state.InvalidStateException;
 import dev.rumor.state.KeyEntry;
 import dev.rumor.state.Limits;
@@ -26,11 +24,8 @@ import dev.rumor.state.StateEvent;
 import dev.rumor.state.StateMap;
 import dev.rumor.state.StateRecord;
 import dev.rumor.state.StateRecordId;
-import dev.rumor.state.SystemKeys;
 import dev.rumor.state.WriteVersion;
 import dev.rumor.storage.Store;
-import dev.rumor.wire.CursorCodec;
-import dev.rumor.wire.MalformedException;
 import dev.rumor.wire.RecordCodec;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -40,11 +35,9 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -375,7 +368,8 @@ public final class KeyValues {
     public Runnable write(List<KeyChange> changes, Wait wait, Callback<Acknowledgement> callback) {
         CompletableFuture<Runnable> cancel = new CompletableFuture<>();
         long now = System.currentTimeMillis();
-        switch (replica.prepare(changes.stream().map(change -> KeyMapper.draft(change, now)).toList())) {
+        switch (replica.prepare(
+                changes.stream().map(change -> KeyMapper.draft(change, now)).toList())) {
             case Preparation.Ready(StateRecord record) -> append(new Write(record, wait, callback, cancel));
             case Preparation.ConditionFailed failed -> callback.failed(KeyMapper.failure(failed));
             case Preparation.Rejected rejected -> callback.failed(KeyMapper.failure(rejected));

@@ -79,7 +79,8 @@ public final class KeyWatchers {
             if (event instanceof StateEvent.Changed(KeyEntry _, KeyEntry after) && isWatched(after.key())) {
                 changed.remove(after.key()); // the new entry is the last one
                 changed.put(after.key(), after);
-            } else if (event instanceof StateEvent.Conflict conflict && isWatched(conflict.lost().key())) {
+            } else if (event instanceof StateEvent.Conflict conflict
+                    && isWatched(conflict.lost().key())) {
                 addBounded(conflicts, conflict);
             }
         }

@@ -1,8 +1,8 @@
 package dev.rumor.host;
 
 import dev.rumor.api.NodeException;
-import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Acknowledgement;
+import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Receipts;
 import dev.rumor.client.Wait;
 import dev.rumor.protocol.Effect;
@@ -185,17 +185,23 @@ public final class RequestHandler {
             return stopped();
         }
         if (isQueueing() && queuedBytes + draft.size() > MAX_QUEUED_BYTES) {
-            return new NodeException(ErrorCode.NOT_READY, "the node is starting, and the records that wait for it have reached the limit of "
-                    + MAX_QUEUED_BYTES + " bytes");
+            return new NodeException(
+                    ErrorCode.NOT_READY,
+                    "the node is starting, and the records that wait for it have reached the limit of "
+                            + MAX_QUEUED_BYTES + " bytes");
         }
         if (waiting > MAX_WAITING) {
-            return new NodeException(ErrorCode.OVERLOADED, "too many broadcasts are waiting for other members: the limit is " + MAX_WAITING);
+            return new NodeException(
+                    ErrorCode.OVERLOADED,
+                    "too many broadcasts are waiting for other members: the limit is " + MAX_WAITING);
         }
         // While no member is active, the cluster is starting, and enough members may still join.
         int active = wait.quorum() == Wait.Quorum.COUNT ? activeMembers.getAsInt() : 0;
         return active > 0 && wait.members() > active
-                ? new NodeException(ErrorCode.NOT_READY, "cannot wait for " + wait.members() + " members: only " + active
-                        + (active == 1 ? " is active" : " are active"))
+                ? new NodeException(
+                        ErrorCode.NOT_READY,
+                        "cannot wait for " + wait.members() + " members: only " + active
+                                + (active == 1 ? " is active" : " are active"))
                 : null;
     }
 
@@ -343,7 +349,8 @@ public final class RequestHandler {
         statusRequests.clear();
         failUnstored(reason);
         List.copyOf(broadcasts.values()).forEach(each -> each.complete(false, Optional.empty()));
-        List.copyOf(membershipChanges.values()).forEach(each -> each.failed(new NodeException(ErrorCode.OUTCOME_UNKNOWN, reason)));
+        List.copyOf(membershipChanges.values())
+                .forEach(each -> each.failed(new NodeException(ErrorCode.OUTCOME_UNKNOWN, reason)));
         membershipChanges.clear();
         queue.forEach(each -> each.fail(stopped()));
         queue.clear();

@@ -1,16 +1,13 @@
 package dev.rumor.node;
 
-import dev.rumor.client.protocol.KeyBatch;
-import dev.rumor.api.RecordViews;
 import dev.rumor.api.Batches;
+import dev.rumor.api.RecordViews;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.ReadEvent;
 import dev.rumor.client.RecordRange;
 import dev.rumor.client.RecordView;
+import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.client.protocol.RecordBatch;
-import dev.rumor.host.EncodedRecords;
-import dev.rumor.host.KeyWatcher;
-import dev.rumor.host.LogReader;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
@@ -50,7 +47,8 @@ public final class ListenerSubscription implements AutoCloseable {
         this.reader = reader;
     }
 
-    static ListenerSubscription ofRecords(Batches<RecordBatch> reader, Executor callbacks, Consumer<ReadEvent> listener) {
+    static ListenerSubscription ofRecords(
+            Batches<RecordBatch> reader, Executor callbacks, Consumer<ReadEvent> listener) {
         ListenerSubscription subscription = new ListenerSubscription(reader, callbacks);
         subscription.follow(reader, batch -> batch.events().forEach(subscription.untilClosed(listener)));
         return subscription;
@@ -58,7 +56,10 @@ public final class ListenerSubscription implements AutoCloseable {
 
     /// Computes no cursors, which cost more than the records.
     static ListenerSubscription ofViews(
-            Batches<RecordBatch> reader, Executor callbacks, Consumer<RecordView> listener, Consumer<RecordRange> gaps) {
+            Batches<RecordBatch> reader,
+            Executor callbacks,
+            Consumer<RecordView> listener,
+            Consumer<RecordRange> gaps) {
         ListenerSubscription subscription = new ListenerSubscription(reader, callbacks);
         subscription.follow(reader, batch -> {
             RecordViews.of(batch).forEachView(subscription.untilClosed(listener));

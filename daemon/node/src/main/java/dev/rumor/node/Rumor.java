@@ -1,14 +1,14 @@
 package dev.rumor.node;
 
 import static java.util.Objects.requireNonNull;
-import java.util.concurrent.Future;
-import dev.rumor.api.Session;
-import dev.rumor.api.EmbeddedSession;
+
 import dev.rumor.api.Callbacks;
+import dev.rumor.api.EmbeddedSession;
 import dev.rumor.api.NodeException;
-import dev.rumor.client.ErrorCode;
+import dev.rumor.api.Session;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.Address;
+import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
@@ -24,44 +24,18 @@ import dev.rumor.client.RumorException;
 import dev.rumor.client.Status;
 import dev.rumor.client.Versions;
 import dev.rumor.client.Wait;
-import dev.rumor.client.protocol.Format1Id;
-import dev.rumor.client.security.Token;
-import dev.rumor.host.ApiMapper;
-import dev.rumor.host.Callback;
-import dev.rumor.host.KeyMapper;
-import dev.rumor.host.KeyValues;
 import dev.rumor.host.NodeObserver;
-import dev.rumor.host.ProtocolNode;
-import dev.rumor.host.RunningNode;
-import dev.rumor.host.Subscriptions;
-import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Settings;
-import dev.rumor.protocol.log.Run;
-import dev.rumor.security.NodeSecurity;
-import dev.rumor.storage.DataDirectory;
-import dev.rumor.storage.DurableStore;
-import dev.rumor.storage.MemoryStore;
-import dev.rumor.storage.Store;
-import dev.rumor.tcp.NodeSignatures;
 import dev.rumor.tcp.TcpHost;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executor;
-import java.util.function.BiFunction;
+import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
-import java.util.random.RandomGenerator;
-import java.util.random.RandomGeneratorFactory;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// A node that runs inside an application. Several nodes in one process share their threads.
 ///
@@ -105,7 +79,8 @@ public final class Rumor implements AutoCloseable {
 
     /// For tests that need settings of the core that [Config] does not have.
     static Rumor start(Config config, NodeObserver observer, UnaryOperator<Settings> adjust) throws IOException {
-        return new Rumor(StartedNode.start(requireNonNull(config, "config"), requireNonNull(observer, "observer"), adjust));
+        return new Rumor(
+                StartedNode.start(requireNonNull(config, "config"), requireNonNull(observer, "observer"), adjust));
     }
 
     public String name() {
@@ -189,7 +164,8 @@ public final class Rumor implements AutoCloseable {
     ///
     /// @param stored receives the id; runs on the event loop and must not block
     public CompletableFuture<RecordId> broadcast(String topic, byte[] payload, Consumer<RecordId> stored) {
-return throwIfInvalid(session.broadcast(requireNonNull(topic, "topic"), requireNonNull(payload, "payload"), requireNonNull(stored, "stored")));
+        return throwIfInvalid(session.broadcast(
+                requireNonNull(topic, "topic"), requireNonNull(payload, "payload"), requireNonNull(stored, "stored")));
     }
 
     /// Broadcasts one record. The future completes when other members have stored the record too. If the time
@@ -202,7 +178,8 @@ return throwIfInvalid(session.broadcast(requireNonNull(topic, "topic"), requireN
     /// }
     /// ```
     public CompletableFuture<Acknowledgement> broadcast(String topic, byte[] payload, Wait wait) {
-return throwIfInvalid(session.broadcast(requireNonNull(topic, "topic"), requireNonNull(payload, "payload"), requireNonNull(wait, "wait")));
+        return throwIfInvalid(session.broadcast(
+                requireNonNull(topic, "topic"), requireNonNull(payload, "payload"), requireNonNull(wait, "wait")));
     }
 
     /// Calls the consumer once for each new record. Records of the same origin arrive in their order. The node
@@ -211,17 +188,18 @@ return throwIfInvalid(session.broadcast(requireNonNull(topic, "topic"), requireN
     /// If the consumer throws an exception, the subscription ends, and the exception goes to the uncaught
     /// exception handler.
     public ListenerSubscription subscribe(Consumer<ReceivedRecord> consumer) {
-requireNonNull(consumer, "consumer");
-return subscribeInPlace(view -> consumer.accept(view.copy()));
+        requireNonNull(consumer, "consumer");
+        return subscribeInPlace(view -> consumer.accept(view.copy()));
     }
 
     /// Like [#subscribe(Consumer)], but does not copy the records. Each view is valid only until the consumer
     /// returns.
     public ListenerSubscription subscribeInPlace(Consumer<RecordView> consumer) {
-requireNonNull(consumer, "consumer");
-        Consumer<RecordRange> gaps =
-                gap -> node.log().warn("a subscriber missed records that were deleted before it received them: {}", gap);
-        return ListenerSubscription.ofViews(await(session.subscribe(ReadOptions.now(), false)), session.callbacks(), consumer, gaps);
+        requireNonNull(consumer, "consumer");
+        Consumer<RecordRange> gaps = gap ->
+                node.log().warn("a subscriber missed records that were deleted before it received them: {}", gap);
+        return ListenerSubscription.ofViews(
+                await(session.subscribe(ReadOptions.now(), false)), session.callbacks(), consumer, gaps);
     }
 
     /// Calls the listener for each record and gap. The options can contain a cursor from any node of the
@@ -237,8 +215,9 @@ requireNonNull(consumer, "consumer");
     ///
     /// @throws RumorException if the node has stopped, or if the cursor is invalid
     public ListenerSubscription subscribe(ReadOptions options, Consumer<ReadEvent> listener) {
-requireNonNull(listener, "listener");
-        return ListenerSubscription.ofRecords(await(session.subscribe(requireNonNull(options, "options"), true)), session.callbacks(), listener);
+        requireNonNull(listener, "listener");
+        return ListenerSubscription.ofRecords(
+                await(session.subscribe(requireNonNull(options, "options"), true)), session.callbacks(), listener);
     }
 
     // --- keys and values
@@ -254,30 +233,33 @@ requireNonNull(listener, "listener");
     /// @param key 1 to 512 bytes of UTF-8 without control characters
     /// @param value at most the setting `max-payload`
     public CompletableFuture<RecordId> set(String key, byte[] value) {
-return write(List.of(KeyChange.set(requireNonNull(key, "key"), value)), Wait.local()).thenApply(Acknowledgement::first);
+        return write(List.of(KeyChange.set(requireNonNull(key, "key"), value)), Wait.local())
+                .thenApply(Acknowledgement::first);
     }
 
     /// Deletes a key on all nodes.
     public CompletableFuture<RecordId> delete(String key) {
-return write(List.of(KeyChange.delete(requireNonNull(key, "key"))), Wait.local()).thenApply(Acknowledgement::first);
+        return write(List.of(KeyChange.delete(requireNonNull(key, "key"))), Wait.local())
+                .thenApply(Acknowledgement::first);
     }
 
     /// Writes several keys. All changes become visible at the same time. The future completes when the members of
     /// `wait` have stored them. It completes with a [RumorException] of the kind
     /// [RumorException.Kind#CONDITION_FAILED] if a key does not have the expected value.
     public CompletableFuture<Acknowledgement> write(List<KeyChange> changes, Wait wait) {
-return forApplication(session.write(requireNonNull(changes, "changes"), requireNonNull(wait, "wait")).thenApply(Session.Written::acknowledgement));
+        return forApplication(session.write(requireNonNull(changes, "changes"), requireNonNull(wait, "wait"))
+                .thenApply(Session.Written::acknowledgement));
     }
 
     /// Returns the value of a key. This method only reads memory, and needs no lock. It returns the values of the
     /// last start until the node is [#ready].
     public Optional<KeyValue> get(String key) {
-return session.getStored(requireNonNull(key, "key"));
+        return session.getStored(requireNonNull(key, "key"));
     }
 
     /// Returns all keys that begin with this text, sorted. Like [#get], this method only reads memory.
     public List<KeyValue> list(String prefix) {
-return session.listStored(requireNonNull(prefix, "prefix"));
+        return session.listStored(requireNonNull(prefix, "prefix"));
     }
 
     /// Passes the current values of all keys with this prefix to the listener, and then all changes. The listener
@@ -287,8 +269,11 @@ return session.listStored(requireNonNull(prefix, "prefix"));
     ///     values
     /// @throws RumorException if the node has stopped, or if the cursor is invalid
     public ListenerSubscription watch(String prefix, String cursor, Consumer<KeyEvent> listener) {
-requireNonNull(listener, "listener");
-        return ListenerSubscription.ofKeys(await(session.watch(requireNonNull(prefix, "prefix"), cursor == null ? "" : cursor, true)), session.callbacks(), listener);
+        requireNonNull(listener, "listener");
+        return ListenerSubscription.ofKeys(
+                await(session.watch(requireNonNull(prefix, "prefix"), cursor == null ? "" : cursor, true)),
+                session.callbacks(),
+                listener);
     }
 
     // --- the cluster
@@ -297,30 +282,30 @@ requireNonNull(listener, "listener");
     ///
     /// @throws RumorException if the node has stopped
     public List<Member> members() {
-return await(session.overview()).members();
+        return await(session.overview()).members();
     }
 
     /// @throws RumorException if the node has stopped
     public Status status() {
-return await(session.overview()).status();
+        return await(session.overview()).status();
     }
 
     /// Returns the versions of this node and of its cluster.
     ///
     /// @throws RumorException if the node has stopped
     public Versions versions() {
-return await(session.versions());
+        return await(session.versions());
     }
 
     /// Returns which members have stored a record, as far as this node knows.
     ///
     /// @throws RumorException if the node does not know which members have stored the record
     public Receipts receipts(RecordId id) {
-return await(session.receipts(requireNonNull(id, "id")));
+        return await(session.receipts(requireNonNull(id, "id")));
     }
 
     private static <T> T await(CompletableFuture<T> result) {
-try {
+        try {
             return result.join();
         } catch (CompletionException e) {
             throw translate(NodeException.of(e));
@@ -337,6 +322,9 @@ try {
     }
 
     CompletableFuture<Void> stop() {
-        return session.stop().handle((done, failure) -> node.ended()).thenCompose(ended -> ended).exceptionally(failure -> null);
+        return session.stop()
+                .handle((done, failure) -> node.ended())
+                .thenCompose(ended -> ended)
+                .exceptionally(failure -> null);
     }
 }

@@ -1,34 +1,11 @@
 package dev.rumor.node;
 
 import dev.rumor.api.EmbeddedSession;
-import org.jspecify.annotations.NullMarked;
-import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.Address;
-import dev.rumor.client.KeyChange;
-import dev.rumor.client.KeyEvent;
-import dev.rumor.client.KeyValue;
-import dev.rumor.client.Member;
-import dev.rumor.client.ReadEvent;
-import dev.rumor.client.ReadOptions;
-import dev.rumor.client.Receipts;
-import dev.rumor.client.ReceivedRecord;
-import dev.rumor.client.RecordId;
-import dev.rumor.client.RecordRange;
-import dev.rumor.client.RecordView;
-import dev.rumor.client.RumorException;
-import dev.rumor.client.Status;
-import dev.rumor.client.Versions;
-import dev.rumor.client.Wait;
-import dev.rumor.client.protocol.Format1Id;
 import dev.rumor.client.security.Token;
-import dev.rumor.host.ApiMapper;
-import dev.rumor.host.Callback;
-import dev.rumor.host.KeyMapper;
-import dev.rumor.host.KeyValues;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.host.ProtocolNode;
 import dev.rumor.host.RunningNode;
-import dev.rumor.host.Subscriptions;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.log.Run;
@@ -41,20 +18,16 @@ import dev.rumor.tcp.NodeSignatures;
 import dev.rumor.tcp.TcpHost;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.time.InstantSource;
-import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
+import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -203,7 +176,8 @@ final class StartedNode {
     }
 
     Address address() {
-        return new Address(config.get(NodeSettings.LISTEN).host(), host.address().getPort());
+        return new Address(
+                config.get(NodeSettings.LISTEN).host(), host.address().getPort());
     }
 
     CompletableFuture<?> ready() {

@@ -1,12 +1,12 @@
 package dev.rumor.requests;
 
-import dev.rumor.client.text.Quantity;
-import java.util.concurrent.TimeUnit;
-import java.time.Duration;
 import dev.rumor.api.NodeException;
 import dev.rumor.client.ErrorCode;
+import dev.rumor.client.text.Quantity;
 import dev.rumor.host.Callback;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -51,11 +51,13 @@ final class Answer<T> extends CompletableFuture<T> implements Callback<T> {
     /// Fails the request after this time, also if the event loop hangs. Use it only for requests without an effect.
     Answer<T> limitTo(Duration limit) {
         if (!isDone()) {
-            CompletableFuture<Boolean> timer = new CompletableFuture<Boolean>().completeOnTimeout(true, limit.toMillis(), TimeUnit.MILLISECONDS);
+            CompletableFuture<Boolean> timer =
+                    new CompletableFuture<Boolean>().completeOnTimeout(true, limit.toMillis(), TimeUnit.MILLISECONDS);
             whenComplete((result, failure) -> timer.complete(false));
             timer.thenAccept(isLate -> {
                 if (isLate) {
-                    failed(new NodeException(ErrorCode.OVERLOADED, "the node did not answer within " + Quantity.format(limit)));
+                    failed(new NodeException(
+                            ErrorCode.OVERLOADED, "the node did not answer within " + Quantity.format(limit)));
                 }
             });
         }

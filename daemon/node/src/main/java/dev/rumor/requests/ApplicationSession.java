@@ -16,7 +16,6 @@ import dev.rumor.host.KeyMapper;
 import dev.rumor.host.LogReader;
 import dev.rumor.host.NodeState;
 import dev.rumor.protocol.Event;
-import dev.rumor.protocol.Status;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -131,7 +130,10 @@ final class ApplicationSession extends ClientSession implements EmbeddedSession 
     private void leaveIfEphemeral(Answer<Boolean> left) {
         NodeState state = parts.node().stateNow();
         if (state.settings().isEphemeral() && parts.node().hasPeers()) {
-            parts.handler().changeMembership(number -> new Event.LeaveRequested(number, LEAVE_TIMEOUT, true), left.then(none -> left.succeeded(true)));
+            parts.handler()
+                    .changeMembership(
+                            number -> new Event.LeaveRequested(number, LEAVE_TIMEOUT, true),
+                            left.then(none -> left.succeeded(true)));
         } else {
             left.succeeded(false);
         }

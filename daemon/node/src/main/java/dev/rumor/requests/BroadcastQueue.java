@@ -1,21 +1,20 @@
 package dev.rumor.requests;
 
-import org.jspecify.annotations.NullUnmarked;
-import dev.rumor.host.RequestHandler;
-import dev.rumor.client.Wait;
 import dev.rumor.api.Callbacks;
 import dev.rumor.api.NodeException;
-import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Acknowledgement;
+import dev.rumor.client.ErrorCode;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RumorException;
+import dev.rumor.client.Wait;
 import dev.rumor.host.Callback;
+import dev.rumor.host.RequestHandler;
 import dev.rumor.protocol.log.Run;
-import dev.rumor.tcp.TcpHost;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.NullUnmarked;
 
 /// Combines the records that the application broadcasts during one iteration of the event loop, so that they share a
 /// request, a run and a packet. The first record does not wait. All methods can be called on any thread.

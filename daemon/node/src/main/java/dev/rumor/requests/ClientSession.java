@@ -2,11 +2,9 @@ package dev.rumor.requests;
 
 import dev.rumor.api.Batches;
 import dev.rumor.api.EncodedBroadcast;
-import dev.rumor.api.NodeException;
 import dev.rumor.api.Principal;
 import dev.rumor.api.Session;
 import dev.rumor.client.Acknowledgement;
-import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.ReadOptions;
@@ -124,7 +122,10 @@ sealed class ClientSession implements Session permits ApplicationSession {
     }
 
     private <T> CompletableFuture<T> fromState(Function<NodeState, T> mapper) {
-        return query(answer -> answer.runOnLoop(() -> answer.succeeded(mapper.apply(parts.node().stateNow()))), maxWait);
+        return query(
+                answer -> answer.runOnLoop(
+                        () -> answer.succeeded(mapper.apply(parts.node().stateNow()))),
+                maxWait);
     }
 
     @Override

@@ -8,7 +8,8 @@ import java.util.function.Supplier;
 /// A reader or a watcher, as a client sees it.
 ///
 /// @param denial checks the current rights of the client
-record ClientStream<T>(Consumer<Consumer<T>> source, Supplier<Optional<String>> denial, Runnable end) implements Batches<T> {
+record ClientStream<T>(Consumer<Consumer<T>> source, Supplier<Optional<String>> denial, Runnable end)
+        implements Batches<T> {
 
     /// Closes the stream if the client has gone away in the meantime.
     void passTo(Answer<Batches<T>> answer) {

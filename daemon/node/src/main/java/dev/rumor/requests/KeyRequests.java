@@ -54,10 +54,13 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait) {
 
     void history(String key, String after, Answer<List<KeyValue>> answer) {
         checkGet(key);
-        whenReadable(after, answer, () -> answer.runOnLoop(() -> {
-            checkRight(key);
-            keys().history(key, answer);
-        }));
+        whenReadable(
+                after,
+                answer,
+                () -> answer.runOnLoop(() -> {
+                    checkRight(key);
+                    keys().history(key, answer);
+                }));
     }
 
     private void checkGet(String key) {
@@ -71,10 +74,13 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait) {
 
     void list(String prefix, Answer<Iterator<KeyValue>> answer) {
         Checks.allow(client.rights().watchDenial(prefix));
-        whenReadable("", answer, () -> answer.succeeded(keys().map().stream(prefix)
-                .filter(entry -> client.rights().allows(Rights.Action.GET, entry.key()))
-                .map(KeyMapper::value)
-                .iterator()));
+        whenReadable(
+                "",
+                answer,
+                () -> answer.succeeded(keys().map().stream(prefix)
+                        .filter(entry -> client.rights().allows(Rights.Action.GET, entry.key()))
+                        .map(KeyMapper::value)
+                        .iterator()));
     }
 
     /// Runs the action at once, on the calling thread, if it need not wait.
@@ -110,7 +116,8 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait) {
         Answer<Boolean> readable = new Answer<>(parts.node());
         Runnable stopWaiting = keys().whenReadable(position, readable.then(none -> readable.succeeded(true)));
         if (!readable.isDone()) {
-            Runnable expire = () -> readable.failed(new NodeException(ErrorCode.NOT_READY, late + " within " + Quantity.format(limit)));
+            Runnable expire = () ->
+                    readable.failed(new NodeException(ErrorCode.NOT_READY, late + " within " + Quantity.format(limit)));
             Future<?> timer = parts.node().loop().schedule(expire, limit.toMillis(), TimeUnit.MILLISECONDS);
             readable.whenComplete((done, failure) -> {
                 timer.cancel(false);
@@ -153,7 +160,8 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait) {
             }
         });
         new ClientStream<KeyBatch>(
-                        receiver -> watcher.next(batch -> receiver.accept(client.rights().filter(batch))),
+                        receiver -> watcher.next(
+                                batch -> receiver.accept(client.rights().filter(batch))),
                         () -> client.rights().watchDenial(prefix),
                         () -> {
                             started.cancel(false);
@@ -182,7 +190,8 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait) {
         String first = changes.isEmpty() ? "" : changes.getFirst().key();
         answer.runOnLoop(() -> whenReadable("", answer, () -> {
             boolean existed = keys().map().get(first) != null || !rights.allows(Rights.Action.GET, first);
-            answer.onCancel(keys().write(changes, wait, answer.then(stored -> answer.succeeded(new Written(stored, existed)))));
+            answer.onCancel(
+                    keys().write(changes, wait, answer.then(stored -> answer.succeeded(new Written(stored, existed)))));
         }));
     }
 }

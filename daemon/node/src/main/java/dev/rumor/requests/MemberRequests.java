@@ -23,10 +23,11 @@ record MemberRequests(NodeRequests parts, Principal client) {
 
     void leave(Duration within, Answer<String> answer) {
         Checks.allow(client.rights().denial(Rights.Action.ADMIN, ""));
-        answer.runOnLoop(() -> change(number -> new Event.LeaveRequested(number, within), "left the cluster", answer, () -> {
-            answer.succeeded(parts.node().stateNow().settings().name());
-            parts.node().close();
-        }));
+        answer.runOnLoop(
+                () -> change(number -> new Event.LeaveRequested(number, within), "left the cluster", answer, () -> {
+                    answer.succeeded(parts.node().stateNow().settings().name());
+                    parts.node().close();
+                }));
     }
 
     void evict(String name, boolean isForced, String approval, boolean isPreview, Answer<Evicted> answer) {
@@ -41,12 +42,14 @@ record MemberRequests(NodeRequests parts, Principal client) {
                     .orElse("");
             NodeSecurity security = parts.security();
             boolean isApproved = security != null
-                    && security.isSignedByAdmin(Approval.statement(state.settings().cluster(), origin), signature);
+                    && security.isSignedByAdmin(
+                            Approval.statement(state.settings().cluster(), origin), signature);
             Runnable succeed = () -> answer.succeeded(new Evicted(origin, security != null && !isApproved));
             if (isPreview) {
                 succeed.run();
             } else {
-                LongFunction<Event> event = number -> new Event.EvictRequested(number, name, isForced, isApproved ? approval : "");
+                LongFunction<Event> event =
+                        number -> new Event.EvictRequested(number, name, isForced, isApproved ? approval : "");
                 change(event, "evicted '" + name + "'", answer, succeed);
             }
         });
@@ -61,7 +64,8 @@ record MemberRequests(NodeRequests parts, Principal client) {
         parts.handler().changeMembership(event, new Callback<>() {
             @Override
             public void succeeded(Void none) {
-                String name = parts.security() == null ? "" : "'" + client.rights().name() + "' at ";
+                String name =
+                        parts.security() == null ? "" : "'" + client.rights().name() + "' at ";
                 parts.log().info("{}, as requested by client {}{}", description, name, client.address());
                 done.run();
             }

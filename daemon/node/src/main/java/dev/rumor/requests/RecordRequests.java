@@ -47,14 +47,22 @@ record RecordRequests(NodeRequests parts, Principal client) {
     }
 
     /// @param configure is called on the event loop, before the reader returns a batch
-    void read(ReadOptions options, boolean follows, Consumer<LogReader> configure, Answer<Batches<RecordBatch>> answer) {
+    void read(
+            ReadOptions options, boolean follows, Consumer<LogReader> configure, Answer<Batches<RecordBatch>> answer) {
         Checks.allow(client.rights().readDenial(options.topic()));
         long limit = options.limit() == 0 ? Long.MAX_VALUE : options.limit();
         answer.runOnLoop(() -> {
             LogReader reader = Checks.parse(() -> parts.subscriptions()
-                    .open(options.from(), options.topic(), limit, follows, topic -> client.rights().mayRead(topic)));
+                    .open(
+                            options.from(),
+                            options.topic(),
+                            limit,
+                            follows,
+                            topic -> client.rights().mayRead(topic)));
             configure.accept(reader);
-            new ClientStream<RecordBatch>(reader::next, () -> client.rights().readDenial(options.topic()), reader::close).passTo(answer);
+            new ClientStream<RecordBatch>(
+                            reader::next, () -> client.rights().readDenial(options.topic()), reader::close)
+                    .passTo(answer);
         });
     }
 
@@ -72,7 +80,8 @@ record RecordRequests(NodeRequests parts, Principal client) {
             // The message must not reveal the topic.
             throw new NodeException(
                     ErrorCode.DENIED,
-                    "permission denied: client '" + client.rights().name() + "' lacks the right 'read' for the topic of this record");
+                    "permission denied: client '" + client.rights().name()
+                            + "' lacks the right 'read' for the topic of this record");
         }
         return ApiMapper.record(record);
     }

@@ -1,8 +1,8 @@
 package dev.rumor.tcp;
 
-import dev.rumor.net.Sockets;
 import dev.rumor.host.DropCounter;
 import dev.rumor.host.DropReason;
+import dev.rumor.net.Sockets;
 import dev.rumor.security.Identity;
 import dev.rumor.security.NodeSecurity;
 import dev.rumor.wire.Framing;

@@ -1,19 +1,19 @@
 package dev.rumor.tcp;
 
-import dev.rumor.wire.Request;
-import dev.rumor.client.security.Rights;
-import java.util.Optional;
 import dev.rumor.client.ErrorCode;
-import dev.rumor.net.Sockets;
+import dev.rumor.client.security.Rights;
 import dev.rumor.host.DropReason;
+import dev.rumor.net.Sockets;
 import dev.rumor.wire.Backpressure;
 import dev.rumor.wire.ClientCodec;
 import dev.rumor.wire.Framing;
 import dev.rumor.wire.Reply;
 import dev.rumor.wire.Reply.Failed.Code;
+import dev.rumor.wire.Request;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import java.util.Optional;
 
 /// Accepts the connections of clients up to a limit, and creates a [ClientHandler] for each.
 final class ClientConnections implements ClientTransport {
@@ -44,7 +44,8 @@ final class ClientConnections implements ClientTransport {
             limits.longestIdle()
                     .ifPresent(idle -> idle.close(
                             DropReason.IDLE_CLIENT,
-                            "it was idle, and a new client connected (the limit is " + options.maxClients() + " clients)"));
+                            "it was idle, and a new client connected (the limit is " + options.maxClients()
+                                    + " clients)"));
         }
         if (limits.isFull()) {
             String why = "too many clients are connected: the limit is " + options.maxClients();
@@ -57,9 +58,10 @@ final class ClientConnections implements ClientTransport {
         }
         channels.handshakeCompleted(channel);
         Framing.Decoder framing = new Framing.Decoder(Framing.MAX_FRAME_BYTES, backpressure);
-        ConnectionLimits.LimitedConnection connection =
-                limits.add(channel, why -> channel.writeAndFlush(failure(Code.REFUSED, ErrorCode.OUTCOME_UNKNOWN, why)));
-        channel.pipeline().addLast(framing, new ClientHandler(host.api(), this, readQueue, framing, connection, options.log()));
+        ConnectionLimits.LimitedConnection connection = limits.add(
+                channel, why -> channel.writeAndFlush(failure(Code.REFUSED, ErrorCode.OUTCOME_UNKNOWN, why)));
+        channel.pipeline()
+                .addLast(framing, new ClientHandler(host.api(), this, readQueue, framing, connection, options.log()));
     }
 
     @Override
@@ -83,7 +85,10 @@ final class ClientConnections implements ClientTransport {
 
     @Override
     public void denied(Channel channel, String why) {
-        channels.drops().add(DropReason.PERMISSION_DENIED, "refused a request from " + Sockets.text(channel.remoteAddress()) + ": " + why);
+        channels.drops()
+                .add(
+                        DropReason.PERMISSION_DENIED,
+                        "refused a request from " + Sockets.text(channel.remoteAddress()) + ": " + why);
     }
 
     /// The failure is temporary, because the client may already have new credentials.
@@ -94,18 +99,25 @@ final class ClientConnections implements ClientTransport {
 
     @Override
     public void closeInvalid(Channel channel, String why) {
-        close(channel, DropReason.INVALID_CLIENT_REQUEST, "invalid request: " + why, failure(Code.INVALID, ErrorCode.OUTCOME_UNKNOWN, why));
+        close(
+                channel,
+                DropReason.INVALID_CLIENT_REQUEST,
+                "invalid request: " + why,
+                failure(Code.INVALID, ErrorCode.OUTCOME_UNKNOWN, why));
     }
 
     private void close(Channel channel, DropReason reason, String logText, ByteBuf failure) {
-        channels.drops().add(reason, "closed the connection to client " + Sockets.text(channel.remoteAddress()) + ": " + logText);
+        channels.drops()
+                .add(
+                        reason,
+                        "closed the connection to client " + Sockets.text(channel.remoteAddress()) + ": " + logText);
         Channels.closeWithMessage(channel, failure);
     }
 
     /// A failure that concerns the connection, not a request. Its request id is 0.
     ///
     /// @param error applies to all unanswered requests, which the node may have performed
-    private static ByteBuf failure(Code code, ErrorCode error, String why) {
+    static ByteBuf failure(Code code, ErrorCode error, String why) {
         return Unpooled.wrappedBuffer(ClientCodec.encode(new Reply.Failed(0, code, why, 0, error)));
     }
 }

@@ -1,62 +1,42 @@
 package dev.rumor.tcp;
 
-import java.util.function.BiConsumer;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.Future;
-import java.util.function.Consumer;
-import java.util.List;
-import java.util.Set;
-import java.util.HashSet;
-import java.time.Duration;
-import dev.rumor.client.protocol.KeyBatch;
-import dev.rumor.client.Wait;
-import dev.rumor.client.ReadOptions;
-import dev.rumor.api.Session;
-import dev.rumor.api.Principal;
-import dev.rumor.api.NodeApi;
-import dev.rumor.api.EncodedBroadcast;
 import dev.rumor.api.Batches;
+import dev.rumor.api.EncodedBroadcast;
+import dev.rumor.api.NodeApi;
 import dev.rumor.api.NodeException;
+import dev.rumor.api.Principal;
+import dev.rumor.api.Session;
 import dev.rumor.client.ErrorCode;
-import dev.rumor.net.Sockets;
-import dev.rumor.client.Acknowledgement;
-import dev.rumor.client.Receipts;
-import dev.rumor.client.protocol.Format1Id;
+import dev.rumor.client.ReadOptions;
+import dev.rumor.client.Wait;
+import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.client.protocol.RecordBatch;
-import dev.rumor.client.security.Approval;
 import dev.rumor.client.security.Rights;
-import dev.rumor.host.ApiMapper;
-import dev.rumor.host.Callback;
-import dev.rumor.host.DropReason;
-import dev.rumor.host.KeyMapper;
-import dev.rumor.host.KeyValues;
-import dev.rumor.host.KeyWatcher;
-import dev.rumor.host.LogReader;
-import dev.rumor.host.RequestHandler;
-import dev.rumor.protocol.Event;
-import dev.rumor.security.NodeSecurity;
+import dev.rumor.net.Sockets;
 import dev.rumor.wire.ClientCodec;
 import dev.rumor.wire.Framing;
 import dev.rumor.wire.MalformedException;
 import dev.rumor.wire.Reply;
-import dev.rumor.wire.Reply.Failed.Code;
 import dev.rumor.wire.Request;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.Base64;
 import java.util.Deque;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.LongFunction;
 import org.slf4j.Logger;
 
 /// Translates the requests of one client into calls of a [Session]. It stops reading from the connection while the
@@ -187,19 +167,25 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
             }
             case Request.Members _ -> answer(id, session.overview(), result -> new Reply.Members(id, result.members()));
             case Request.Status _ -> answer(id, session.overview(), result -> new Reply.Status(id, result.status()));
-            case Request.Receipts receipts -> answer(id, session.receipts(receipts.record()), result -> new Reply.Receipts(id, result));
+            case Request.Receipts receipts ->
+                answer(id, session.receipts(receipts.record()), result -> new Reply.Receipts(id, result));
             case Request.Leave leave -> answer(id, session.leave(leave.within()), name -> new Reply.Left(id, name));
-            case Request.Evict evict -> answer(
-                    id,
-                    session.evict(evict.name(), evict.force(), evict.approval(), evict.isPreview()),
-                    result -> new Reply.Evicted(id, evict.name(), result.origin(), result.needsMajority()));
-            case Request.Faulty faulty -> enqueue(RECORD_OVERHEAD_BYTES + faulty.answer().text().length()).complete(faulty.answer());
+            case Request.Evict evict ->
+                answer(
+                        id,
+                        session.evict(evict.name(), evict.force(), evict.approval(), evict.isPreview()),
+                        result -> new Reply.Evicted(id, evict.name(), result.origin(), result.needsMajority()));
+            case Request.Faulty faulty ->
+                enqueue(RECORD_OVERHEAD_BYTES + faulty.answer().text().length()).complete(faulty.answer());
         }
     }
 
     private void broadcast(long id, EncodedBroadcast records, Wait wait) {
         OrderedReply reply = enqueue(records.size() + (long) records.topics().size() * RECORD_OVERHEAD_BYTES);
-        await(session.broadcast(records, wait), result -> reply.complete(new Reply.Accepted(id, result, wait)), failure -> reply.complete(failed(id, failure)));
+        await(
+                session.broadcast(records, wait),
+                result -> reply.complete(new Reply.Accepted(id, result, wait)),
+                failure -> reply.complete(failed(id, failure)));
     }
 
     private void write(Request.Write request) {
@@ -214,11 +200,15 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
     private void get(Request.Get request) {
         long id = request.id();
         // Without a cursor, only the key can be invalid. This protocol reports that such a key does not exist.
-        Consumer<NodeException> fail = failure -> reply(failure.code() == ErrorCode.INVALID && request.after().isEmpty()
-                ? new Reply.Value(id, Optional.empty())
-                : failed(id, failure));
+        Consumer<NodeException> fail = failure -> reply(
+                failure.code() == ErrorCode.INVALID && request.after().isEmpty()
+                        ? new Reply.Value(id, Optional.empty())
+                        : failed(id, failure));
         if (request.needsHistory()) {
-            await(session.history(request.key(), request.after()), writes -> reply(new Reply.History(id, writes)), fail);
+            await(
+                    session.history(request.key(), request.after()),
+                    writes -> reply(new Reply.History(id, writes)),
+                    fail);
         } else {
             await(session.get(request.key(), request.after()), value -> reply(new Reply.Value(id, value)), fail);
         }
@@ -287,7 +277,9 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
         if (stream != null) {
             requestBatch.run();
         } else if (reads.peek() instanceof Request.Watch watch) {
-            open(session.watch(watch.prefix(), watch.after(), watch.follows()), batches -> requestKeys(watch.id(), batches));
+            open(
+                    session.watch(watch.prefix(), watch.after(), watch.follows()),
+                    batches -> requestKeys(watch.id(), batches));
         } else if (reads.peek() instanceof Request.Read read) {
             open(
                     session.read(new ReadOptions(read.from(), read.topic(), read.limit()), read.follows()),
@@ -311,7 +303,8 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
             connection.markActive();
             reply(new Reply.Keys(id, new KeyBatch(List.of(), false)));
         };
-        heartbeat = channel.eventLoop().scheduleWithFixedDelay(sendHeartbeat, HEARTBEAT_SECONDS, HEARTBEAT_SECONDS, TimeUnit.SECONDS);
+        heartbeat = channel.eventLoop()
+                .scheduleWithFixedDelay(sendHeartbeat, HEARTBEAT_SECONDS, HEARTBEAT_SECONDS, TimeUnit.SECONDS);
         batches.next(batch -> {
             Reply reply = new Reply.Keys(id, batch);
             byte[] frame = ClientCodec.encode(reply);

@@ -1,8 +1,8 @@
 package dev.rumor.tcp;
 
-import dev.rumor.net.Sockets;
 import dev.rumor.client.Address;
 import dev.rumor.host.DropReason;
+import dev.rumor.net.Sockets;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;

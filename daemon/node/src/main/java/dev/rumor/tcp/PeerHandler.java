@@ -1,8 +1,8 @@
 package dev.rumor.tcp;
 
-import dev.rumor.net.Sockets;
 import dev.rumor.host.DropCounter;
 import dev.rumor.host.DropReason;
+import dev.rumor.net.Sockets;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.wire.Format1Stream;

@@ -1,10 +1,10 @@
 package dev.rumor.tcp;
 
-import dev.rumor.net.Sockets;
 import dev.rumor.client.Address;
 import dev.rumor.host.DropReason;
 import dev.rumor.host.PeriodicChecks;
 import dev.rumor.net.RateLimitedLog;
+import dev.rumor.net.Sockets;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.message.Message;

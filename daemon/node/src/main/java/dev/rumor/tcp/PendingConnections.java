@@ -1,8 +1,8 @@
 package dev.rumor.tcp;
 
-import dev.rumor.net.Sockets;
 import dev.rumor.host.DropCounter;
 import dev.rumor.host.DropReason;
+import dev.rumor.net.Sockets;
 import io.netty.channel.Channel;
 import java.util.LinkedHashMap;
 import java.util.Map;

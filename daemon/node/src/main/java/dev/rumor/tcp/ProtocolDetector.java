@@ -1,8 +1,9 @@
 package dev.rumor.tcp;
 
-import dev.rumor.net.Sockets;
+import dev.rumor.client.ErrorCode;
 import dev.rumor.host.DropCounter;
 import dev.rumor.host.DropReason;
+import dev.rumor.net.Sockets;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.security.Identity;
 import dev.rumor.security.NodeSecurity;
@@ -122,7 +123,7 @@ final class ProtocolDetector extends ByteToMessageDecoder {
         Channels.closeWithMessage(
                 channel,
                 preface.equals(Framing.CLIENT_PREFACE)
-                        ? ClientConnections.failure(Reply.Failed.Code.INVALID, NEEDS_TOKEN)
+                        ? ClientConnections.failure(Reply.Failed.Code.INVALID, ErrorCode.DENIED, NEEDS_TOKEN)
                         : Unpooled.wrappedBuffer(PeerCodec.encode(new Message.Refusal(
                                 Message.Refusal.Reason.WRONG_PROTOCOL, NEEDS_SECRET, UNKNOWN_NAME))));
     }

@@ -1,57 +1,44 @@
 package dev.rumor.tcp;
 
-import dev.rumor.requests.NodeRequests;
-import dev.rumor.requests.NodeLoop;
-import dev.rumor.host.CommitLag;
-import java.util.Map;
 import dev.rumor.api.NodeException;
-import dev.rumor.client.ErrorCode;
-import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.Address;
-import dev.rumor.client.KeyChange;
-import dev.rumor.client.KeyValue;
-import dev.rumor.client.Receipts;
-import dev.rumor.client.RecordId;
+import dev.rumor.client.ErrorCode;
 import dev.rumor.client.RumorException;
-import dev.rumor.client.Wait;
-import dev.rumor.host.ApiMapper;
 import dev.rumor.host.Callback;
+import dev.rumor.host.CommitLag;
 import dev.rumor.host.DropCounter;
 import dev.rumor.host.DropReason;
 import dev.rumor.host.KeyValues;
-import dev.rumor.host.KeyWatcher;
-import dev.rumor.host.LogReader;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.host.NodeState;
 import dev.rumor.host.PeriodicChecks;
 import dev.rumor.host.ProtocolNode;
 import dev.rumor.host.QueueLevel;
 import dev.rumor.host.QueueLevel.Unit;
-import dev.rumor.net.RateLimitedLog;
 import dev.rumor.host.RequestHandler;
 import dev.rumor.host.Subscriptions;
+import dev.rumor.net.RateLimitedLog;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.requests.NodeLoop;
+import dev.rumor.requests.NodeRequests;
 import dev.rumor.security.NodeSecurity;
 import dev.rumor.storage.Store;
 import dev.rumor.wire.Backpressure;
-import dev.rumor.wire.MalformedException;
 import dev.rumor.wire.RunCodec;
-import dev.rumor.wire.StoredRecord;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
@@ -60,7 +47,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
@@ -183,7 +169,15 @@ public final class TcpHost implements NodeLoop {
             Event.Started started = host.store.open(System.currentTimeMillis());
             host.keys = new KeyValues(
                     options.keys(), host.store, host.subscriptions, host.requests, host.loop, host.keyNode());
-            host.api = new NodeRequests(host, host.requests, host.subscriptions, host.keys, options.security(), options.maxPayload(), new CommitLag(System::nanoTime), host.log);
+            host.api = new NodeRequests(
+                    host,
+                    host.requests,
+                    host.subscriptions,
+                    host.keys,
+                    options.security(),
+                    options.maxPayload(),
+                    new CommitLag(System::nanoTime),
+                    host.log);
             host.post(() -> host.startNode(started));
             return host;
         } catch (IOException | RuntimeException failed) {

@@ -1,10 +1,10 @@
 package dev.rumor.wire;
 
-import dev.rumor.client.ErrorCode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.UnsafeByteOperations;
 import com.google.protobuf.WireFormat;
+import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.Wait;
@@ -236,7 +236,8 @@ public final class ClientCodec {
             return ProtobufCodec.encodeFrame(message);
         }
         String text = "the response is too large: the limit is " + Framing.MAX_FRAME_BYTES + " bytes";
-        return ProtobufCodec.encodeFrame(toProtobuf(new Reply.Failed(reply.id(), Reply.Failed.Code.REFUSED, text, 0, ErrorCode.TOO_LARGE)));
+        return ProtobufCodec.encodeFrame(
+                toProtobuf(new Reply.Failed(reply.id(), Reply.Failed.Code.REFUSED, text, 0, ErrorCode.TOO_LARGE)));
     }
 
     private static ClientReply toProtobuf(Reply reply) {

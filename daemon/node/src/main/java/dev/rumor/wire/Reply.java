@@ -1,7 +1,7 @@
 package dev.rumor.wire;
 
-import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Acknowledgement;
+import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.Member;
 import dev.rumor.client.Wait;
@@ -24,13 +24,18 @@ public sealed interface Reply {
     record Failed(long id, Code code, String text, int record, ErrorCode error) implements Reply {
 
         public Failed(long id, Code code, String text, int record) {
-            this(id, code, text, record, switch (code) {
-                case INVALID -> ErrorCode.INVALID;
-                case REFUSED -> ErrorCode.OUTCOME_UNKNOWN;
-                case UNSUPPORTED -> ErrorCode.NEEDS_UPGRADE;
-                case UNKNOWN -> ErrorCode.NOT_KNOWN;
-                case CONDITION_FAILED -> ErrorCode.CONDITION_FAILED;
-            });
+            this(
+                    id,
+                    code,
+                    text,
+                    record,
+                    switch (code) {
+                        case INVALID -> ErrorCode.INVALID;
+                        case REFUSED -> ErrorCode.OUTCOME_UNKNOWN;
+                        case UNSUPPORTED -> ErrorCode.NEEDS_UPGRADE;
+                        case UNKNOWN -> ErrorCode.NOT_KNOWN;
+                        case CONDITION_FAILED -> ErrorCode.CONDITION_FAILED;
+                    });
         }
 
         public static Failed of(long id, ErrorCode error, String text, int record) {

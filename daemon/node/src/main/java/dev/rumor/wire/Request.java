@@ -1,8 +1,8 @@
 package dev.rumor.wire;
 
-import dev.rumor.client.RecordId;
 import dev.rumor.api.EncodedBroadcast;
 import dev.rumor.client.KeyChange;
+import dev.rumor.client.RecordId;
 import dev.rumor.client.Wait;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;

@@ -1,8 +1,8 @@
 package dev.rumor.host;
 
-import dev.rumor.api.NodeException;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rumor.api.NodeException;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.Wait;
 import dev.rumor.protocol.Effect;

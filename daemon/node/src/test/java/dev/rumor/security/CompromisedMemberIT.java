@@ -1,5 +1,6 @@
 package dev.rumor.security;
 
+import dev.rumor.wire.RecordCodec;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -75,7 +76,7 @@ class CompromisedMemberIT extends SecuredNodes {
         NodeSecurity attacker = credentials("attacker", new NodeSecurity.Secret(file("secret")));
         NodeSignatures signatures = new NodeSignatures(attacker, "default");
         Run run = RunCodec.encode(
-                new Effect.AppendOwn(origin, Position.START, 1, 1, List.of(ApiMapper.draft("", DATA, 1))));
+                new Effect.AppendOwn(origin, Position.START, 1, 1, List.of(new Run.Draft(List.of(RecordCodec.encode("", DATA))))));
         Removal removal = new Removal(origin, Removal.Reason.LEFT, 1, 0, signatures.sign(""));
         Socket socket = authenticate(openTls(victim, attacker.tcpContext(false)), attacker);
         send(socket, Framing.PEER_PREFACE.getBytes(US_ASCII), hello("default", "attacker"));
@@ -166,6 +167,11 @@ class CompromisedMemberIT extends SecuredNodes {
     }
 
     private static boolean hasRecord(Rumor node, RecordId id) {
-        return node.host().api().openEmbedded().record(id).handle((record, failure) -> record != null).join();
+        return node.host()
+                .api()
+                .openEmbedded()
+                .record(id)
+                .handle((record, failure) -> record != null)
+                .join();
     }
 }

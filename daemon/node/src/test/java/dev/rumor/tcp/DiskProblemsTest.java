@@ -9,7 +9,6 @@ import dev.rumor.client.Address;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.Status;
 import dev.rumor.client.Wait;
-import dev.rumor.host.Callback;
 import dev.rumor.host.KeyValues;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.host.ProtocolNode;
@@ -17,11 +16,9 @@ import dev.rumor.node.TestTimeout;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Settings;
-import dev.rumor.protocol.log.Run;
 import dev.rumor.storage.MemoryStore;
 import dev.rumor.storage.Store;
 import dev.rumor.storage.TestDisk;
-import dev.rumor.wire.RecordCodec;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -119,7 +116,7 @@ class DiskProblemsTest {
             assertThat(client.status().connected()).isEqualTo(1);
         }
         assertThat(backlogBytes(full)).isLessThan(TcpHost.MAX_BACKLOG_BYTES + (2 << 20));
-        assertThat(peer.hasPeers().join()).isTrue();
+        assertThat(CompletableFuture.supplyAsync(peer::hasPeers, peer.loop()).join()).isTrue();
 
         disk.freeSpace();
         await().until(() -> canBroadcast(full));

@@ -1,8 +1,7 @@
 package dev.rumor.http.api;
 
-import dev.rumor.client.ErrorCode;
-import dev.rumor.http.StreamedBody;
 import dev.rumor.client.Acknowledgement;
+import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Wait;
 import dev.rumor.client.text.JsonFormat;
 import dev.rumor.client.text.Quantity;

@@ -1,26 +1,25 @@
 package dev.rumor.http.api;
 
-
-import dev.rumor.api.Session;
 import dev.rumor.api.NodeException;
+import dev.rumor.api.Session;
 import dev.rumor.client.Member;
-import dev.rumor.http.StreamedBody;
-import dev.rumor.http.StreamedBody.Part;
-import dev.rumor.http.StreamedBody.Piece;
-import java.util.ArrayList;
-import java.util.Set;
-import java.util.LinkedHashSet;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
 import dev.rumor.client.text.JsonObject;
 import dev.rumor.compat.program.Release01Program;
 import dev.rumor.http.ApiRequest;
 import dev.rumor.http.ApiResponse;
+import dev.rumor.http.StreamedBody;
+import dev.rumor.http.StreamedBody.Part;
+import dev.rumor.http.StreamedBody.Piece;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /// Sends the state of the cluster and the progress of new records to the dashboard, as server-sent events.
 final class DashboardStream {
@@ -175,8 +174,15 @@ final class DashboardStream {
                 .put("records", node.status().records())
                 .put("bytes", node.status().bytes())
                 .put("stored", stored)
-                .put("receipts", node.members().stream().noneMatch(each -> each.reachability().equals("indirect")))
-                .put("members", node.members().stream().map(each -> member(each, lagging.contains(each.name()))).toList());
+                .put(
+                        "receipts",
+                        node.members().stream()
+                                .noneMatch(each -> each.reachability().equals("indirect")))
+                .put(
+                        "members",
+                        node.members().stream()
+                                .map(each -> member(each, lagging.contains(each.name())))
+                                .toList());
         return Release01Program.addClusterFields(json, stored, metrics.broadcastCount());
     }
 

@@ -2,7 +2,6 @@ package dev.rumor.http.api;
 
 import dev.rumor.api.Session;
 import dev.rumor.client.ErrorCode;
-import dev.rumor.http.StreamedBody;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.http.ApiRequest;
 import dev.rumor.http.ApiResponse;

@@ -1,10 +1,8 @@
 package dev.rumor.http.api;
 
 import dev.rumor.api.Session;
-import dev.rumor.client.ErrorCode;
-import dev.rumor.http.StreamedBody;
-import io.netty.handler.codec.http.HttpHeaderNames;
 import dev.rumor.client.Acknowledgement;
+import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.RecordId;
@@ -14,6 +12,7 @@ import dev.rumor.client.text.Quantity;
 import dev.rumor.http.ApiRequest;
 import dev.rumor.http.ApiResponse;
 import dev.rumor.http.HttpError;
+import io.netty.handler.codec.http.HttpHeaderNames;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -67,7 +66,8 @@ final class KeyEndpoint {
             }
             return value(
                     request,
-                    value.orElseThrow(() -> new HttpError(ErrorCode.NOT_KNOWN, "the key '" + key + "' does not exist")));
+                    value.orElseThrow(
+                            () -> new HttpError(ErrorCode.NOT_KNOWN, "the key '" + key + "' does not exist")));
         });
     }
 
@@ -85,10 +85,14 @@ final class KeyEndpoint {
 
     private static ApiResponse history(List<KeyValue> writes) {
         return ApiResponse.encoding(
-                writes.stream().mapToLong(each -> BatchStream.EVENT_BYTES + size(each)).sum(),
+                writes.stream()
+                        .mapToLong(each -> BatchStream.EVENT_BYTES + size(each))
+                        .sum(),
                 () -> ApiResponse.ok(
                         ApiResponse.JSON_LINES,
-                        writes.stream().map(write -> JsonFormat.value(write) + "\n").collect(Collectors.joining())));
+                        writes.stream()
+                                .map(write -> JsonFormat.value(write) + "\n")
+                                .collect(Collectors.joining())));
     }
 
     // --- writing

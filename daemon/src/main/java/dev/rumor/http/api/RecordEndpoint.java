@@ -1,12 +1,7 @@
 package dev.rumor.http.api;
 
-
-import dev.rumor.client.ReadOptions;
-import dev.rumor.http.StreamedBody;
-import dev.rumor.http.StreamedBody.Part;
-import dev.rumor.http.StreamedBody.Piece;
-import java.util.List;
 import dev.rumor.client.ReadEvent;
+import dev.rumor.client.ReadOptions;
 import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.protocol.RecordBatch;
@@ -14,6 +9,9 @@ import dev.rumor.client.text.JsonFormat;
 import dev.rumor.http.ApiRequest;
 import dev.rumor.http.ApiResponse;
 import dev.rumor.http.HttpError;
+import dev.rumor.http.StreamedBody.Part;
+import dev.rumor.http.StreamedBody.Piece;
+import java.util.List;
 
 /// Reads records. Each client occupies the memory of one batch: the node reads the next batch from the log when
 /// the socket has accepted the previous one.
@@ -39,7 +37,11 @@ final class RecordEndpoint {
     /// All retained records after a cursor, as JSON lines.
     ApiResponse records(ApiRequest request) {
         String after = request.parameter("after").orElse(ReadOptions.start().from());
-        return read(request, after, request.parameter("limit").map(RecordEndpoint::limit).orElse(0L), false);
+        return read(
+                request,
+                after,
+                request.parameter("limit").map(RecordEndpoint::limit).orElse(0L),
+                false);
     }
 
     private static long limit(String text) {
@@ -90,7 +92,9 @@ final class RecordEndpoint {
         /// Only gaps have an event name, because `EventSource.onmessage` receives only events without a name.
         private Piece piece(ReadEvent event) {
             sentCursor = event.cursor();
-            int size = event instanceof ReadEvent.Received received ? received.record().payload().length : 0;
+            int size = event instanceof ReadEvent.Received received
+                    ? received.record().payload().length
+                    : 0;
             return new Piece(size, () -> {
                 Object json = JsonFormat.event(event);
                 String name = event instanceof ReadEvent.Gap ? "event: gap\n" : "";

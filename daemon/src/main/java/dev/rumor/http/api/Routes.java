@@ -1,10 +1,9 @@
 package dev.rumor.http.api;
 
 import dev.rumor.api.NodeApi;
-import dev.rumor.http.StreamedBody;
-import java.util.concurrent.ScheduledExecutorService;
 import dev.rumor.http.Route;
 import java.util.List;
+import java.util.concurrent.ScheduledExecutorService;
 
 /// All routes of the HTTP interface. `openapi.yaml` describes them for clients.
 public final class Routes {

@@ -1,6 +1,5 @@
 package dev.rumor.http.api;
 
-import dev.rumor.http.StreamedBody;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.text.JsonFormat;
 import dev.rumor.http.ApiRequest;

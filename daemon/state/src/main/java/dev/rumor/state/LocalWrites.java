@@ -1,8 +1,8 @@
 package dev.rumor.state;
 
-import dev.rumor.state.Preparation.Rejected.Kind;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
+import dev.rumor.state.Preparation.Rejected.Kind;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

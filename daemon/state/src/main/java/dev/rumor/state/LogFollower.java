@@ -1,6 +1,5 @@
 package dev.rumor.state;
 
-import java.util.function.Consumer;
 import dev.rumor.protocol.log.Origin;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /// Applies the records of all logs to the map, in the order of each log.
 ///

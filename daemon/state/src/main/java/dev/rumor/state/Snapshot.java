@@ -1,14 +1,14 @@
 package dev.rumor.state;
 
-import java.util.stream.Stream;
-import java.util.SortedMap;
-import java.util.Map;
 import dev.rumor.protocol.log.Origin;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// The content of a [StateMap] at one moment. Equal content has equal bytes.
 public final class Snapshot {
@@ -50,14 +50,16 @@ public final class Snapshot {
 
     /// Whether the map had applied all records up to this version vector.
     public boolean contains(Map<Origin, Long> vector) {
-        return vector.entrySet().stream().allMatch(each -> progress.of(each.getKey()).number() >= each.getValue());
+        return vector.entrySet().stream()
+                .allMatch(each -> progress.of(each.getKey()).number() >= each.getValue());
     }
 
     /// Whether [#changesSince] can find all changes after this version vector. Otherwise the reader has to start
     /// with [#stream], because tombstones were removed that it does not know.
     public boolean canResume(Map<Origin, Long> vector) {
         return progress.origins().entrySet().stream()
-                .allMatch(each -> vector.getOrDefault(each.getKey(), 0L) >= each.getValue().removed());
+                .allMatch(each -> vector.getOrDefault(each.getKey(), 0L)
+                        >= each.getValue().removed());
     }
 
     /// The entries that may have changed after this version vector: those that were written later, and all with a
@@ -65,7 +67,8 @@ public final class Snapshot {
     public List<KeyEntry> changesSince(Map<Origin, Long> vector, String prefix) {
         return entries.list(prefix).stream()
                 .filter(entry -> !SystemKeys.contains(entry.key()))
-                .filter(entry -> isAfter(vector, entry.version().id()) || !entry.lifetime().isPermanent())
+                .filter(entry -> isAfter(vector, entry.version().id())
+                        || !entry.lifetime().isPermanent())
                 .toList();
     }
 

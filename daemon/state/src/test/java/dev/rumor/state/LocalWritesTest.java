@@ -104,7 +104,10 @@ class LocalWritesTest {
     @Test
     void the_number_of_keys_is_limited() {
         a.write(keys(0, 10_000, 1));
-        assertRejected(Rejected.Kind.FULL, "the limit of 10000 keys is reached; delete keys that are not needed", put("new", 1));
+        assertRejected(
+                Rejected.Kind.FULL,
+                "the limit of 10000 keys is reached; delete keys that are not needed",
+                put("new", 1));
         assertThat(prepare(put("0", 1))).isInstanceOf(Ready.class);
         assertThat(prepare(Draft.delete("0"))).isInstanceOf(Ready.class);
     }
@@ -120,7 +123,7 @@ class LocalWritesTest {
         a.write(keys(0, 7_000, 1_000));
         String reason =
                 "the limit of 10485760 bytes for all keys and values is reached; delete keys that are not needed";
-        assertRejected(reason, keys(7_000, 9_000, 1_000));
+        assertRejected(Rejected.Kind.FULL, reason, keys(7_000, 9_000, 1_000));
         assertThat(prepare(Draft.delete("0"))).isInstanceOf(Ready.class);
     }
 

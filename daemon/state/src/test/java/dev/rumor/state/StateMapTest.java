@@ -307,7 +307,9 @@ class StateMapTest {
         a.delete("x/1");
         a.put("y", "");
         assertThat(a.map.snapshot().canResume(vector)).isTrue();
-        assertThat(a.map.snapshot().changesSince(vector, "x/")).extracting(KeyEntry::key).containsExactly("x/1", "x/3");
+        assertThat(a.map.snapshot().changesSince(vector, "x/"))
+                .extracting(KeyEntry::key)
+                .containsExactly("x/1", "x/3");
     }
 
     @Test

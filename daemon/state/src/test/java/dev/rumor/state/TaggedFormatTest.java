@@ -124,7 +124,8 @@ class TaggedFormatTest {
     void attributes_that_no_node_could_decode_are_rejected() {
         LocalWrites writes = new LocalWrites(new StateMap(), TestNode.LIMITS);
         assertThat(writes.prepare(List.of(Draft.delete("k")), Attributes.NONE.withMessage("x".repeat(4_094)), 1))
-                .isEqualTo(new Preparation.Rejected(Preparation.Rejected.Kind.TOO_LARGE, 
+                .isEqualTo(new Preparation.Rejected(
+                        Preparation.Rejected.Kind.TOO_LARGE,
                         "the author, the message and the other attributes have 4097 bytes, the limit is 4096"));
     }
 
