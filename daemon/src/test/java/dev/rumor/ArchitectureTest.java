@@ -1,12 +1,10 @@
 package dev.rumor;
 
-import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
-import dev.rumor.node.ListenerSubscription;
-import dev.rumor.api.Authenticator;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -18,6 +16,8 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.rumor.api.Authenticator;
+import dev.rumor.node.ListenerSubscription;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -142,7 +142,8 @@ class ArchitectureTest {
                                         "dev.rumor.security..",
                                         "dev.rumor.http..",
                                         "dev.rumor.bench..")
-                                .or(resideInAPackage("dev.rumor.wire").and(framing)).or(belongToAnyOf(Authenticator.class)))
+                                .or(resideInAPackage("dev.rumor.wire").and(framing))
+                                .or(belongToAnyOf(Authenticator.class)))
                 .check(CLASSES);
     }
 

@@ -203,7 +203,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Respo
             Object part = backlog.poll();
             if (part == null) {
                 backlog = null;
-                decoder.reset();
+                decoder.requestsAnswered();
                 channel.config().setAutoRead(true);
             } else {
                 read(part);
@@ -480,7 +480,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Respo
             isKeptAlive = true;
             deadline.set(server.timeout);
             if (backlog == null) {
-                decoder.reset();
+                decoder.requestsAnswered();
             } else {
                 readBacklog();
             }

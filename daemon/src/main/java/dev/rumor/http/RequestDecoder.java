@@ -59,7 +59,7 @@ final class RequestDecoder extends HttpRequestDecoder {
     }
 
     /// The connection has answered all requests that it has received.
-    void reset() {
+    void requestsAnswered() {
         count(bytes);
         bytes = 0;
     }

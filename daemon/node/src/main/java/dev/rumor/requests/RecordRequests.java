@@ -89,7 +89,7 @@ record RecordRequests(NodeRequests parts, Principal client) {
     void receipts(RecordId id, Answer<Receipts> answer) {
         Origin origin = Checks.origin(id);
         Consumer<Optional<Receipts>> received = known -> answer.succeeded(
-                known.orElseThrow(() -> notKnown("this node does not know which members have stored the record ", id)));
+                known.orElseThrow(() -> notKnown("this node does not know which members have stored ", id)));
         answer.runOnLoop(() -> parts.handler().requestReceipts(origin, id.number(), answer.then(received)));
     }
 

@@ -1,6 +1,5 @@
 package dev.rumor.security;
 
-import dev.rumor.wire.RecordCodec;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -8,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.Wait;
 import dev.rumor.client.security.Token;
-import dev.rumor.host.ApiMapper;
 import dev.rumor.metrics.NodeMetrics;
 import dev.rumor.node.Config;
 import dev.rumor.node.Rumor;
@@ -23,6 +21,7 @@ import dev.rumor.tcp.NodeSignatures;
 import dev.rumor.wire.Format1Stream;
 import dev.rumor.wire.Framing;
 import dev.rumor.wire.PeerCodec;
+import dev.rumor.wire.RecordCodec;
 import dev.rumor.wire.RunCodec;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
@@ -75,8 +74,8 @@ class CompromisedMemberIT extends SecuredNodes {
 
         NodeSecurity attacker = credentials("attacker", new NodeSecurity.Secret(file("secret")));
         NodeSignatures signatures = new NodeSignatures(attacker, "default");
-        Run run = RunCodec.encode(
-                new Effect.AppendOwn(origin, Position.START, 1, 1, List.of(new Run.Draft(List.of(RecordCodec.encode("", DATA))))));
+        Run run = RunCodec.encode(new Effect.AppendOwn(
+                origin, Position.START, 1, 1, List.of(new Run.Draft(List.of(RecordCodec.encode("", DATA))))));
         Removal removal = new Removal(origin, Removal.Reason.LEFT, 1, 0, signatures.sign(""));
         Socket socket = authenticate(openTls(victim, attacker.tcpContext(false)), attacker);
         send(socket, Framing.PEER_PREFACE.getBytes(US_ASCII), hello("default", "attacker"));

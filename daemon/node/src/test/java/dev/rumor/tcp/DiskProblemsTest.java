@@ -116,7 +116,8 @@ class DiskProblemsTest {
             assertThat(client.status().connected()).isEqualTo(1);
         }
         assertThat(backlogBytes(full)).isLessThan(TcpHost.MAX_BACKLOG_BYTES + (2 << 20));
-        assertThat(CompletableFuture.supplyAsync(peer::hasPeers, peer.loop()).join()).isTrue();
+        assertThat(CompletableFuture.supplyAsync(peer::hasPeers, peer.loop()).join())
+                .isTrue();
 
         disk.freeSpace();
         await().until(() -> canBroadcast(full));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Wait;
 import dev.rumor.proto.client.v2.BroadcastRequest;
 import dev.rumor.proto.client.v2.ClientRequest;
@@ -197,7 +198,8 @@ class ClientCodecTest {
     @Test
     void aPayloadAbove8MebibytesIsInvalid() throws MalformedException {
         decode(broadcast(record("x".repeat(255), zeros(8 << 20))));
-        assertInvalid(
+        assertFails(
+                ErrorCode.TOO_LARGE,
                 broadcast(record("", ""), record("", zeros((8 << 20) + 1))),
                 "the payload has 8388609 bytes, and the limit is 8388608",
                 1);
@@ -206,7 +208,8 @@ class ClientCodecTest {
     @Test
     void aBroadcastAbove8MebibytesIsInvalid() throws MalformedException {
         decode(broadcast(record("", zeros(4 << 20)), record("", zeros(4 << 20))));
-        assertInvalid(
+        assertFails(
+                ErrorCode.TOO_LARGE,
                 broadcast(record("", zeros(4 << 20)), record("t", zeros(4 << 20))),
                 "the broadcast has too many bytes: the limit for all its records is 8388608",
                 1);
@@ -246,8 +249,13 @@ class ClientCodecTest {
 
     private static void assertInvalid(ClientRequest.Builder request, String text, int record)
             throws MalformedException {
+        assertFails(ErrorCode.INVALID, request, text, record);
+    }
+
+    private static void assertFails(ErrorCode error, ClientRequest.Builder request, String text, int record)
+            throws MalformedException {
         assertThat(decode(request))
-                .isEqualTo(new Request.Faulty(new Reply.Failed(ID, Reply.Failed.Code.INVALID, text, record)));
+                .isEqualTo(new Request.Faulty(new Reply.Failed(ID, Reply.Failed.Code.INVALID, text, record, error)));
     }
 
     private static Request decode(ClientRequest.Builder request) throws MalformedException {
