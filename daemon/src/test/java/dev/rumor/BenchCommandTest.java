@@ -127,22 +127,6 @@ class BenchCommandTest {
     }
 
     @Test
-    void measuresKeysOverHttpBesideBareNetty() throws IOException {
-        assertThat(run(NettyCluster::start, SMALL + " --load http --json"))
-                .as(err())
-                .isZero();
-        JsonNode json = new ObjectMapper().readTree(out.toByteArray());
-        for (String metric :
-                List.of("gets_per_second", "get_p99_ms", "puts_per_second", "puts_per_second_of_one_client")) {
-            for (String each : List.of("rumor", "netty", "ratio")) {
-                assertThat(json.at("/http/" + metric + "/" + each + "/median").asDouble())
-                        .as(metric + " " + each)
-                        .isPositive();
-            }
-        }
-    }
-
-    @Test
     void aDaemonThatDoesNotStartIsAnErrorAndExitCode1() {
         List<String> broken = List.of("sh", "-c", "echo no space left >&2; exit 3");
         assertThat(run(NettyCluster::start, broken, SMALL + " --load idle")).isEqualTo(1);

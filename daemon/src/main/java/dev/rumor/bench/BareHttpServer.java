@@ -22,6 +22,7 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.util.AsciiString;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.lang.ProcessBuilder.Redirect;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -77,6 +78,9 @@ public final class BareHttpServer {
     ///
     /// @param arguments the files with the responses to `GET` and `PUT`
     public static void main(String[] arguments) throws IOException {
+        // Without a configuration, Logback writes to standard output, which must contain only the port.
+        PrintStream out = System.out;
+        System.setOut(System.err);
         FullHttpResponse get = load(Path.of(arguments[0]));
         FullHttpResponse put = load(Path.of(arguments[1]));
         EventLoops loops = EventLoops.acquire();
@@ -92,7 +96,7 @@ public final class BareHttpServer {
                 .bind(HOST, 0)
                 .syncUninterruptibly()
                 .channel();
-        System.out.println(((InetSocketAddress) server.localAddress()).getPort());
+        out.println(((InetSocketAddress) server.localAddress()).getPort());
         System.in.read();
     }
 
