@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.rumor.node.TestTimeout;
 import java.beans.Expression;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -13,6 +14,9 @@ import java.util.stream.Stream;
 /// The class `RumorClient` of any release. Each release has its own class loader, so the calls use reflection.
 final class JavaClient implements AutoCloseable {
 
+    /// A daemon closes a connection whose handshake takes longer.
+    private static final Duration HANDSHAKE_LIMIT = Duration.ofSeconds(5);
+
     private final Object client;
 
     /// @param library see [Release#newClassLoader]
@@ -20,7 +24,29 @@ final class JavaClient implements AutoCloseable {
         Object address = call(type(library, "Address"), "parse", host.address());
         Object credentials = call(type(library, "Credentials"), "token", token);
         Object options = call(type(library, "ConnectOptions"), "new", TestTimeout.LIMIT, credentials);
-        client = call(type(library, "RumorClient"), "connect", address, options);
+        client = connect(type(library, "RumorClient"), address, options);
+    }
+
+    /// Repeats only attempts that have exceeded the time limit of the daemon, which happens on an overloaded
+    /// machine. The first answer shows that the daemon has completed the handshake too.
+    private static Object connect(Class<?> type, Object address, Object options) {
+        while (true) {
+            long start = System.nanoTime();
+            Object client = null;
+            try {
+                client = call(type, "connect", address, options);
+                call(client, "members");
+                return client;
+            } catch (RuntimeException e) {
+                if (client != null) {
+                    call(client, "close");
+                }
+                if (System.nanoTime() - start < HANDSHAKE_LIMIT.toNanos()
+                        || !String.valueOf(e.getMessage()).contains("closed the connection")) {
+                    throw e;
+                }
+            }
+        }
     }
 
     void set(String key, String value) {

@@ -54,7 +54,6 @@ class RollingUpgradeIT {
     @Test
     void anUpgradeAndADowngradeLoseNothingAndRefuseNoWrite() {
         startClients();
-        awaitWrites(hosts);
 
         hosts.forEach(host -> restart(host, CURRENT, HOLD));
         cluster.awaitVersion(hosts, "0.2", hosts);
@@ -81,13 +80,6 @@ class RollingUpgradeIT {
     }
 
     private void startClients() {
-        // The readers of all hosts move to the next host at each restart. The others wait for their host.
-        List<Host> one = List.of(hosts.get(2));
-        watchers.add(cluster.startCommand(old, hosts, "watch", "--json"));
-        watchers.add(cluster.startCommand(old, one, "watch", "--json"));
-        watchers.add(cluster.startCommand(CURRENT, hosts, "watch", "--json"));
-        tails.add(cluster.startCommand(old, hosts, "tail", "--json", "--from=start"));
-        tails.add(cluster.startCommand(CURRENT, one, "tail", "--json", "--from=start"));
         for (Host host : hosts) {
             writers.put(
                     host,
@@ -95,9 +87,23 @@ class RollingUpgradeIT {
                             .map(release -> new Writer(host + "/" + release, () -> cluster.connect(release, host)))
                             .toList());
         }
-        await("the first output of each reader")
+        awaitWrites(hosts);
+        // The readers of all hosts move to the next host at each restart. The others wait for their host.
+        List<Host> one = List.of(hosts.get(2));
+        startReader(watchers, old, hosts, "watch", "--json");
+        startReader(watchers, old, one, "watch", "--json");
+        startReader(watchers, CURRENT, hosts, "watch", "--json");
+        startReader(tails, old, hosts, "tail", "--json", "--from=start");
+        startReader(tails, CURRENT, one, "tail", "--json", "--from=start");
+    }
+
+    /// One at a time, because several JVMs that start together can exceed the time limit for a handshake.
+    private void startReader(List<Program> readers, Release release, List<Host> nodes, String... arguments) {
+        Program reader = cluster.startCommand(release, nodes, arguments);
+        readers.add(reader);
+        await("the first output of a reader")
                 .failFast(this::assertClientsWork)
-                .until(() -> readers().noneMatch(each -> each.outputLines().isEmpty()));
+                .until(() -> !reader.outputLines().isEmpty());
     }
 
     /// The other hosts, including the one that was restarted before, accept writes while this one is stopped.
