@@ -26,6 +26,7 @@ public final class ClientProgram {
     private static void warmUp() {
         run("status");
         run("members");
+        run("members", "--json");
         // Without a record, `tail` would wait forever.
         if (run("broadcast", "hello") == 0) {
             run("tail", "--from", "start", "--limit", "1");

@@ -54,6 +54,30 @@ class TextTest {
                         + "\"list\":[\"a\",{\"b\":1}]}");
     }
 
+    /// Programs can compare the output of different releases as text.
+    @Test
+    void jsonEscapesOnlyQuotesBackslashesAndAsciiControlCharacters() {
+        StringBuilder text = new StringBuilder();
+        StringBuilder expected = new StringBuilder();
+        for (int each = 0; each <= Character.MAX_VALUE; each++) {
+            text.append((char) each);
+            int named = "\"\\\n\r\t".indexOf(each);
+            if (named >= 0) {
+                expected.append('\\').append("\"\\nrt".charAt(named));
+            } else {
+                expected.append(each < ' ' ? String.format("\\u%04x", each) : (char) each);
+            }
+        }
+        assertThat(new JsonObject().put(text.toString(), text.toString()))
+                .hasToString("{\"" + expected + "\":\"" + expected + "\"}");
+    }
+
+    @Test
+    void jsonNumbersLookAsInJava() {
+        assertThat(JsonObject.array(List.of(-1, Long.MIN_VALUE, 0.1, 100.0, 1e-7, 1.5e21, 2.5f)))
+                .isEqualTo("[-1,-9223372036854775808,0.1,100.0,1.0E-7,1.5E21,2.5]");
+    }
+
     @Test
     void timestampsAlwaysHaveMilliseconds() {
         assertThat(Timestamps.format(Instant.ofEpochMilli(0))).isEqualTo("1970-01-01T00:00:00.000Z");
