@@ -5,6 +5,7 @@ import java.nio.CharBuffer;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 
 /// Escapes text so that it needs exactly one line and cannot control the terminal. Control characters become
 /// `\n`, `\t`, `\r` or `\u001b`, and invalid UTF-8 becomes `\xff`.
@@ -29,7 +30,7 @@ public final class TerminalText {
                 return text.toString();
             }
             for (int k = 0; k < result.length(); k++) {
-                text.append(String.format("\\x%02x", in.get()));
+                HexFormat.of().toHexDigits(text.append("\\x"), in.get());
             }
         }
     }
@@ -46,8 +47,8 @@ public final class TerminalText {
                 case '\r' -> text.append("\\r");
                 case '\t' -> text.append("\\t");
                 default -> {
-                    if (Character.isISOControl(each) || OTHER_CONTROLS.indexOf(each) >= 0) {
-                        text.append(String.format("\\u%04x", (int) each));
+                    if (Character.isISOControl(each) || each > 0x7f && OTHER_CONTROLS.indexOf(each) >= 0) {
+                        text.append("\\u").append(HexFormat.of().toHexDigits(each));
                     } else {
                         text.append(each);
                     }
