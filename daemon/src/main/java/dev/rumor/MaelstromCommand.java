@@ -54,8 +54,8 @@ final class MaelstromCommand implements Callable<Integer> {
         return SettingOptions.configurableCommandLine(new MaelstromCommand(stdio, environment), SETTINGS);
     }
 
-    /// Runs this command without picocli if the command line is valid, because picocli takes longer to load than
-    /// the rest of the program. Otherwise does nothing, so that picocli reports the error.
+    /// Runs this command without picocli if the command line is valid, because picocli is slow to load.
+    /// Otherwise does nothing, so that picocli reports the error.
     ///
     /// @param arguments the command line of the program
     static OptionalInt runWithoutPicocli(String[] arguments, Stdio stdio, Map<String, String> environment)
