@@ -5,10 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A daemon that fails under load does not disturb the others and catches up when it returns.
+@Tag("slow")
 class DaemonFailureIT {
 
     private static final int LINES_PER_SECOND = 500;

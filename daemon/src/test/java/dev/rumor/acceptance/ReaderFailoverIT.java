@@ -21,11 +21,13 @@ import java.util.SplittableRandom;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Readers switch to another daemon while daemons are killed or stopped. Each reader must receive all records
 /// exactly once, and the records of each daemon in their order.
+@Tag("slow")
 class ReaderFailoverIT {
 
     private static final long SEED = Long.getLong("readers.seed", 7);

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /// Short runs of `daemon/src/test/trial crash` and `daemon/src/test/trial power-loss`.
+@Tag("slow")
 class DurabilityTrialIT {
 
     @TempDir
