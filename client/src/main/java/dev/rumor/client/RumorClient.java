@@ -309,8 +309,9 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
         return values;
     }
 
-    /// Passes the values of [#list] to the action as they arrive, so that they need not fit into memory together. If
-    /// the connection is lost, the method throws an exception, and the action has received only the first values.
+    /// Passes the values of [#list] to the action as they arrive, so that they need not fit into memory together.
+    /// If the connection is lost, the method throws an exception, and the action has received only the first
+    /// values.
     public void forEachKey(String prefix, Consumer<? super KeyValue> action) {
         try (KeyReader reader = KeyReader.start(Connection.open(address, options), prefix, "", false)) {
             while (reader.hasNext()) {

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
-/// Reads and writes keys over HTTP on a daemon and on [BareHttpServer] in turn. The processes run during all rounds,
-/// so that their JVMs keep the compiled code.
+/// Reads and writes keys over HTTP on a daemon and on [BareHttpServer] in turn. The processes run during all
+/// rounds, so that their JVMs keep the compiled code.
 @NullMarked
 final class HttpComparison {
 

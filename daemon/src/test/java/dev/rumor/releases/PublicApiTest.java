@@ -23,7 +23,8 @@ import org.junit.jupiter.api.Test;
 
 /// The section "Public API" of `docs/java.md` agrees with the code, and with the types that [JavaApiIT] compares.
 ///
-/// `module-info` cannot express this API: public and internal types share packages, and their names must not change.
+/// `module-info` cannot express this API: public and internal types share packages, and their names must not
+/// change.
 class PublicApiTest {
 
     /// The modules that a client or an embedded node needs, without the generated code.

@@ -87,8 +87,8 @@ final class ReceiptCollector {
         sender.sendSoon();
     }
 
-    /// The entry of this node in the member list has another version. Its receipts contain the version, but those of
-    /// other members do not.
+    /// The entry of this node in the member list has another version. Its receipts contain the version, but those
+    /// of other members do not.
     void republished() {
         logs.all().stream().filter(this::needsReceipts).forEach(this::stored);
         sender.sendSoon();

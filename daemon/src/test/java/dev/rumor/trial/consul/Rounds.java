@@ -23,8 +23,8 @@ record Rounds(int count, Duration duration) {
         return figures;
     }
 
-    /// Runs a measurement several times without using its figures. The repetition lets the JVM also compile the code
-    /// for new and closed connections.
+    /// Runs a measurement several times without using its figures. The repetition lets the JVM also compile the
+    /// code for new and closed connections.
     void warmUp(int times, Measurement measurement) throws Exception {
         for (int k = 0; k < times; k++) {
             measurement.run(duration);

@@ -18,7 +18,8 @@ import java.util.function.IntFunction;
 /// Connections that receive the changes of keys from a daemon as server-sent events. One thread reads all of them.
 final class Watchers implements AutoCloseable {
 
-    /// More connections at once could overflow the queue of the listener, and the system would repeat them after 1 s.
+    /// More connections at once could overflow the queue of the listener, and the system would repeat them after 1
+    /// s.
     private static final int BATCH = 100;
 
     private static final String LIVE = "event: live";

@@ -1,0 +1,127 @@
+package dev.rumor.host;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rumor.client.KeyEvent;
+import dev.rumor.client.protocol.KeyBatch;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.state.Change;
+import dev.rumor.state.Lifetime;
+import dev.rumor.state.StateMap;
+import dev.rumor.state.StateRecord;
+import dev.rumor.state.StateRecordId;
+import dev.rumor.state.SystemKeys;
+import dev.rumor.state.Writes;
+import dev.rumor.wire.CursorCodec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+/// The thread of the test has the role of the event loop.
+class KeyWatchersTest {
+
+    private static final Origin ORIGIN = new Origin("n1", 1);
+
+    private final StateMap map = new StateMap();
+    private final KeyWatchers watchers = new KeyWatchers(map.snapshot(), new CursorCodec("default"));
+    private long last;
+
+    /// @param value null to delete the key
+    private void write(String key, String value) {
+        last++;
+        Change change = new Change(
+                key, value == null ? null : value.getBytes(UTF_8), Lifetime.PERMANENT, new Writes(last, List.of()));
+        var events = map.apply(new StateRecordId(ORIGIN, last), 0, new StateRecord(last, List.of(change)));
+        watchers.publish(map.snapshot(), events);
+    }
+
+    /// Applies the batches of a watcher to a copy of its keys.
+    private final class Client {
+        private final Map<String, String> values = new TreeMap<>();
+        private final KeyWatcher watcher;
+        private final String prefix;
+
+        Client(String prefix) {
+            this.prefix = prefix;
+            watcher = watchers.create(prefix, null, true);
+            watcher.start();
+        }
+
+        KeyBatch receive() {
+            CompletableFuture<KeyBatch> next = new CompletableFuture<>();
+            watcher.next(next::complete);
+            for (KeyEvent event : next.join().events()) {
+                if (event instanceof KeyEvent.Changed(var value)) {
+                    values.compute(
+                            value.key(),
+                            (key, old) ->
+                                    value.isDeleted() ? null : value.text().orElseThrow());
+                } else if (event instanceof KeyEvent.Reset) {
+                    values.clear();
+                }
+            }
+            return next.join();
+        }
+
+        void assertCatchesUp() {
+            write(prefix + "end", "" + last);
+            String end = "" + (last - 1);
+            KeyBatch batch;
+            do {
+                batch = receive();
+            } while (!end.equals(values.get(prefix + "end")) || !(batch.events().getLast() instanceof KeyEvent.Live));
+            Map<String, String> expected = new TreeMap<>();
+            map.list(prefix).forEach(entry -> expected.put(entry.key(), new String(entry.value(), UTF_8)));
+            assertThat(values).isEqualTo(expected);
+        }
+    }
+
+    @Test
+    void watchersThatStartDuringWritesEndWithTheValuesOfTheirPrefix() {
+        Random random = new Random(1);
+        List<String> prefixes = List.of("", "a", "a/", "a/1", "b/");
+        List<Client> clients = new ArrayList<>();
+        for (int k = 0; k < 5_000; k++) {
+            write("abc".charAt(random.nextInt(3)) + "/" + random.nextInt(30), random.nextInt(4) == 0 ? null : "v" + k);
+            if (k % 100 == 0) {
+                clients.add(new Client(prefixes.get(random.nextInt(prefixes.size()))));
+            }
+        }
+        clients.forEach(Client::assertCatchesUp);
+    }
+
+    @Test
+    void aSlowWatcherCatchesUpAfterMoreChangesThanItRemembers() {
+        write("deleted", "v");
+        Client client = new Client("");
+        client.receive();
+        write("deleted", null);
+        for (int k = 0; k < 25_000; k++) {
+            write("k" + k, "v");
+        }
+        client.assertCatchesUp();
+    }
+
+    @Test
+    void aWatcherGetsNoSystemKeys() {
+        write(SystemKeys.of("before"), "v");
+        Client client = new Client("");
+        client.receive();
+        write(SystemKeys.of("after"), "v");
+        client.assertCatchesUp();
+        assertThat(client.values).containsOnlyKeys("end");
+    }
+
+    @Test
+    void watchersEndWhenTheNodeStops() {
+        Client before = new Client("");
+        before.receive();
+        watchers.close();
+        assertThat(List.of(before.receive(), new Client("").receive())).containsOnly(new KeyBatch(List.of(), true));
+    }
+}

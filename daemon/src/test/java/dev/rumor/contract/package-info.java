@@ -1,0 +1,2 @@
+/// Runs the same cases against the client protocol, HTTP and the embedded node.
+package dev.rumor.contract;
