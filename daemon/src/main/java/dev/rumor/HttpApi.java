@@ -60,7 +60,8 @@ final class HttpApi implements AutoCloseable {
         }
         if (connections >= maxFiles) {
             log.warn(
-                    "--http-max-connections is {}, but this process can open only {} files; raise the limit (ulimit -n)",
+                    "--http-max-connections is {}, but this process can open only {} files; "
+                            + "raise the limit (ulimit -n)",
                     connections,
                     maxFiles);
         }

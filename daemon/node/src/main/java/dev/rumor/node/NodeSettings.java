@@ -81,13 +81,13 @@ public final class NodeSettings {
             "Allow addresses that other hosts can reach, without encryption and authentication. Anyone who can reach"
                     + " the port can read and broadcast records."));
 
-    public static final Setting<Integer> MAX_CLIENTS = NETWORK.add(
-            Setting.number(
-                    "max-clients",
-                    1,
-                    1_000_000,
-                    1_024,
-                    "Maximum number of connections of commands and Java clients. At the limit, a new one replaces an idle one."));
+    public static final Setting<Integer> MAX_CLIENTS = NETWORK.add(Setting.number(
+            "max-clients",
+            1,
+            1_000_000,
+            1_024,
+            "Maximum number of connections of commands and Java clients. "
+                    + "At the limit, a new one replaces an idle one."));
 
     // --- records
 
