@@ -193,9 +193,9 @@ class HttpServerIT {
         assertThat(request("GET /metric HTTP/1.1\r\nHost: x\r\n\r\n"))
                 .startsWith("HTTP/1.1 404 Not Found\r\n")
                 .contains("content-type: application/problem+json\r\n")
-                .contains(
-                        "unknown path /metric; "
-                                + "known paths: /broken, /endless, /events, /files/…, /items/…, /live, /slow, /slow-probe, /write\"");
+                .contains("unknown path /metric; "
+                        + "known paths: /broken, /endless, /events, /files/…, /items/…, "
+                        + "/live, /slow, /slow-probe, /write\"");
     }
 
     @Test
