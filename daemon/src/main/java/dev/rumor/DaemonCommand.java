@@ -71,6 +71,7 @@ final class DaemonCommand implements Callable<Integer> {
             lifecycle.stopOnSignal();
             lifecycle.awaitReady();
             printReady(node, config.get(NodeSettings.CLUSTER));
+            StartupGarbage.collectSoon();
             lifecycle.awaitEnd();
             return ExitCode.DONE.number();
         } catch (IOException | IllegalStateException failed) {
