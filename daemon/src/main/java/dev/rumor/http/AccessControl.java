@@ -61,12 +61,21 @@ final class AccessControl {
         }
     }
 
+    /// The header with the credentials, or null if the route needs none.
+    String authorization(Route route, HttpRequest request) {
+        return needsCredentials(route) ? request.headers().get(HttpHeaderNames.AUTHORIZATION) : null;
+    }
+
+    private boolean needsCredentials(Route route) {
+        return security != null && route.access() == Route.Access.AUTHENTICATED;
+    }
+
     /// Returns the current rights of the client that has sent a request.
     ///
     /// @param authorization the header of this name, or null
     /// @throws HttpError if the client may not use the route
     Rights authenticate(Channel channel, Route route, String authorization) {
-        if (security == null || route.access() != Route.Access.AUTHENTICATED) {
+        if (!needsCredentials(route)) {
             return anonymousRights();
         }
         return Optional.ofNullable(authorization)

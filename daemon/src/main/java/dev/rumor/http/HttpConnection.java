@@ -15,7 +15,6 @@ import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.DefaultHttpContent;
 import io.netty.handler.codec.http.HttpContent;
-import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
@@ -142,9 +141,6 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Respo
     public void channelInactive(ChannelHandlerContext context) {
         deadline.stopTimer();
         ignoreInput();
-        if (awaited != null) {
-            awaited.cancel(false);
-        }
         endRequest();
         closeStream();
         server.limits.unsent().release(channel);
@@ -270,7 +266,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Respo
     /// Runs before the body is read, so that strangers cannot occupy the memory for bodies.
     private boolean tryAuthenticate(Route requested, HttpRequest head) {
         try {
-            authorization = head.headers().get(HttpHeaderNames.AUTHORIZATION);
+            authorization = server.access.authorization(requested, head);
             server.access.checkEncryption(channel, requested, head);
             rights = server.access.authenticate(channel, requested, authorization);
             route = requested;
@@ -421,7 +417,10 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Respo
         bodyBytes = 0;
         body = NO_BODY;
         reading = null;
-        awaited = null;
+        if (awaited != null) {
+            awaited.cancel(false);
+            awaited = null;
+        }
         ApiRequest ended = running;
         running = null;
         if (ended != null) {
@@ -521,8 +520,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Respo
     }
 
     @Override
-    public void writeChunk(ByteBuf chunk, Runnable then) {
-        int bytes = chunk.capacity();
+    public void writeChunk(ByteBuf chunk, long otherBytes, Runnable then) {
+        long bytes = chunk.capacity() + otherBytes;
         ChannelFuture written = channel.writeAndFlush(new DefaultHttpContent(chunk));
         if (written.isSuccess()) {
             then.run();

@@ -28,7 +28,9 @@ final class ResponseStream {
     interface Output {
 
         /// Calls `then` when the socket has accepted the chunk, possibly before this method returns.
-        void writeChunk(ByteBuf chunk, Runnable then);
+        ///
+        /// @param otherBytes more memory that the stream occupies until then
+        void writeChunk(ByteBuf chunk, long otherBytes, Runnable then);
 
         void endStream();
 
@@ -116,7 +118,10 @@ final class ResponseStream {
                     .run(() -> channel.isActive() ? first.bytes() : new byte[0])
                     .whenComplete((bytes, failure) -> HttpEventLoop.post(channel.eventLoop(), () -> encoded(failure)));
         } else {
-            output.writeChunk(fillChunk(), afterChunk);
+            ByteBuf chunk = fillChunk();
+            // The size of a part does not always include the text of a large piece, and that of a list never does.
+            long pieceBytes = piece == null || piece.isSlow() ? 0 : piece.bytes().length;
+            output.writeChunk(chunk, Math.max(0, pieceBytes - partBytes()), afterChunk);
         }
     }
 

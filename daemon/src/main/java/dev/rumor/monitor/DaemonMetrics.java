@@ -48,6 +48,7 @@ public final class DaemonMetrics implements Metrics, AutoCloseable {
 
     @Override
     public String scrape() {
+        processMetrics.addGauges();
         return registry.scrape();
     }
 

@@ -21,14 +21,25 @@ final class ProcessMetrics implements AutoCloseable {
     private static final double NANOS_PER_SECOND = Duration.ofSeconds(1).toNanos();
 
     private final JvmGcMetrics garbageCollection = new JvmGcMetrics();
+    private final MeterRegistry registry;
+    private boolean hasGauges;
 
     /// Excludes the metrics of the whole machine. Reports the CPU time in seconds, as Prometheus dashboards
     /// expect, and not in nanoseconds.
     ProcessMetrics(MeterRegistry registry) {
+        this.registry = registry;
         registry.config()
                 .meterFilter(MeterFilter.denyNameStartsWith("system."))
                 .meterFilter(MeterFilter.deny(id -> id.getName().equals("process.cpu.time")));
         garbageCollection.bindTo(registry);
+    }
+
+    /// Adds the meters that only read current values. Until the first scrape, their classes would waste memory.
+    synchronized void addGauges() {
+        if (hasGauges) {
+            return;
+        }
+        hasGauges = true;
         new JvmMemoryMetrics().bindTo(registry);
         new JvmThreadMetrics().bindTo(registry);
         new JvmInfoMetrics().bindTo(registry);

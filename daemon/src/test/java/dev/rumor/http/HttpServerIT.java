@@ -13,6 +13,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -602,6 +603,22 @@ class HttpServerIT {
             assertThat(client.readAll()).isEqualTo(text);
         }
         assertThat(closedBodies).hasValue(1);
+    }
+
+    /// A list does not know its size, so the server must count the line that it is writing.
+    @Test
+    void unreadLargePiecesShareAMemoryLimit() throws Exception {
+        limits = new HttpLimits(MAX_CONNECTIONS, MAX_STREAMS, 1 << 20);
+        start(LONG_TIMEOUT);
+        Piece line = Piece.of("x".repeat(2 << 20));
+        try (RawHttpClient first = client();
+                RawHttpClient second = client()) {
+            for (RawHttpClient each : List.of(first, second)) {
+                each.send("GET /events HTTP/1.1\r\nHost: x\r\n\r\n");
+                receivers.take().accept(() -> new Part(Collections.nCopies(100, line), 0, true));
+            }
+            await().until(() -> drops.contains(HttpDropReason.MEMORY_LIMIT) && closedBodies.get() == 1);
+        }
     }
 
     @Test

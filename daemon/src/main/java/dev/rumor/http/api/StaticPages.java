@@ -15,22 +15,23 @@ import java.util.Map;
 /// The dashboard and the OpenAPI description, which are resources of the program.
 final class StaticPages {
 
-    private final ApiResponse dashboard;
-    private final ApiResponse openApi;
-
-    StaticPages() {
-        String html = resource("dashboard.html");
-        dashboard = ApiResponse.of(
-                200, "text/html; charset=utf-8", Map.of("content-security-policy", contentSecurityPolicy(html)), html);
-        openApi = ApiResponse.ok("application/yaml", resource("openapi.yaml"));
+    /// The JVM initializes this class at the first request, so a node whose pages nobody opens does not load them.
+    private static final class Pages {
+        private static final ApiResponse DASHBOARD = page(resource("dashboard.html"));
+        private static final ApiResponse OPEN_API = ApiResponse.ok("application/yaml", resource("openapi.yaml"));
     }
 
     ApiResponse dashboard(ApiRequest request) {
-        return dashboard;
+        return Pages.DASHBOARD;
     }
 
     ApiResponse openApi(ApiRequest request) {
-        return openApi;
+        return Pages.OPEN_API;
+    }
+
+    private static ApiResponse page(String html) {
+        return ApiResponse.of(
+                200, "text/html; charset=utf-8", Map.of("content-security-policy", contentSecurityPolicy(html)), html);
     }
 
     /// Allows only the inline script and style of the page, and connections to this node.

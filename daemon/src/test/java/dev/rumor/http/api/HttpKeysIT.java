@@ -2,6 +2,7 @@ package dev.rumor.http.api;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -13,8 +14,12 @@ import java.net.Socket;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -297,6 +302,58 @@ class HttpKeysIT {
 
     private static String etag(HttpResponse<String> response) {
         return response.headers().firstValue("etag").orElse("");
+    }
+
+    @Test
+    void watchersAtTheirLimitReceiveAChangeAndLeaveRoomForOtherRequests() throws IOException {
+        int limit = 300;
+        Rumor node = nodes.start("n1", Map.of("http-max-streams", String.valueOf(limit)));
+        List<EventStreamClient> watchers = new ArrayList<>();
+        try {
+            while (watchers.size() < limit) {
+                watchers.add(new EventStreamClient(http.address(node), "/v1/keys?prefix=a", ""));
+            }
+            HttpResponse<String> refused = http.send(http.request(node, "/v1/keys")
+                    .header("Accept", "text/event-stream")
+                    .build());
+            assertRefused(refused, 503, "the limit is 300 concurrent streams (--http-max-streams)");
+            assertThat(http.send(node, "PUT", "/v1/keys/a", "new").statusCode()).isEqualTo(201);
+            assertThat(http.get(node, "/v1/keys").body()).contains("\"value\":\"new\"");
+            for (EventStreamClient each : watchers) {
+                assertThat(each.event()).contains("event: reset");
+                String value = "";
+                while (value.isEmpty()) {
+                    value = each.next().path("value").asText();
+                }
+                assertThat(value).isEqualTo("new");
+            }
+        } finally {
+            for (EventStreamClient each : watchers) {
+                each.close();
+            }
+        }
+    }
+
+    @Test
+    void streamsMustLeaveConnectionsForOtherRequests() {
+        assertThatThrownBy(() -> nodes.start("n1", Map.of("http-max-connections", "100", "http-max-streams", "100")))
+                .hasMessageContaining("--http-max-streams is 100, but must be less than --http-max-connections");
+    }
+
+    @Test
+    void concurrentRequestsForALargeHistoryAreAllAnswered() throws IOException {
+        Rumor node = nodes.start("n1");
+        String value = "x".repeat(40_000);
+        http.send(node, "PUT", "/v1/keys/a", value);
+        try (ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
+            List<CompletableFuture<String>> bodies = new ArrayList<>();
+            for (int k = 0; k < 12; k++) {
+                bodies.add(CompletableFuture.supplyAsync(
+                        () -> http.get(node, "/v1/keys/a?history").body(), clients));
+            }
+            assertThat(bodies).allSatisfy(body -> assertThat(body.join()).contains(value));
+        }
+        assertThat(http.get(node, "/v1/keys").body()).contains(value);
     }
 
     private static void assertRefused(HttpResponse<String> response, int status, String reason) {
