@@ -182,7 +182,7 @@ final class ResponseStream {
             output.endStream();
         } else {
             unsent.release(channel);
-            requestPart();
+            scheduler.addFinished(this);
         }
     }
 

@@ -2,9 +2,11 @@ package dev.rumor.http;
 
 import io.netty.channel.EventLoop;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Queue;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.concurrent.TimeUnit;
@@ -36,6 +38,10 @@ final class StreamScheduler {
     /// The streams that wait for a part, with the time of their next comment. The earliest time is the first.
     private final SequencedMap<ResponseStream, Long> quiet = new LinkedHashMap<>();
 
+    /// The streams that have written their part. They request the next one together at the end of the turn, because
+    /// each single request would wake a thread of the node.
+    private final Queue<ResponseStream> finished = new ArrayDeque<>();
+
     private long readyBytes;
     private boolean hasTurn;
     private boolean hasTimer;
@@ -54,6 +60,11 @@ final class StreamScheduler {
     void addReady(ResponseStream stream) {
         ready.put(stream, stream.partBytes());
         readyBytes += stream.partBytes();
+        requestTurn();
+    }
+
+    void addFinished(ResponseStream stream) {
+        finished.add(stream);
         requestTurn();
     }
 
@@ -105,6 +116,9 @@ final class StreamScheduler {
             }
             for (int k = 0; isCommentDue() && (k < STREAMS_PER_TURN || System.nanoTime() - end < 0); k++) {
                 quiet.pollFirstEntry().getKey().writeComment();
+            }
+            while (!finished.isEmpty()) {
+                finished.remove().requestPart();
             }
         } finally {
             hasTurn = false;
