@@ -1,5 +1,6 @@
 package dev.rumor.http;
 
+import dev.rumor.client.ErrorCode;
 import dev.rumor.http.StreamedBody.Part;
 import dev.rumor.http.StreamedBody.Piece;
 import io.netty.buffer.ByteBuf;
@@ -98,9 +99,15 @@ final class ResponseStream {
     }
 
     /// Call this only while the stream waits for a part.
-    void writeComment() {
-        begin(COMMENT);
-        writeChunk();
+    void keepAlive(boolean writesComment) {
+        if (!body.isAlive()) {
+            output.abortStream(new HttpError(ErrorCode.OVERLOADED, "the node does not respond"));
+        } else if (writesComment) {
+            begin(COMMENT);
+            writeChunk();
+        } else {
+            scheduler.markQuiet(this);
+        }
     }
 
     void writeChunk() {

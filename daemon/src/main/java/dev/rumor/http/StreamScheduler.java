@@ -30,6 +30,7 @@ final class StreamScheduler {
 
     private final EventLoop loop;
     private final long quietNanos;
+    private final boolean writesComments;
     private final SequencedSet<ResponseStream> starting = new LinkedHashSet<>();
 
     /// The streams that have data to write, with its size.
@@ -46,8 +47,9 @@ final class StreamScheduler {
     private boolean hasTurn;
     private boolean hasTimer;
 
-    /// @param quietTime a stream without data writes a comment after this time; zero for no comments
-    StreamScheduler(EventLoop loop, Duration quietTime) {
+    /// @param quietTime after this time without data, a stream checks its source, and may write a comment
+    StreamScheduler(EventLoop loop, Duration quietTime, boolean writesComments) {
+        this.writesComments = writesComments;
         this.loop = loop;
         this.quietNanos = quietTime.toNanos();
     }
@@ -69,10 +71,8 @@ final class StreamScheduler {
     }
 
     void markQuiet(ResponseStream stream) {
-        if (quietNanos > 0) {
-            quiet.putLast(stream, System.nanoTime() + quietNanos);
-            startTimer();
-        }
+        quiet.putLast(stream, System.nanoTime() + quietNanos);
+        startTimer();
     }
 
     void remove(ResponseStream stream) {
@@ -115,7 +115,7 @@ final class StreamScheduler {
                 next.getKey().writeChunk();
             }
             for (int k = 0; isCommentDue() && (k < STREAMS_PER_TURN || System.nanoTime() - end < 0); k++) {
-                quiet.pollFirstEntry().getKey().writeComment();
+                quiet.pollFirstEntry().getKey().keepAlive(writesComments);
             }
             while (!finished.isEmpty()) {
                 finished.remove().requestPart();

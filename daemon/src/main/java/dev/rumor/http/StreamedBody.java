@@ -10,13 +10,19 @@ import org.jspecify.annotations.Nullable;
 /// The source of a streamed response. The server requests the next part when the socket has accepted the last one,
 /// so a slow client occupies the memory of one part, and an idle one occupies no thread.
 ///
-/// The server calls both methods on the HTTP event loop.
+/// The server calls all methods on the HTTP event loop.
 @NullMarked
 public interface StreamedBody {
 
     /// @param receiver accepts the part on any thread. The supplier runs on the HTTP event loop. If it throws an
     ///     exception, the server aborts the response, so that the client notices that it is incomplete
     void next(Consumer<Supplier<Part>> receiver);
+
+    /// Whether the source still works. If not, the server aborts a response that waits for a part, so that its
+    /// client can change to another node.
+    default boolean isAlive() {
+        return true;
+    }
 
     /// Called once, also if no part was requested.
     default void close() {}

@@ -10,6 +10,7 @@ import dev.rumor.client.ConnectOptions;
 import dev.rumor.client.Credentials;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyChange;
+import dev.rumor.client.KeyEvent;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.Wait;
@@ -24,8 +25,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -214,6 +217,35 @@ class FrontEndContractTest {
             assertThat(seen).containsExactly("k=1", "k=2");
         } finally {
             released.complete(null);
+        }
+    }
+
+    @Test
+    void theClientProtocolReportsAnInvalidKeyAsAbsent() throws IOException {
+        start(Kind.EMBEDDED, Map.of());
+        String id = write(change("k", "v")).toString();
+        try (RumorClient client = RumorClient.connect(node.rumor().address(), TestTimeout.LIMIT)) {
+            assertThat(client.get("a\tb")).isEmpty();
+            assertThat(client.get("a\tb", id, TestTimeout.LIMIT)).isEmpty();
+            assertThatThrownBy(() -> client.get("k", "nonsense", TestTimeout.LIMIT))
+                    .hasMessageContaining("cursor");
+        }
+    }
+
+    @Test
+    void anEmbeddedWatcherNoticesAChangeThatFollowsItsStartAtOnce() throws Exception {
+        start(Kind.EMBEDDED, Map.of());
+        for (int k = 0; k < 200; k++) {
+            write(change("k", "v"));
+            CountDownLatch deleted = new CountDownLatch(1);
+            try (var _ = node.rumor().watch("k", "", event -> {
+                if (event instanceof KeyEvent.Changed(var value) && value.isDeleted()) {
+                    deleted.countDown();
+                }
+            })) {
+                write(KeyChange.delete("k"));
+                deleted.await();
+            }
         }
     }
 }

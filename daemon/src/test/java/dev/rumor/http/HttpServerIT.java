@@ -46,6 +46,7 @@ class HttpServerIT {
     private final BlockingQueue<Consumer<Supplier<Part>>> receivers = new LinkedBlockingQueue<>();
     private HttpLimits limits = LIMITS;
     private Duration quietTime = LONG_TIMEOUT;
+    private volatile boolean isSourceAlive = true;
     private HttpServer server;
 
     @AfterEach
@@ -97,6 +98,11 @@ class HttpServerIT {
             @Override
             public void next(Consumer<Supplier<Part>> receiver) {
                 receivers.add(receiver);
+            }
+
+            @Override
+            public boolean isAlive() {
+                return isSourceAlive;
             }
 
             @Override
@@ -591,6 +597,18 @@ class HttpServerIT {
             client.readUntil(":\n\n");
         }
         await().until(() -> closedBodies.get() == 1 && server.streams() == 0);
+    }
+
+    @Test
+    void aStreamWhoseSourceHangsIsAborted() throws Exception {
+        quietTime = Duration.ofMillis(20);
+        start(LONG_TIMEOUT);
+        try (RawHttpClient client = client()) {
+            client.send("GET /events HTTP/1.1\r\nHost: x\r\n\r\n").readUntil(":\n\n");
+            isSourceAlive = false;
+            assertThat(client.readAll()).doesNotEndWith("0\r\n\r\n");
+            await().until(() -> closedBodies.get() == 1 && server.streams() == 0);
+        }
     }
 
     @Test

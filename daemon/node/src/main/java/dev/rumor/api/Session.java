@@ -27,6 +27,8 @@ public interface Session {
 
     // --- keys
 
+    boolean isValidKey(String key);
+
     /// Returns the current value. If the node has the keys and has reached `after`, the future is complete when
     /// this method returns, and the event loop of the node is not involved.
     ///

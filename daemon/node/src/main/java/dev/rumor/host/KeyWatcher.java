@@ -25,9 +25,11 @@ import java.util.function.Consumer;
 /// The public methods may be called on any thread; everything else runs on the executor of [KeyWatchers].
 public final class KeyWatcher implements AutoCloseable {
 
-    private static final int MAX_BATCH_BYTES = 256 << 10;
-
     private static final int MAX_CHANGED = 10_000;
+
+    /// A watcher may always remember this many keys, so that slow watchers do not force the others to search the
+    /// map.
+    private static final int MIN_CHANGED = 16;
 
     private static final int ENTRY_BYTES = 64;
 
@@ -50,7 +52,7 @@ public final class KeyWatcher implements AutoCloseable {
     private final Deque<KeyEvent.Conflict> conflicts = new ArrayDeque<>(0);
     private boolean isStarted;
 
-    /// Whether there were more than [#MAX_CHANGED] changes after the snapshot.
+    /// Whether there were more changes after the snapshot than the watcher may remember.
     private boolean needsSnapshot;
 
     private boolean needsReset;
@@ -69,17 +71,35 @@ public final class KeyWatcher implements AutoCloseable {
         this.follows = follows;
     }
 
-    /// The map contains the values of the cluster.
-    public void start() {
-        watchers.execute(() -> {
-            if (isClosed || follows && !watchers.add(prefix, this)) {
-                end();
-                return;
+    /// Call this when the map contains the values of the cluster.
+    ///
+    /// @param started runs when the watcher notices every further change, or has ended
+    public void start(Runnable started) {
+        execute(() -> {
+            try {
+                if (isClosed || follows && !watchers.add(prefix, this)) {
+                    end();
+                    return;
+                }
+                takeSnapshot();
+                isStarted = true;
+                needsCursor = true;
+                scheduleSend();
+            } finally {
+                started.run();
             }
-            takeSnapshot();
-            isStarted = true;
-            needsCursor = true;
-            scheduleSend();
+        });
+    }
+
+    /// A watcher that may have lost a change ends, so that its client reconnects.
+    private void execute(Runnable task) {
+        watchers.execute(() -> {
+            try {
+                task.run();
+            } catch (RuntimeException | Error bug) {
+                end();
+                throw bug;
+            }
         });
     }
 
@@ -99,14 +119,22 @@ public final class KeyWatcher implements AutoCloseable {
 
     void changed(KeyValue value, Position after) {
         if (isStarted && !needsSnapshot) {
-            changed.remove(value.key()); // the new value is the last one
+            if (changed.remove(value.key()) == null) { // the new value is the last one
+                watchers.addRemembered(1);
+            }
             changed.put(value.key(), value);
-            if (changed.size() > MAX_CHANGED) {
-                changed = new LinkedHashMap<>();
+            if (changed.size() > (watchers.remembersTooMuch() ? MIN_CHANGED : MAX_CHANGED)) {
+                forgetChanges();
                 needsSnapshot = true;
             }
             advance(after);
         }
+    }
+
+    /// Also releases the table of the map, which never shrinks.
+    private void forgetChanges() {
+        watchers.addRemembered(-changed.size());
+        changed = new LinkedHashMap<>();
     }
 
     void conflicted(KeyEvent.Conflict conflict, Position after) {
@@ -124,7 +152,7 @@ public final class KeyWatcher implements AutoCloseable {
 
     /// Requests the next batch. Must not be called again before the receiver was called.
     public void next(Consumer<KeyBatch> receiver) {
-        watchers.execute(() -> {
+        execute(() -> {
             callback = receiver;
             if (isClosed) {
                 end();
@@ -138,7 +166,7 @@ public final class KeyWatcher implements AutoCloseable {
     private void scheduleSend() {
         if (callback != null && needsCursor && !isScheduled) {
             isScheduled = true;
-            watchers.execute(() -> {
+            execute(() -> {
                 isScheduled = false;
                 if (callback != null && needsCursor && !isClosed) {
                     sendChanges();
@@ -157,18 +185,20 @@ public final class KeyWatcher implements AutoCloseable {
             events.add(new KeyEvent.Reset());
         }
         long bytes = 0;
-        while (snapshot.hasNext() && bytes < MAX_BATCH_BYTES) {
+        int maxBytes = watchers.maxBatchBytes();
+        while (snapshot.hasNext() && bytes < maxBytes) {
             KeyValue value = KeyMapper.value(snapshot.next());
             events.add(new KeyEvent.Changed(value));
             bytes += size(value);
         }
-        for (Iterator<KeyValue> next = changed.values().iterator(); next.hasNext() && bytes < MAX_BATCH_BYTES; ) {
+        for (Iterator<KeyValue> next = changed.values().iterator(); next.hasNext() && bytes < maxBytes; ) {
             KeyValue value = next.next();
             next.remove();
+            watchers.addRemembered(-1);
             events.add(new KeyEvent.Changed(value));
             bytes += size(value);
         }
-        while (!conflicts.isEmpty() && bytes < MAX_BATCH_BYTES) {
+        while (!conflicts.isEmpty() && bytes < maxBytes) {
             KeyEvent.Conflict conflict = conflicts.remove();
             events.add(conflict);
             bytes += size(conflict.lost()) + size(conflict.winner());
@@ -177,11 +207,15 @@ public final class KeyWatcher implements AutoCloseable {
         if (isComplete) {
             needsCursor = false;
             position = afterChanges;
+            forgetChanges();
             snapshot = Collections.emptyIterator(); // an idle watcher must not keep an old map in memory
             events.add(new KeyEvent.Live(watchers.cursor(position)));
         }
-        isClosed = isComplete && !follows;
-        send(new KeyBatch(events, isClosed));
+        boolean isLast = isComplete && !follows;
+        send(new KeyBatch(events, isLast));
+        if (isLast) {
+            end();
+        }
     }
 
     private static int size(KeyValue value) {
@@ -203,8 +237,11 @@ public final class KeyWatcher implements AutoCloseable {
     }
 
     void end() {
-        isClosed = true;
-        watchers.remove(prefix, this);
+        if (!isClosed) {
+            isClosed = true;
+            forgetChanges();
+            watchers.remove(prefix, this);
+        }
         send(new KeyBatch(List.of(), true));
     }
 }

@@ -13,6 +13,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,15 @@ public final class KeyWatchers {
 
     /// The number of conflicts that wait for the executor, and for each slow client. Older ones are dropped.
     static final int MAX_CONFLICTS = 1_000;
+
+    /// The number of changed keys that all watchers together remember. Each needs about 50 bytes.
+    static final int MAX_REMEMBERED = 200_000;
+
+    /// The size of one batch for each watcher. A change, or the start of the node, makes all of them send at once.
+    static final int MAX_TOTAL_BATCH_BYTES = 16 << 20;
+
+    private static final int MIN_BATCH_BYTES = 4 << 10;
+    private static final int MAX_BATCH_BYTES = 256 << 10;
 
     /// A position in the changes. All watchers share it, so its cursor is encoded once.
     static final class Position {
@@ -54,6 +64,10 @@ public final class KeyWatchers {
     private Deque<StateEvent.Conflict> conflicts = new ArrayDeque<>();
     private boolean isScheduled;
 
+    /// The watchers that were created and have not ended.
+    private final AtomicInteger count = new AtomicInteger();
+
+    private int remembered;
     private boolean isClosed;
 
     KeyWatchers(Snapshot snapshot, CursorCodec cursorCodec) {
@@ -67,6 +81,7 @@ public final class KeyWatchers {
     /// @param after the position of the client; null to send all values
     /// @param follows whether to continue with new changes
     public KeyWatcher create(String prefix, @Nullable Map<Origin, Long> after, boolean follows) {
+        count.incrementAndGet();
         return new KeyWatcher(this, prefix, after == null ? null : new Position(after), follows);
     }
 
@@ -108,7 +123,7 @@ public final class KeyWatchers {
     void close() {
         executor.execute(() -> {
             isClosed = true;
-            index.all().forEach(KeyWatcher::end);
+            executor.execute(this::endAll); // after the watchers have sent the last changes
         });
     }
 
@@ -118,10 +133,23 @@ public final class KeyWatchers {
         executor.execute(task);
     }
 
-    /// Passes the waiting changes to the watchers.
+    private void endAll() {
+        index.all().forEach(KeyWatcher::end);
+    }
+
+    /// Passes the waiting changes to the watchers. If that fails, they end, because they may have lost a change.
     ///
     /// @return the map after exactly these changes
     Snapshot distribute() {
+        try {
+            return passChanges();
+        } catch (RuntimeException | Error bug) {
+            endAll();
+            throw bug;
+        }
+    }
+
+    private Snapshot passChanges() {
         Snapshot current;
         Map<String, KeyEntry> entries;
         Deque<StateEvent.Conflict> lost;
@@ -156,6 +184,19 @@ public final class KeyWatchers {
 
     synchronized void remove(String prefix, KeyWatcher watcher) {
         index.remove(prefix, watcher);
+        count.decrementAndGet();
+    }
+
+    void addRemembered(int keys) {
+        remembered += keys;
+    }
+
+    boolean remembersTooMuch() {
+        return remembered > MAX_REMEMBERED;
+    }
+
+    int maxBatchBytes() {
+        return Math.clamp(MAX_TOTAL_BATCH_BYTES / Math.max(1, count.get()), MIN_BATCH_BYTES, MAX_BATCH_BYTES);
     }
 
     String cursor(Position position) {

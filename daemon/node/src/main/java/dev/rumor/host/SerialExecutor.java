@@ -31,7 +31,7 @@ final class SerialExecutor implements Executor {
         do {
             try {
                 tasks.remove().run();
-            } catch (RuntimeException bug) {
+            } catch (RuntimeException | Error bug) {
                 LoggerFactory.getLogger("rumor").error("internal error in {}", name, bug);
             }
         } while (unfinished.decrementAndGet() > 0);

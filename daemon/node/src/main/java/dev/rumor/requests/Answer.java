@@ -32,6 +32,9 @@ final class Answer<T> extends CompletableFuture<T> implements Callback<T> {
             }
         } catch (NodeException failure) {
             failed(failure);
+        } catch (RuntimeException | Error bug) {
+            completeExceptionally(bug); // the caller must not wait forever
+            throw bug;
         }
         return this;
     }

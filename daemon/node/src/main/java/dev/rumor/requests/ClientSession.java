@@ -17,6 +17,7 @@ import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.client.protocol.RecordBatch;
 import dev.rumor.host.ApiMapper;
 import dev.rumor.host.NodeState;
+import dev.rumor.state.Change;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
@@ -53,6 +54,11 @@ sealed class ClientSession implements Session permits ApplicationSession {
 
     private <T> CompletableFuture<T> query(Consumer<Answer<T>> request, Duration limit) {
         return new Answer<T>(parts.node()).run(request).limitTo(limit);
+    }
+
+    @Override
+    public boolean isValidKey(String key) {
+        return Change.findProblem(key).isEmpty();
     }
 
     @Override

@@ -141,33 +141,32 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait) {
         Checks.allow(client.rights().watchDenial(prefix));
         Map<Origin, Long> position = cursor.isEmpty() ? Map.of() : cursor(cursor);
         KeyWatcher watcher = keys().watchers().create(prefix, cursor.isEmpty() ? null : position, follows);
-        Answer<Boolean> started = new Answer<>(parts.node());
+        Answer<Boolean> readable = new Answer<>(parts.node());
+        ClientStream<KeyBatch> stream = new ClientStream<>(
+                receiver ->
+                        watcher.next(batch -> receiver.accept(client.rights().filter(batch))),
+                () -> client.rights().watchDenial(prefix),
+                () -> {
+                    readable.cancel(false);
+                    watcher.close();
+                });
         if (keys().isReadable(position)) {
-            started.succeeded(true);
-        } else {
-            started.runOnLoop(() -> awaitStart(position, started));
-        }
-        if (started.state() == Future.State.FAILED) {
-            answer.completeExceptionally(started.exceptionNow());
+            // A change that follows the answer must cause an event, so the answer waits for the watcher.
+            readable.succeeded(true);
+            watcher.start(() -> stream.passTo(answer));
             return;
         }
-        started.whenComplete((done, failure) -> {
+        readable.runOnLoop(() -> awaitStart(position, readable));
+        readable.whenComplete((done, failure) -> {
             // After the time limit for the cursor, the watcher starts with what the node has.
             if (failure == null || NodeException.of(failure).code() == ErrorCode.NOT_READY) {
-                watcher.start();
+                watcher.start(() -> {});
             } else {
                 watcher.close();
+                answer.completeExceptionally(failure);
             }
         });
-        new ClientStream<KeyBatch>(
-                        receiver -> watcher.next(
-                                batch -> receiver.accept(client.rights().filter(batch))),
-                        () -> client.rights().watchDenial(prefix),
-                        () -> {
-                            started.cancel(false);
-                            watcher.close();
-                        })
-                .passTo(answer);
+        stream.passTo(answer);
     }
 
     private void awaitStart(Map<Origin, Long> position, Answer<Boolean> started) {

@@ -199,9 +199,9 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
 
     private void get(Request.Get request) {
         long id = request.id();
-        // Without a cursor, only the key can be invalid. This protocol reports that such a key does not exist.
+        // This protocol reports that an invalid key does not exist.
         Consumer<NodeException> fail = failure -> reply(
-                failure.code() == ErrorCode.INVALID && request.after().isEmpty()
+                failure.code() == ErrorCode.INVALID && !session.isValidKey(request.key())
                         ? new Reply.Value(id, Optional.empty())
                         : failed(id, failure));
         if (request.needsHistory()) {

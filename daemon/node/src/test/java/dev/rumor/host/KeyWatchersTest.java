@@ -20,6 +20,8 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// The thread of the test has the role of the event loop.
@@ -49,7 +51,7 @@ class KeyWatchersTest {
         Client(String prefix) {
             this.prefix = prefix;
             watcher = watchers.create(prefix, null, true);
-            watcher.start();
+            watcher.start(() -> {});
         }
 
         KeyBatch receive() {
@@ -123,5 +125,65 @@ class KeyWatchersTest {
         before.receive();
         watchers.close();
         assertThat(List.of(before.receive(), new Client("").receive())).containsOnly(new KeyBatch(List.of(), true));
+    }
+
+    /// Runs on the executor, after the tasks that are waiting.
+    private <T> T onExecutor(Supplier<T> query) {
+        return CompletableFuture.supplyAsync(query, watchers::execute).join();
+    }
+
+    @Test
+    void manySlowWatchersShareAMemoryLimitAndStillCatchUp() {
+        int keys = 5_000;
+        List<Client> clients = Stream.generate(() -> new Client(""))
+                .limit(2 * KeyWatchers.MAX_REMEMBERED / keys)
+                .toList();
+        clients.forEach(Client::receive);
+        for (int k = 0; k < keys; k++) {
+            write("k" + k, "v");
+        }
+        assertThat(onExecutor(watchers::remembersTooMuch)).isFalse();
+        clients.forEach(Client::assertCatchesUp);
+    }
+
+    @Test
+    void manyWatchersGetSmallerBatches() {
+        for (int k = 0; k < 1_000; k++) {
+            write("k" + k, "v".repeat(200));
+        }
+        List<Client> clients =
+                Stream.generate(() -> new Client("")).limit(1_000).toList();
+        assertThat(clients.getFirst().receive().events().size() * 200L * clients.size())
+                .isBetween(1L, (long) KeyWatchers.MAX_TOTAL_BATCH_BYTES);
+        clients.forEach(each -> each.watcher.close());
+        assertThat(new Client("").receive().events()).hasSizeGreaterThan(900);
+    }
+
+    @Test
+    void anErrorEndsOnlyTheWatcherThatHadIt() {
+        Client failing = new Client("");
+        Client other = new Client("");
+        CompletableFuture<Void> failed = new CompletableFuture<>();
+        failing.watcher.next(batch -> {
+            failed.complete(null);
+            throw new OutOfMemoryError("a failure of this test");
+        });
+        failed.join();
+        assertThat(failing.receive().isLast()).isTrue();
+        other.assertCatchesUp();
+    }
+
+    @Test
+    void aWaitingWatcherGetsTheLastChangeBeforeTheNodeStops() {
+        Client client = new Client("");
+        client.receive();
+        CompletableFuture<Void> resume = new CompletableFuture<>();
+        CompletableFuture<KeyBatch> next = new CompletableFuture<>();
+        watchers.execute(resume::join);
+        client.watcher.next(next::complete);
+        write("last", "v");
+        watchers.close();
+        resume.complete(null);
+        assertThat(next.join().events()).hasSize(2).first().isInstanceOf(KeyEvent.Changed.class);
     }
 }

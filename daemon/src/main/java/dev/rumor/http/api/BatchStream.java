@@ -11,7 +11,8 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// @param encoder runs on the HTTP event loop
 @NullMarked
-record BatchStream<T>(Batches<T> batches, Function<T, StreamedBody.Part> encoder) implements StreamedBody {
+record BatchStream<T>(Batches<T> batches, Sessions sessions, Runnable onClose, Function<T, StreamedBody.Part> encoder)
+        implements StreamedBody {
 
     /// The memory of an event without its value or payload.
     static final int EVENT_BYTES = 256;
@@ -22,7 +23,13 @@ record BatchStream<T>(Batches<T> batches, Function<T, StreamedBody.Part> encoder
     }
 
     @Override
+    public boolean isAlive() {
+        return sessions.isNodeAlive();
+    }
+
+    @Override
     public void close() {
         batches.close();
+        onClose.run();
     }
 }

@@ -13,6 +13,9 @@ final class HealthEndpoint {
 
     private static final Duration MAX_SILENCE = Duration.ofSeconds(10);
 
+    /// Orchestrators wait only a short time for a probe.
+    private static final Duration MAX_WAIT = Duration.ofSeconds(1);
+
     private final Sessions sessions;
     private final Metrics metrics;
     private final boolean isJoining;
@@ -39,7 +42,7 @@ final class HealthEndpoint {
     /// A node that joins a cluster is ready when it has caught up. Until then, clients would miss records.
     ApiResponse ready(ApiRequest request) {
         checkLive();
-        return ApiResponse.after(sessions.of(request).overview(), this::readiness);
+        return ApiResponse.after(sessions.of(request, MAX_WAIT).overview(), this::readiness);
     }
 
     private ApiResponse readiness(Session.Overview node) {

@@ -11,6 +11,7 @@ import dev.rumor.http.StreamedBody;
 import dev.rumor.http.StreamedBody.Part;
 import dev.rumor.http.StreamedBody.Piece;
 import java.lang.ref.WeakReference;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -20,6 +21,9 @@ import java.util.function.Function;
 final class KeyListEndpoint {
 
     private record Encoded(KeyBatch batch, Part part) {}
+
+    /// A program can list the keys while its host starts, and gets them when the node is ready.
+    private static final Duration MAX_LIST_WAIT = Duration.ofDays(1);
 
     private final Sessions sessions;
 
@@ -37,7 +41,7 @@ final class KeyListEndpoint {
         String prefix = request.parameter("prefix").orElse("");
         if (!request.accepts(ApiResponse.EVENT_STREAM)) {
             return ApiResponse.after(
-                    sessions.of(request).list(prefix),
+                    sessions.of(request, MAX_LIST_WAIT).list(prefix),
                     values -> new ApiResponse.Streamed(ApiResponse.JSON_LINES, lines(values)));
         }
         String cursor = request.header("last-event-id").orElse("");
@@ -65,7 +69,7 @@ final class KeyListEndpoint {
     /// @param isNew whether the client has no cursor. If its last connection was lost before the first cursor, it
     ///     has some values, and must discard them
     private StreamedBody events(Batches<KeyBatch> batches, boolean isNew) {
-        return new BatchStream<>(batches, new Function<>() {
+        return new BatchStream<>(batches, sessions, () -> {}, new Function<>() {
             private boolean needsReset = isNew;
 
             @Override

@@ -1,5 +1,7 @@
 package dev.rumor.http.api;
 
+import dev.rumor.api.Batches;
+import dev.rumor.client.ErrorCode;
 import dev.rumor.client.ReadEvent;
 import dev.rumor.client.ReadOptions;
 import dev.rumor.client.ReceivedRecord;
@@ -11,14 +13,22 @@ import dev.rumor.http.ApiResponse;
 import dev.rumor.http.HttpError;
 import dev.rumor.http.StreamedBody.Part;
 import dev.rumor.http.StreamedBody.Piece;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /// Reads records. Each client occupies the memory of one batch: the node reads the next batch from the log when
 /// the socket has accepted the previous one.
 final class RecordEndpoint {
 
+    /// Each reader of records costs the event loop of the node some time for each new record.
+    static final int MAX_READERS = 1_000;
+
     private final Sessions sessions;
     private final ConcurrencyLimit singleRecords = new ConcurrencyLimit();
+
+    /// Belongs to the HTTP event loop.
+    private final Set<Batches<RecordBatch>> readers = new HashSet<>();
 
     RecordEndpoint(Sessions sessions) {
         this.sessions = sessions;
@@ -62,9 +72,19 @@ final class RecordEndpoint {
     private ApiResponse read(ApiRequest request, String from, long limit, boolean asEvents) {
         return ApiResponse.after(
                 sessions.of(request).read(new ReadOptions(from, request.parameter("topic"), limit), asEvents),
-                batches -> new ApiResponse.Streamed(
-                        asEvents ? ApiResponse.EVENT_STREAM : ApiResponse.JSON_LINES,
-                        new BatchStream<>(batches, new Encoder(asEvents)::part)));
+                batches -> respond(batches, asEvents));
+    }
+
+    private ApiResponse respond(Batches<RecordBatch> batches, boolean asEvents) {
+        if (readers.size() >= MAX_READERS) {
+            batches.close();
+            throw new HttpError(
+                    ErrorCode.OVERLOADED, "too many clients read records over HTTP: the limit is " + MAX_READERS);
+        }
+        readers.add(batches);
+        return new ApiResponse.Streamed(
+                asEvents ? ApiResponse.EVENT_STREAM : ApiResponse.JSON_LINES,
+                new BatchStream<>(batches, sessions, () -> readers.remove(batches), new Encoder(asEvents)::part));
     }
 
     /// Encodes the batches of one response.

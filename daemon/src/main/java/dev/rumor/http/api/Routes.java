@@ -21,7 +21,7 @@ public final class Routes {
     /// @param loop the HTTP event loop
     public static List<Route> of(
             NodeApi node, Options options, Metrics daemonMetrics, Spreads spreads, ScheduledExecutorService loop) {
-        Sessions sessions = new Sessions(node);
+        Sessions sessions = new Sessions(node, daemonMetrics);
         BroadcastEndpoint broadcast = new BroadcastEndpoint(sessions, options.isReadOnly());
         KeyEndpoint keys = new KeyEndpoint(sessions, options.isReadOnly());
         KeyListEndpoint keyList = new KeyListEndpoint(sessions);

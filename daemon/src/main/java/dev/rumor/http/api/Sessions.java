@@ -8,11 +8,21 @@ import org.jspecify.annotations.NullMarked;
 
 /// Opens the session of a request.
 @NullMarked
-record Sessions(NodeApi node) {
+record Sessions(NodeApi node, Metrics metrics) {
 
     private static final Duration MAX_WAIT = Duration.ofSeconds(5);
+    private static final Duration MAX_SILENCE = Duration.ofSeconds(30);
 
     Session of(ApiRequest request) {
-        return node.open(request.client(), MAX_WAIT);
+        return of(request, MAX_WAIT);
+    }
+
+    Session of(ApiRequest request, Duration maxWait) {
+        return node.open(request.client(), maxWait);
+    }
+
+    /// Whether the event loop of the node has responded recently.
+    boolean isNodeAlive() {
+        return metrics.loopSilence().compareTo(MAX_SILENCE) < 0;
     }
 }

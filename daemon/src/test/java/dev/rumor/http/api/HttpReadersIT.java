@@ -69,6 +69,25 @@ class HttpReadersIT {
         assertThat(http.get(first, "/v1/records?after=" + cursor).body()).isEmpty();
     }
 
+    @Test
+    void aReaderAboveTheLimitIsRefusedUntilAnotherOneEnds() throws Exception {
+        Rumor node = nodes.start("n1", Map.of("http-max-connections", "2000"));
+        List<EventStreamClient> readers = new ArrayList<>();
+        try {
+            while (readers.size() < RecordEndpoint.MAX_READERS) {
+                readers.add(stream(node, "now"));
+            }
+            assertThat(http.get(node, "/v1/records").body()).contains("overloaded", "the limit is 1000");
+            assertThat(http.get(node, "/v1/keys").statusCode()).isEqualTo(200);
+            readers.removeLast().close();
+            await().until(() -> http.get(node, "/v1/records").statusCode() == 200);
+        } finally {
+            for (EventStreamClient each : readers) {
+                each.close();
+            }
+        }
+    }
+
     private static void broadcast(List<Rumor> nodes) {
         for (int k = 0; k < RECORDS; k++) {
             nodes.get(k % nodes.size())
