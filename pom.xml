@@ -674,6 +674,7 @@
       </modules>
       <properties>
         <test.tags>slow | earlier-releases</test.tags>
+        <test.order>reversealphabetical</test.order>
         <checkstyle.skip>true</checkstyle.skip>
         <spotless.check.skip>true</spotless.check.skip>
       </properties>
