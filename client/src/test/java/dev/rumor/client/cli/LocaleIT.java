@@ -5,11 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.rumor.client.FakeDaemon;
-import dev.rumor.client.RumorClient;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.Collections;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,10 +24,7 @@ class LocaleIT {
 
     @BeforeEach
     void broadcast() {
-        try (RumorClient client = RumorClient.connect(daemon.address(), Duration.ofMinutes(5))) {
-            client.broadcast("", "grüße".getBytes(UTF_8));
-            client.broadcastAsync("", Collections.nCopies(4000, new byte[1000])).join();
-        }
+        ProcessTest.fill(daemon);
     }
 
     @AfterEach

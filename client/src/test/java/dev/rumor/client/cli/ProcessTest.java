@@ -27,6 +27,11 @@ class ProcessTest {
 
     @BeforeEach
     void broadcast() {
+        fill(daemon);
+    }
+
+    /// Stores more than a pipe can buffer.
+    static void fill(FakeDaemon daemon) {
         try (RumorClient client = RumorClient.connect(daemon.address(), Duration.ofMinutes(5))) {
             client.broadcast("", "grüße".getBytes(UTF_8));
             client.broadcastAsync("", Collections.nCopies(4000, new byte[1000])).join();
