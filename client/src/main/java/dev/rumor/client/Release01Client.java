@@ -10,7 +10,7 @@ import org.jspecify.annotations.NullMarked;
 /// The deprecated names of release 0.1 in the client library and in JSON, see `docs/release-0.1.md`. Applications do
 /// not use this class directly: the public types inherit their old methods from its nested types.
 ///
-/// [Selection] and [Told] belong here too, but programs import them by these names.
+/// The old types [Selection] and [Told] have their own files, because programs import them by these names.
 @NullMarked
 public final class Release01Client {
 

@@ -2,7 +2,7 @@ package dev.rumor.client;
 
 import org.jspecify.annotations.NullMarked;
 
-/// The deprecated name of [ReadEvent] in release 0.1. Each event is a `Told`.
+/// The name that [ReadEvent] had in release 0.1. Every event implements both interfaces.
 ///
 /// It inherits the nested records, so `Told.Received` and `Told.Gap` are the same classes as [ReadEvent.Received] and
 /// [ReadEvent.Gap]. It permits only these two, so a `switch` over a [ReadEvent] needs no case for it.
