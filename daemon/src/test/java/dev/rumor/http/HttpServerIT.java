@@ -628,7 +628,8 @@ class HttpServerIT {
     void unreadLargePiecesShareAMemoryLimit() throws Exception {
         limits = new HttpLimits(MAX_CONNECTIONS, MAX_STREAMS, 1 << 20);
         start(LONG_TIMEOUT);
-        Piece line = Piece.of("x".repeat(2 << 20));
+        // The odd size ends no line with a chunk. If a socket blocked there, the server would hold no line to count.
+        Piece line = Piece.of("x".repeat((2 << 20) + 1));
         try (RawHttpClient first = client();
                 RawHttpClient second = client()) {
             for (RawHttpClient each : List.of(first, second)) {
