@@ -119,10 +119,18 @@ final class CopyVerifier {
             if (own == null && theirs != null && theirs.isTombstone()) {
                 map.tombstoneReported(theirs.version().timestamp());
             } else if (MapAgreement.isNewer(own, theirs)
-                    && isAfterLog(own.version().id())) {
+                    && isAfterLog(own.version().id())
+                    && !hasRemoved(reported, own)) {
                 suspect(own);
             }
         }
+    }
+
+    /// Members remove a tombstone at different times, so a missing one is not a lost write.
+    private static boolean hasRemoved(ReportedMap reported, KeyEntry entry) {
+        return entry.isTombstone()
+                && reported.entries().get(entry.key()) == null
+                && reported.progress().includes(entry.version().id());
     }
 
     private boolean isAfterLog(StateRecordId id) {

@@ -1,7 +1,9 @@
 package dev.rumor.state;
 
 import dev.rumor.protocol.log.Origin;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -21,11 +23,18 @@ final class EntryIndex {
     private final TreeSet<Key> expiring = new TreeSet<>();
     private final TreeMap<Origin, TreeSet<String>> whileUp = new TreeMap<>();
 
+    /// When [#removableTombstones] has first found each tombstone.
+    private final Map<Key, Long> removableSince = new LinkedHashMap<>();
+
     /// @param before null if the key is new
     /// @param after null if the entry was removed
     void replace(KeyEntry before, KeyEntry after) {
         if (before != null) {
             remove(before);
+            // A comparison can replace a tombstone with itself, which must not delay its removal.
+            if (before.isTombstone() && (after == null || !after.version().equals(before.version()))) {
+                removableSince.remove(new Key(before.version().timestamp(), before.key()));
+            }
         }
         if (after != null) {
             add(after);
@@ -63,8 +72,13 @@ final class EntryIndex {
         return tombstones.isEmpty() ? 0 : tombstones.last().time();
     }
 
-    List<String> tombstonesBefore(long timestamp) {
-        return keysBefore(tombstones, timestamp);
+    /// The tombstones before this timestamp that a call has already found at least `keepNanos` ago.
+    List<String> removableTombstones(long timestamp, long nanos, long keepNanos) {
+        return tombstones.headSet(new Key(timestamp, "")).stream()
+                .filter(each ->
+                        keepNanos == 0 || nanos - removableSince.computeIfAbsent(each, any -> nanos) >= keepNanos)
+                .map(Key::key)
+                .toList();
     }
 
     /// When the next entry expires, or [Lifetime#NEVER].
@@ -73,11 +87,7 @@ final class EntryIndex {
     }
 
     List<String> expiredAt(long millis) {
-        return keysBefore(expiring, millis + 1);
-    }
-
-    private static List<String> keysBefore(TreeSet<Key> set, long time) {
-        return set.headSet(new Key(time, "")).stream().map(Key::key).toList();
+        return expiring.headSet(new Key(millis + 1, "")).stream().map(Key::key).toList();
     }
 
     /// The keys that exist only while this writer is a member.

@@ -77,6 +77,9 @@ public final class Replica {
     private static final long COMPARE_NANOS = Duration.ofSeconds(30).toNanos();
     private static final long RETRY_NANOS = Duration.ofMillis(200).toNanos();
 
+    /// How long a removable tombstone remains, so that a watcher that reconnects gets the deletion and no reset.
+    private static final long RESUME_NANOS = Duration.ofMinutes(1).toNanos();
+
     /// How long other members are asked for records that are not in the log any more.
     private static final long GIVE_UP_NANOS = Duration.ofSeconds(30).toNanos();
 
@@ -407,7 +410,7 @@ public final class Replica {
             follower.reportStoppedLogs();
             if (isReady() && !keepsTombstones(status)) {
                 announce();
-                map.removeTombstones();
+                map.removeTombstones(host.nanos(), usesLessThan(2) ? RESUME_NANOS : 0);
             }
         }
     }
@@ -415,7 +418,12 @@ public final class Replica {
     /// A node that is alone may not have reached its cluster yet. It needs its tombstones to detect conflicts
     /// with the writes of that cluster, so it keeps them while they need little room.
     private boolean keepsTombstones(Status status) {
-        return status.members().size() < 2 && map.size() < limits.maxKeys() / 10 && map.cost() < limits.maxBytes() / 10;
+        return status.members().size() < 2 && usesLessThan(10);
+    }
+
+    /// Whether the map is smaller than both limits, divided by this number.
+    private boolean usesLessThan(int divisor) {
+        return map.size() < limits.maxKeys() / divisor && map.cost() < limits.maxBytes() / divisor;
     }
 
     /// Does nothing while a record with a later timestamp is on its way. If the oldest one has not arrived since the

@@ -32,6 +32,10 @@ public final class StateMap {
     /// See [#tombstoneReported].
     private long reportedTimestamp;
 
+    /// Whether a comparison has deleted a value since the last [#advance(MapProgress)]. Its tombstone has the id of
+    /// the value, so [Snapshot#changesSince] does not find it.
+    private boolean hasCopiedDeletion;
+
     private long wallMillis;
 
     public StateMap() {}
@@ -195,6 +199,10 @@ public final class StateMap {
             if (!isSame) {
                 events.add(new StateEvent.Changed(before, valid));
             }
+            hasCopiedDeletion |= wasVisible
+                    && valid.isTombstone()
+                    && before.lifetime().isPermanent()
+                    && before.version().equals(valid.version());
             index.replace(before, valid);
             changed = changed.with(valid);
         }
@@ -280,6 +288,12 @@ public final class StateMap {
     /// A member that has sent a later timestamp has sent all its older writes before. The same applies to
     /// removed members, until all members have received the same records of them.
     public void removeTombstones() {
+        removeTombstones(0, 0);
+    }
+
+    /// @param nanos monotonic time
+    /// @param keepNanos how long a tombstone remains after a call has found that it is not needed
+    void removeTombstones(long nanos, long keepNanos) {
         long complete = presences.isEmpty() ? 0 : Long.MAX_VALUE;
         for (Map.Entry<Origin, WriterState> each : presences.entrySet()) {
             if (each.getValue() != WriterState.COMPLETE) {
@@ -287,7 +301,7 @@ public final class StateMap {
             }
         }
         Update update = new Update();
-        for (String key : index.tombstonesBefore(complete)) {
+        for (String key : index.removableTombstones(complete, nanos, keepNanos)) {
             KeyEntry tombstone = update.changed.get(key);
             StateRecordId id = tombstone.version().id();
             progress.merge(id.origin(), new OriginProgress(0, 0, id.number()), OriginProgress::merge);
@@ -353,8 +367,14 @@ public final class StateMap {
     }
 
     /// This map contains everything that another one had applied.
+    ///
+    /// If this map has applied a deletion itself, watchers can resume until it removes its own tombstone.
     void advance(MapProgress other) {
-        other.origins().forEach(this::advance);
+        other.origins().forEach((origin, each) -> {
+            boolean lacksTombstones = hasCopiedDeletion || each.removed() > applied(origin);
+            advance(origin, lacksTombstones ? each : new OriginProgress(each.number(), each.timestamp(), 0));
+        });
+        hasCopiedDeletion = false;
         removedTimestamp = Math.max(removedTimestamp, other.removedTimestamp());
     }
 
