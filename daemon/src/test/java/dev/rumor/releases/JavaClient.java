@@ -49,12 +49,14 @@ final class JavaClient implements AutoCloseable {
         }
     }
 
-    void set(String key, String value) {
-        call(client, "set", key, value.getBytes(UTF_8));
+    /// Returns the id of the record.
+    String set(String key, String value) {
+        return call(client, "set", key, value.getBytes(UTF_8)).toString();
     }
 
-    void delete(String key) {
-        call(client, "delete", key);
+    /// Returns the id of the record.
+    String delete(String key) {
+        return call(client, "delete", key).toString();
     }
 
     /// Returns the id of the record.

@@ -7,21 +7,23 @@ import static org.awaitility.Awaitility.await;
 import dev.rumor.acceptance.Program;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /// Upgrades five daemons of 0.2 one at a time, while clients of 0.2 and of this version use all of them.
 @Tag(Release.NEEDS_EARLIER)
@@ -29,9 +31,13 @@ class RollingUpgradeIT {
 
     private static final String HOLD = "--max-cluster-version=0.2";
 
+    /// How long a current daemon remembers a deleted key. A daemon of 0.2 may forget it at once.
+    private static final Duration REMEMBERS_DELETIONS = Duration.ofMinutes(1);
+
     private final Release old = Release.of("0.2");
     private final Map<Host, List<Writer>> writers = new HashMap<>();
-    private final List<Program> watchers = new ArrayList<>();
+    private final List<Watcher> watchers = new ArrayList<>();
+    private final Set<Host> oldHosts = new HashSet<>();
     private final List<Program> tails = new ArrayList<>();
     private SecuredCluster cluster;
     private List<Host> hosts;
@@ -41,6 +47,7 @@ class RollingUpgradeIT {
         cluster = new SecuredCluster(directory, old);
         hosts = Stream.of("n1", "n2", "n3", "n4", "n5").map(cluster::addHost).toList();
         hosts.forEach(host -> host.start(old, "--seeds", Host.addresses(hosts)));
+        oldHosts.addAll(hosts);
         hosts.forEach(Host::awaitReady);
         cluster.awaitMembers(hosts);
     }
@@ -90,24 +97,66 @@ class RollingUpgradeIT {
         awaitWrites(hosts);
         // The readers of all hosts move to the next host at each restart. The others wait for their host.
         List<Host> one = List.of(hosts.get(2));
-        startReader(watchers, old, hosts, "watch", "--json");
-        startReader(watchers, old, one, "watch", "--json");
-        startReader(watchers, CURRENT, hosts, "watch", "--json");
-        startReader(tails, old, hosts, "tail", "--json", "--from=start");
-        startReader(tails, CURRENT, one, "tail", "--json", "--from=start");
+        startWatcher(old, hosts);
+        startWatcher(old, one);
+        startWatcher(CURRENT, hosts);
+        startWatcher(CURRENT, without(hosts.get(1))); // avoids the host that is downgraded
+        tails.add(startReader(old, hosts, "tail", "--json", "--from=start"));
+        tails.add(startReader(CURRENT, one, "tail", "--json", "--from=start"));
+    }
+
+    private void startWatcher(Release release, List<Host> nodes) {
+        watchers.add(new Watcher(startReader(release, nodes, "watch", "--json"), nodes));
     }
 
     /// One at a time, because several JVMs that start together can exceed the time limit for a handshake.
-    private void startReader(List<Program> readers, Release release, List<Host> nodes, String... arguments) {
+    private Program startReader(Release release, List<Host> nodes, String... arguments) {
         Program reader = cluster.startCommand(release, nodes, arguments);
-        readers.add(reader);
         await("the first output of a reader")
-                .failFast(this::assertClientsWork)
+                .failFast(() -> assertRuns(reader))
                 .until(() -> !reader.outputLines().isEmpty());
+        return reader;
+    }
+
+    /// A watcher gets a reset if its daemon has forgotten a deletion. Otherwise it must resume.
+    private void restart(Host host, Release release, String... options) {
+        long start = System.nanoTime();
+        awaitWatchers(); // they now lack only deletions that were requested after the start
+        if (release == old) {
+            oldHosts.add(host);
+        }
+        // Two members of 0.2 can confirm a copy that lacks a deleted key.
+        Map<Watcher, Long> resets = watchers.stream()
+                .filter(watcher -> oldHosts.size() < 2 && Collections.disjoint(watcher.nodes(), oldHosts))
+                .collect(Collectors.toMap(watcher -> watcher, Watcher::resets));
+
+        replaceDaemon(host, release, options);
+
+        awaitWatchers();
+        if (System.nanoTime() - start < REMEMBERS_DELETIONS.toNanos()) {
+            resets.forEach((watcher, before) -> assertThat(watcher.resets())
+                    .as("resets of the watcher of %s after the restart of %s", watcher.nodes(), host)
+                    .isEqualTo(before));
+        }
+        if (release != old) {
+            oldHosts.remove(host);
+        }
+    }
+
+    /// Waits until all watchers have passed a new write of each writer.
+    private void awaitWatchers() {
+        awaitWrites(hosts);
+        List<String> ids =
+                allChanges().map(Writer.Change::id).filter(Objects::nonNull).toList();
+        for (Watcher watcher : watchers) {
+            await("the watcher of " + watcher.nodes())
+                    .failFast(this::assertClientsWork)
+                    .until(() -> watcher.hasPassed(ids));
+        }
     }
 
     /// The other hosts, including the one that was restarted before, accept writes while this one is stopped.
-    private void restart(Host host, Release release, String... options) {
+    private void replaceDaemon(Host host, Release release, String... options) {
         writers.get(host).forEach(Writer::daemonStops);
         host.daemon().stop();
         awaitWrites(without(host));
@@ -131,10 +180,13 @@ class RollingUpgradeIT {
 
     private void assertClientsWork() {
         allWriters().forEach(Writer::assertNoFailure);
-        readers()
-                .forEach(reader -> assertThat(reader.isAlive())
-                        .withFailMessage(() -> "a reader has ended: " + reader.errorLines())
-                        .isTrue());
+        readers().forEach(RollingUpgradeIT::assertRuns);
+    }
+
+    private static void assertRuns(Program reader) {
+        assertThat(reader.isAlive())
+                .withFailMessage(() -> "a reader has ended: " + reader.errorLines())
+                .isTrue();
     }
 
     private void assertAllHaveTheKeys() {
@@ -145,6 +197,7 @@ class RollingUpgradeIT {
             uncertain.addAll(each.uncertainKeys());
         });
         expected.keySet().removeAll(uncertain);
+        Map<String, List<Writer.Change>> history = allChanges().collect(Collectors.groupingBy(Writer.Change::key));
         await("the same keys everywhere").failFast(this::assertClientsWork).untilAsserted(() -> {
             Map<String, String> keys = cluster.query(CURRENT, hosts.getFirst(), JavaClient::keys);
             for (Host host : hosts) {
@@ -152,26 +205,10 @@ class RollingUpgradeIT {
                         .as(host.name())
                         .isEqualTo(keys);
             }
-            watchers.forEach(watcher -> assertThat(watchedKeys(watcher)).isEqualTo(keys));
+            watchers.forEach(watcher -> assertThat(watcher.keys(history)).isEqualTo(keys));
             keys.keySet().removeAll(uncertain);
             assertThat(keys).isEqualTo(expected);
         });
-    }
-
-    /// Applies only the changes that the watcher has printed. A reset would hide a change that it has missed.
-    private static Map<String, String> watchedKeys(Program watcher) {
-        Map<String, String> keys = new TreeMap<>();
-        for (JsonNode event : events(watcher)) {
-            assertThat(event.has("reset") && !keys.isEmpty())
-                    .as("reset of a watcher")
-                    .isFalse();
-            if (event.has("deleted")) {
-                keys.remove(event.get("key").asString());
-            } else if (event.has("key")) {
-                keys.put(event.get("key").asString(), event.get("value").asString());
-            }
-        }
-        return keys;
     }
 
     private void assertAllHaveTheRecords() {
@@ -185,21 +222,12 @@ class RollingUpgradeIT {
                         .isEqualTo(records);
             }
             for (Program tail : tails) {
-                assertThat(events(tail))
+                assertThat(SecuredCluster.events(tail))
                         .map(event -> event.path("id").asString() + " "
                                 + event.path("payload").asString())
                         .containsExactlyInAnyOrderElementsOf(records);
             }
         });
-    }
-
-    /// Omits a last line that the command is still writing.
-    private static List<JsonNode> events(Program command) {
-        List<String> lines = command.outputLines();
-        boolean isComplete = lines.isEmpty() || lines.getLast().endsWith("}");
-        return lines.subList(0, lines.size() - (isComplete ? 0 : 1)).stream()
-                .map(JsonMapper.shared()::readTree)
-                .toList();
     }
 
     private Set<String> acknowledgedRecords() {
@@ -212,8 +240,12 @@ class RollingUpgradeIT {
         return writers.values().stream().flatMap(List::stream);
     }
 
+    private Stream<Writer.Change> allChanges() {
+        return allWriters().flatMap(each -> each.changes().stream());
+    }
+
     private Stream<Program> readers() {
-        return Stream.concat(watchers.stream(), tails.stream());
+        return Stream.concat(watchers.stream().map(Watcher::command), tails.stream());
     }
 
     private List<Host> without(Host excluded) {

@@ -77,6 +77,15 @@ final class SecuredCluster implements AutoCloseable {
         return command;
     }
 
+    /// The output of a command with `--json`. Omits a last line that the command is still writing.
+    static List<JsonNode> events(Program command) {
+        List<String> lines = command.outputLines();
+        boolean isComplete = lines.isEmpty() || lines.getLast().endsWith("}");
+        return lines.subList(0, lines.size() - (isComplete ? 0 : 1)).stream()
+                .map(JsonMapper.shared()::readTree)
+                .toList();
+    }
+
     /// Runs a command that must succeed, and returns its output.
     List<String> run(Release release, Host host, String... arguments) {
         return release.run(directory, withConnection(List.of(host), arguments));

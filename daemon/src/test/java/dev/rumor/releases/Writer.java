@@ -17,6 +17,10 @@ import java.util.function.Supplier;
 /// while the daemon stops and starts, and remembers which writes the daemon has acknowledged.
 final class Writer implements AutoCloseable {
 
+    /// @param value null for a deletion
+    /// @param id null if the request has failed
+    record Change(String key, String value, String id) {}
+
     private static final long PAUSE_MILLIS = 400;
 
     private final String name;
@@ -24,6 +28,7 @@ final class Writer implements AutoCloseable {
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
     private final Map<String, String> keys = new ConcurrentHashMap<>();
     private final Set<String> uncertainKeys = ConcurrentHashMap.newKeySet();
+    private final List<Change> changes = new CopyOnWriteArrayList<>();
     private final Set<String> records = ConcurrentHashMap.newKeySet();
     private final List<Throwable> failures = new CopyOnWriteArrayList<>();
     private final AtomicInteger completedRounds = new AtomicInteger();
@@ -86,13 +91,13 @@ final class Writer implements AutoCloseable {
     /// @param value null to delete the key
     private void change(String key, String value) {
         uncertainKeys.add(key);
-        if (value == null) {
-            client.delete(key);
-            keys.remove(key);
-        } else {
-            client.set(key, value);
-            keys.put(key, value);
+        String id = null;
+        try {
+            id = value == null ? client.delete(key) : client.set(key, value);
+        } finally {
+            changes.add(new Change(key, value, id));
         }
+        keys.compute(key, (any, before) -> value);
         uncertainKeys.remove(key);
     }
 
@@ -116,6 +121,11 @@ final class Writer implements AutoCloseable {
     /// The result of the acknowledged changes.
     Map<String, String> keys() {
         return keys;
+    }
+
+    /// All changes, in order.
+    List<Change> changes() {
+        return changes;
     }
 
     /// The keys whose last change failed. The daemon may have stored this change.
