@@ -194,9 +194,8 @@ class FrontEndContractTest {
                         node.rumor().address(), new ConnectOptions(TestTimeout.LIMIT, credentials)));
     }
 
-    /// The connections of the client protocol belong to this event loop.
     @ParameterizedTest
-    @EnumSource(names = {"HTTP", "EMBEDDED"})
+    @EnumSource
     void keysCanBeReadWhileTheEventLoopOfTheNodeIsBlocked(Kind kind) throws Exception {
         start(kind, Map.of());
         write(change("k", "1"));

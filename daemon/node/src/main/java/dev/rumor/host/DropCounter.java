@@ -4,8 +4,7 @@ import dev.rumor.net.RateLimitedLog;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /// Counts refused and closed connections by reason, and logs at most one of them per reason and minute.
-///
-/// [#add] runs on the node's event loop, [#count] on any thread.
+/// Any thread can use it.
 public final class DropCounter {
 
     private final AtomicLongArray counts = new AtomicLongArray(DropReason.values().length);
@@ -16,7 +15,7 @@ public final class DropCounter {
     }
 
     /// @param message a log message that names the connection, the reason and the limit
-    public void add(DropReason reason, String message) {
+    public synchronized void add(DropReason reason, String message) {
         counts.incrementAndGet(reason.ordinal());
         warnings.log(reason, message);
     }

@@ -9,7 +9,7 @@ import dev.rumor.wire.Request;
 import java.util.List;
 
 /// Observes the events and effects of a node, and the frames that it sends and receives. Runs on the node's
-/// event loop and must not block.
+/// event loop, or on that of the clients for their frames, and must not block.
 ///
 /// The size of a frame includes its length field.
 ///

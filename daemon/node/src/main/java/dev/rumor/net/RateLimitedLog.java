@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
 /// log: a refused peer reconnects every second, and a port scanner a thousand times per second. The next
 /// message of a kind states how many were suppressed.
 ///
-/// Runs on the node's event loop.
+/// Only one thread at a time may use it.
 public final class RateLimitedLog {
 
     static final int MAX_KINDS = 100;

@@ -124,7 +124,7 @@ sealed class ClientSession implements Session permits ApplicationSession {
 
     @Override
     public CompletableFuture<Versions> versions() {
-        return fromState(ApiMapper::versions);
+        return CompletableFuture.completedFuture(parts.node().versions());
     }
 
     private <T> CompletableFuture<T> fromState(Function<NodeState, T> mapper) {

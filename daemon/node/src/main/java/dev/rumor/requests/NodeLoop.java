@@ -1,5 +1,6 @@
 package dev.rumor.requests;
 
+import dev.rumor.client.Versions;
 import dev.rumor.host.NodeState;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
@@ -23,6 +24,9 @@ public interface NodeLoop {
 
     /// Call this method on the event loop.
     NodeState stateNow();
+
+    /// Any thread can call this method.
+    Versions versions();
 
     /// Whether another node is connected. Call this method on the event loop.
     boolean hasPeers();

@@ -16,6 +16,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.EventLoop;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.epoll.EpollChannelOption;
@@ -25,11 +26,12 @@ import io.netty.channel.socket.DuplexChannel;
 import io.netty.util.concurrent.Future;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/// All TCP connections of a node. They run on one event loop. [Listener] accepts connections, and [#connect]
-/// opens them.
+/// The TCP connections of a node that run on one event loop: those of the peers, or all others. [Listener] accepts
+/// connections, and [#connect] opens them.
 final class Channels {
 
     /// If a channel has more unsent data than the upper limit, it is not writable until it has less than the
@@ -51,6 +53,7 @@ final class Channels {
     private final PendingConnections pendingAccepted;
     private final PendingConnections pendingConnected;
     private final ChannelGroup all;
+    private boolean isClosed;
 
     /// @param security null if the node does not use security
     Channels(EventLoop loop, EventLoops.Transport transport, DropCounter drops, NodeSecurity security) {
@@ -95,9 +98,30 @@ final class Channels {
     }
 
     /// Adds an accepted connection, and closes it if it does not complete its handshake in time.
-    void add(Channel channel) {
-        configure(channel);
-        pendingAccepted.add(channel);
+    ///
+    /// @return false after [#closeAll]; the caller must then close the connection
+    boolean add(Channel channel) {
+        if (!isClosed) {
+            configure(channel);
+            pendingAccepted.add(channel);
+        }
+        return !isClosed;
+    }
+
+    /// The connection moves to another event loop.
+    void remove(Channel channel) {
+        all.remove(channel);
+        pendingAccepted.remove(channel);
+    }
+
+    /// The largest amount of data that one connection has not sent.
+    long maxUnsentBytes() {
+        long unsent = 0;
+        for (Channel each : all) {
+            ChannelOutboundBuffer buffer = each.unsafe().outboundBuffer();
+            unsent = Math.max(unsent, buffer == null ? 0 : buffer.totalPendingWriteBytes());
+        }
+        return unsent;
     }
 
     /// Connects to a peer and sends the preface that identifies this node as a peer.
@@ -130,6 +154,15 @@ final class Channels {
         config.setRecvByteBufAllocator(
                 new AdaptiveRecvByteBufAllocator(64, 2_048, MAX_READ_BYTES).maxMessagesPerRead(4));
         config.setOption(ChannelOption.WRITE_BUFFER_WATER_MARK, WRITE_BUFFER_LIMITS);
+    }
+
+    /// Runs a task on an event loop after its current event. If the loop has ended, the task is discarded.
+    static void post(EventLoop loop, Runnable task) {
+        try {
+            loop.execute(task);
+        } catch (RejectedExecutionException ended) {
+            return;
+        }
     }
 
     static ChannelInitializer<Channel> initializer(Consumer<Channel> initialize) {
@@ -194,6 +227,7 @@ final class Channels {
 
     /// Closes each connection after its unsent data was sent, but after two seconds at the latest.
     Future<?> closeAll() {
+        isClosed = true;
         for (Channel each : all) {
             each.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
         }

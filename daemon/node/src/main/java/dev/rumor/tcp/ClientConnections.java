@@ -1,6 +1,7 @@
 package dev.rumor.tcp;
 
 import dev.rumor.client.ErrorCode;
+import dev.rumor.client.RumorException;
 import dev.rumor.client.security.Rights;
 import dev.rumor.host.DropReason;
 import dev.rumor.net.Sockets;
@@ -14,9 +15,21 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
 
-/// Accepts the connections of clients up to a limit, and creates a [ClientHandler] for each.
+/// Accepts the connections of clients up to a limit, and creates a [ClientHandler] for each. They have their own
+/// event loop, so that clients and the protocol do not delay each other.
 final class ClientConnections implements ClientTransport {
+
+    /// Maximum size of the writes that the event loop of the node has not taken yet.
+    private static final long MAX_IN_TRANSIT_BYTES = 4 << 20;
+
+    /// The node confirms that it has taken the writes each time that this many bytes have arrived.
+    private static final long CONFIRM_BYTES = 256 << 10;
+
+    /// What the clients use of the limits of the node.
+    record Usage(int clients, long bufferedBytes, long maxUnansweredBytes, long maxUnsentBytes, int handshakes) {}
 
     private final TcpHost host;
     private final TcpHost.Options options;
@@ -25,17 +38,62 @@ final class ClientConnections implements ClientTransport {
     private final ConnectionLimits limits;
     private final FairQueue readQueue;
 
-    ClientConnections(TcpHost host, TcpHost.Options options, Channels channels, Backpressure backpressure) {
+    private long inTransitBytes;
+    private long unconfirmedBytes;
+    private boolean isDiskBehind;
+
+    ClientConnections(TcpHost host, TcpHost.Options options, Channels channels) {
         this.host = host;
         this.options = options;
         this.channels = channels;
-        this.backpressure = backpressure;
+        this.backpressure = new Backpressure(
+                () -> isDiskBehind ? Long.MAX_VALUE : inTransitBytes, MAX_IN_TRANSIT_BYTES, this::post);
         this.limits = new ConnectionLimits(options.maxClients(), ConnectionLimits.maxBufferedBytes(), channels.drops());
         this.readQueue = new FairQueue(channels.loop());
     }
 
-    ConnectionLimits limits() {
-        return limits;
+    // --- on any thread
+
+    /// Stops or resumes reading from all clients.
+    void setDiskBehind(boolean isBehind) {
+        post(() -> {
+            isDiskBehind = isBehind;
+            backpressure.update();
+        });
+    }
+
+    void closeRevoked() {
+        post(channels::closeRevoked);
+    }
+
+    /// The clients first get the replies that the calling thread has completed.
+    void closeAll(Runnable closed) {
+        post(() -> channels.closeAll().addListener(done -> closed.run()));
+    }
+
+    /// Fails if the event loop has ended.
+    CompletableFuture<Usage> usage() {
+        try {
+            return CompletableFuture.supplyAsync(this::usageNow, channels.loop());
+        } catch (RejectedExecutionException ended) {
+            return CompletableFuture.failedFuture(RumorException.of(ErrorCode.STOPPED, TcpHost.STOPPED));
+        }
+    }
+
+    private void post(Runnable task) {
+        Channels.post(channels.loop(), task);
+    }
+
+    // --- on the event loop of the clients
+
+    private Usage usageNow() {
+        long unanswered = 0;
+        for (Channel each : channels.all()) {
+            ClientHandler client = each.pipeline().get(ClientHandler.class);
+            unanswered = Math.max(unanswered, client == null ? 0 : client.unansweredBytes());
+        }
+        return new Usage(
+                limits.size(), limits.bufferedBytes(), unanswered, channels.maxUnsentBytes(), channels.pendingCount());
     }
 
     void accepted(Channel channel) {
@@ -74,6 +132,24 @@ final class ClientConnections implements ClientTransport {
     @Override
     public void received(Request request, int bytes) {
         options.observer().requestReceived(request, bytes);
+        if (request instanceof Request.Broadcast || request instanceof Request.Write) {
+            inTransitBytes += bytes;
+            unconfirmedBytes += bytes;
+            backpressure.update();
+            if (unconfirmedBytes >= CONFIRM_BYTES) {
+                confirmTransit(unconfirmedBytes);
+                unconfirmedBytes = 0;
+            }
+        }
+    }
+
+    /// The event loop of the node runs its tasks in order, so it has taken the writes when it runs this one.
+    private void confirmTransit(long bytes) {
+        Runnable taken = () -> {
+            inTransitBytes -= bytes;
+            backpressure.update();
+        };
+        host.post(() -> post(taken));
     }
 
     @Override

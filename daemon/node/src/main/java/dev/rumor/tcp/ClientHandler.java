@@ -32,7 +32,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -49,6 +48,9 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
 
     /// Memory that an unanswered record uses in addition to its bytes.
     private static final int RECORD_OVERHEAD_BYTES = 64;
+
+    /// Maximum number of unanswered requests of a client, apart from its broadcasts and writes.
+    private static final int MAX_UNANSWERED_QUERIES = 4_096;
 
     /// Larger batches are encoded on another thread. For smaller ones, the change of threads would take longer.
     private static final int MAX_RECORDS_ON_LOOP = 32;
@@ -79,6 +81,12 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
 
     /// The requests that the node has not answered, to cancel them when the client goes away.
     private final Set<CompletableFuture<?>> unanswered = new HashSet<>();
+
+    /// The last request for the members or the status.
+    private CompletableFuture<Session.Overview> overview;
+
+    /// The start of the oldest read.
+    private CompletableFuture<? extends Batches<?>> opening;
 
     private long unansweredBytes;
     private boolean closing;
@@ -147,8 +155,8 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
         }
         connection.frameReceived();
         Request request = ClientCodec.decodeRequest(frame.nioBuffer());
-        transport.received(request, Framing.LENGTH_BYTES + frame.readableBytes());
         serve(request.id(), request);
+        transport.received(request, Framing.LENGTH_BYTES + frame.readableBytes());
         updateReading();
     }
 
@@ -165,8 +173,8 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
                 log.debug("client {} has the release {}", channel.remoteAddress(), versions.client());
                 answer(id, session.versions(), result -> new Reply.Versions(id, result));
             }
-            case Request.Members _ -> answer(id, session.overview(), result -> new Reply.Members(id, result.members()));
-            case Request.Status _ -> answer(id, session.overview(), result -> new Reply.Status(id, result.status()));
+            case Request.Members _ -> overview(id, result -> new Reply.Members(id, result.members()));
+            case Request.Status _ -> overview(id, result -> new Reply.Status(id, result.status()));
             case Request.Receipts receipts ->
                 answer(id, session.receipts(receipts.record()), result -> new Reply.Receipts(id, result));
             case Request.Leave leave -> answer(id, session.leave(leave.within()), name -> new Reply.Left(id, name));
@@ -214,6 +222,12 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
         }
     }
 
+    /// The reply can be large, so the next request waits for it.
+    private void overview(long id, Function<Session.Overview, Reply> toReply) {
+        overview = session.overview();
+        answer(id, overview, toReply);
+    }
+
     private <T> void answer(long id, CompletableFuture<T> result, Function<T, Reply> toReply) {
         await(result, value -> reply(toReply.apply(value)), failure -> reply(failed(id, failure)));
     }
@@ -230,6 +244,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
                 } else {
                     failed.accept(NodeException.of(failure));
                 }
+                updateReading();
             } catch (RuntimeException bug) {
                 channel.pipeline().fireExceptionCaught(bug);
             }
@@ -263,7 +278,6 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
             unansweredBytes -= next.bytes;
             reply(next.reply);
         }
-        updateReading();
     }
 
     // --- reads and watches
@@ -278,24 +292,27 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
             requestBatch.run();
         } else if (reads.peek() instanceof Request.Watch watch) {
             open(
+                    watch.id(),
                     session.watch(watch.prefix(), watch.after(), watch.follows()),
                     batches -> requestKeys(watch.id(), batches));
         } else if (reads.peek() instanceof Request.Read read) {
             open(
+                    read.id(),
                     session.read(new ReadOptions(read.from(), read.topic(), read.limit()), read.follows()),
-                    batches -> batches.next(batch -> sendRecords(read.id(), batch)));
+                    batches -> batches.next(batch -> post(() -> sendRecords(read.id(), batch))));
         }
     }
 
-    private <T> void open(CompletableFuture<Batches<T>> opening, Consumer<Batches<T>> next) {
+    private <T> void open(long id, CompletableFuture<Batches<T>> opened, Consumer<Batches<T>> next) {
+        opening = opened;
         await(
-                opening,
+                opened,
                 batches -> {
                     stream = batches;
                     requestBatch = () -> next.accept(batches);
                     requestBatch.run();
                 },
-                failure -> sendBatch(failed(reads.element().id(), failure), true));
+                failure -> sendBatch(failed(id, failure), true));
     }
 
     private void requestKeys(long id, Batches<KeyBatch> batches) {
@@ -346,13 +363,17 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
     private void endRead() {
         reads.poll(); // there is none if the connection was closed
         stream = null;
+        opening = null;
         updateReading();
     }
 
     private void cancelReads() {
         reads.clear();
-        if (stream != null) {
-            stream.close();
+        if (opening != null) {
+            // Another thread may have opened the stream just now.
+            unanswered.remove(opening);
+            opening.cancel(false);
+            opening.thenAccept(Batches::close);
         }
         if (heartbeat != null) {
             heartbeat.cancel(false);
@@ -370,13 +391,8 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
         }
     }
 
-    /// Runs a task on the event loop after the current event. If the loop has ended, the task is discarded.
     private void post(Runnable task) {
-        try {
-            channel.eventLoop().execute(task);
-        } catch (RejectedExecutionException ended) {
-            return;
-        }
+        Channels.post(channel.eventLoop(), task);
     }
 
     // --- flow control
@@ -393,7 +409,9 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
     /// While the connection is closing, incoming data is read and ignored, see [Channels#closeWithMessage].
     private boolean canRead() {
         boolean hasCapacity = unansweredBytes < MAX_UNANSWERED_BYTES && reads.isEmpty() && channel.isWritable();
-        return closing || hasCapacity && !connection.hasReachedFrameLimit();
+        boolean waitsForNode =
+                unanswered.contains(overview) || unanswered.size() - orderedReplies.size() >= MAX_UNANSWERED_QUERIES;
+        return closing || hasCapacity && !waitsForNode && !connection.hasReachedFrameLimit();
     }
 
     private void resume() {

@@ -108,7 +108,7 @@ final class ConnectionLimits {
                 .max(Comparator.comparingLong(LimitedConnection::idleNanos));
     }
 
-    /// One connection. Its methods run on the node's event loop.
+    /// One connection. Its methods run on its event loop.
     final class LimitedConnection {
         private final Channel channel;
         private final Consumer<String> onClose;

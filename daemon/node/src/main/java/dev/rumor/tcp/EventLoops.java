@@ -23,7 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The event loops of this process. Each one has a thread. Each node uses one event loop for its lifetime, and
-/// several nodes can share it. The threads start with the first node and end with the last.
+/// several nodes can share it. One further loop serves the clients of all nodes. The threads start with the first
+/// node and end with the last.
 ///
 /// io_uring is not used: many container runtimes forbid it, and [FlushQueue] already provides its main
 /// advantage, fewer system calls.
@@ -38,6 +39,9 @@ public final class EventLoops {
     public final Transport transport = Transport.best();
     private final EventLoopGroup group = new MultiThreadIoEventLoopGroup(
             THREADS, new DefaultThreadFactory("rumor-loop", true), transport.handlers());
+
+    private final EventLoopGroup clients =
+            new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("rumor-clients", true), transport.handlers());
 
     private EventLoops() {
         LOG.debug("using {} for network I/O", transport);
@@ -54,12 +58,18 @@ public final class EventLoops {
     public static synchronized void release() {
         if (--users == 0) {
             shared.group.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+            shared.clients.shutdownGracefully(0, 1, TimeUnit.SECONDS);
             shared = null;
         }
     }
 
     public EventLoop next() {
         return group.next();
+    }
+
+    /// The loop that accepts connections and serves clients. No node runs on it.
+    EventLoop forClients() {
+        return clients.next();
     }
 
     public enum Transport {

@@ -46,7 +46,9 @@ final class Listener {
                 .option(ChannelOption.RECVBUF_ALLOCATOR, acceptLimit())
                 .option(ChannelOption.AUTO_READ, false)
                 .childHandler(Channels.initializer(channel -> {
-                    channels.add(channel);
+                    if (!channels.add(channel)) {
+                        channel.close();
+                    }
                     channel.pipeline()
                             .addLast(new ProtocolDetector(
                                     channels.security(), channels::dataReceived, peers, clients, channels.drops()));

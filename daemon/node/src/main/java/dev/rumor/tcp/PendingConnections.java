@@ -4,6 +4,7 @@ import dev.rumor.host.DropCounter;
 import dev.rumor.host.DropReason;
 import dev.rumor.net.Sockets;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Future;
@@ -25,6 +26,8 @@ final class PendingConnections {
 
     /// The timeouts of the connections. The connection that has been silent for longest comes first.
     private final Map<Channel, Future<?>> timeouts = new LinkedHashMap<>();
+
+    private final ChannelFutureListener onClose = closed -> remove(closed.channel());
 
     PendingConnections(int limit, DropCounter drops) {
         this.limit = limit;
@@ -53,7 +56,7 @@ final class PendingConnections {
                                 HANDSHAKE_SECONDS,
                                 TimeUnit.SECONDS));
         shares.add(channel);
-        channel.closeFuture().addListener(closed -> remove(channel));
+        channel.closeFuture().addListener(onClose);
     }
 
     /// Marks the connection as active, so that silent connections are closed first.
@@ -68,6 +71,7 @@ final class PendingConnections {
         Future<?> timeout = timeouts.remove(channel);
         if (timeout != null) {
             timeout.cancel(false);
+            channel.closeFuture().removeListener(onClose); // the connection can move to another thread
             shares.remove(channel);
         }
     }

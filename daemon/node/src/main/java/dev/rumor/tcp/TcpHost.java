@@ -4,6 +4,8 @@ import dev.rumor.api.NodeException;
 import dev.rumor.client.Address;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.RumorException;
+import dev.rumor.client.Versions;
+import dev.rumor.host.ApiMapper;
 import dev.rumor.host.Callback;
 import dev.rumor.host.CommitLag;
 import dev.rumor.host.DropCounter;
@@ -31,7 +33,6 @@ import dev.rumor.storage.Store;
 import dev.rumor.wire.Backpressure;
 import dev.rumor.wire.RunCodec;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -52,8 +53,8 @@ import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Runs one node over TCP. The node, its connections and its timer belong to one event loop, so there are no
-/// locks.
+/// Runs one node over TCP. The node, the connections of its peers and its timer belong to one event loop, so
+/// there are no locks. Another event loop accepts all connections, and keeps those of the clients.
 ///
 /// [#handle] passes each event to the node and performs the effects that the node returns. When an effect has a
 /// result, for example when a record is stored, the result is posted to the event loop as a new event.
@@ -92,7 +93,7 @@ public final class TcpHost implements NodeLoop {
     /// connections.
     static final long MAX_BACKLOG_BYTES = 32L << 20;
 
-    private static final String STOPPED = "the node has stopped";
+    static final String STOPPED = "the node has stopped";
     private static final int STOP_TIMEOUT_SECONDS = 2;
 
     /// The node runs its own checks at multiples of five seconds after this time.
@@ -104,6 +105,7 @@ public final class TcpHost implements NodeLoop {
     private final RateLimitedLog warnings;
     private final DropCounter drops;
     private final Channels channels;
+    private final Channels accepted;
     private final Listener listener;
     private final Store store;
     private final UnaryOperator<Run> signer;
@@ -120,6 +122,12 @@ public final class TcpHost implements NodeLoop {
     private KeyValues keys;
     private NodeRequests api;
     private InetSocketAddress address;
+
+    /// Each connection of a client begins with a request for this value, which must not wait for the event loop.
+    private volatile Versions versions;
+
+    private boolean versionsMayHaveChanged = true;
+    private boolean areClientsPaused;
 
     /// Empty unless the disk is full.
     private String diskFullReason = "";
@@ -141,7 +149,8 @@ public final class TcpHost implements NodeLoop {
         this.warnings = new RateLimitedLog(log::warn, this::now);
         this.drops = new DropCounter(new RateLimitedLog(log::warn, this::now));
         this.channels = new Channels(loop, loops.transport, drops, options.security());
-        this.listener = new Listener(channels);
+        this.accepted = new Channels(loops.forClients(), loops.transport, drops, options.security());
+        this.listener = new Listener(accepted);
         this.store = options.store().apply(event -> post(() -> handle(event)), this::post);
         this.backpressure = new Backpressure(
                 () -> diskFullReason.isEmpty() ? store.backlogBytes() : 0, MAX_BACKLOG_BYTES, this::post);
@@ -150,7 +159,7 @@ public final class TcpHost implements NodeLoop {
                 ? RunCodec::withChecksum
                 : new NodeSignatures(options.security(), options.cluster())::sign;
         this.peers = new PeerManager(this, options, channels, peerConnections);
-        this.clients = new ClientConnections(this, options, channels, backpressure);
+        this.clients = new ClientConnections(this, options, accepted);
         this.subscriptions = new Subscriptions(options.cluster(), store, loop, this::runOnLoop);
         this.requests = new RequestHandler(this::handle, () -> node.activeMembers(), loop);
         this.alarm = new Alarm(loop, this::now, () -> handle(new Event.AlarmExpired()));
@@ -163,7 +172,7 @@ public final class TcpHost implements NodeLoop {
     public static TcpHost start(Options options) throws IOException {
         TcpHost host = new TcpHost(options, EventLoops.acquire());
         try {
-            host.address = host.listener.bind(options.listen(), host.peers::accepted, host.clients::accepted);
+            host.address = host.listener.bind(options.listen(), host::acceptPeer, host.clients::accepted);
             host.saveLocalToken();
             host.node = options.node().apply(host.address);
             Event.Started started = host.store.open(System.currentTimeMillis());
@@ -186,6 +195,10 @@ public final class TcpHost implements NodeLoop {
             EventLoops.release();
             throw failed;
         }
+    }
+
+    private void acceptPeer(Channel channel) {
+        Handover.move(channel, accepted, channels, peers::accepted);
     }
 
     private void saveLocalToken() throws IOException {
@@ -241,7 +254,10 @@ public final class TcpHost implements NodeLoop {
         listener.startAccepting();
         peers.start();
         if (options.security() != null) {
-            options.security().onChange(() -> post(channels::closeRevoked));
+            options.security().onChange(() -> {
+                clients.closeRevoked();
+                post(channels::closeRevoked);
+            });
             Runnable refresh =
                     () -> Thread.startVirtualThread(() -> options.security().refresh(log));
             refresh.run();
@@ -293,7 +309,12 @@ public final class TcpHost implements NodeLoop {
     }
 
     public CompletableFuture<List<QueueLevel>> queues() {
-        return onLoop(this::queuesNow);
+        return clients.usage().thenCompose(usage -> onLoop(() -> queuesNow(usage)));
+    }
+
+    @Override
+    public Versions versions() {
+        return versions;
     }
 
     /// Sends the last messages and closes everything. This takes at most ten seconds, however slow peers and
@@ -343,6 +364,10 @@ public final class TcpHost implements NodeLoop {
                 perform(effect, event);
                 keys.effectPerformed(effect);
             }
+            if (versionsMayHaveChanged) {
+                versionsMayHaveChanged = false;
+                versions = ApiMapper.versions(stateNow());
+            }
         } catch (RuntimeException | Error bug) {
             log.error("internal error, stopping the node; event: {}", event, bug);
             hasInternalError = true;
@@ -350,11 +375,19 @@ public final class TcpHost implements NodeLoop {
         } finally {
             handling = false;
         }
+        updateBackpressure();
+        if (stopping) {
+            post(this::closeConnectionsIfIdle);
+        }
+    }
+
+    private void updateBackpressure() {
         if (backpressure.update()) {
             options.observer().readingPaused();
         }
-        if (stopping) {
-            post(this::closeConnectionsIfIdle);
+        if (areClientsPaused != backpressure.isPaused()) {
+            areClientsPaused = backpressure.isPaused();
+            clients.setDiskBehind(areClientsPaused);
         }
     }
 
@@ -368,6 +401,9 @@ public final class TcpHost implements NodeLoop {
     }
 
     private void perform(Effect effect, Event cause) {
+        versionsMayHaveChanged |= effect instanceof Effect.SaveEntry
+                || effect instanceof Effect.DeleteEntry
+                || effect instanceof Effect.SaveClusterVersion;
         switch (effect) {
             case Effect.OpenOrigin open -> {
                 requests.setReady(false);
@@ -475,7 +511,7 @@ public final class TcpHost implements NodeLoop {
         options.observer().diskFull(full);
         requests.setDiskFull(full);
         if (full) {
-            backpressure.update();
+            updateBackpressure();
             post(() -> requests.failUnstored(reason + "; this broadcast may still be stored when there is space"));
         }
     }
@@ -536,30 +572,24 @@ public final class TcpHost implements NodeLoop {
     }
 
     /// The names are the values of the label `queue`. Dashboards use them, so they must not change.
-    private List<QueueLevel> queuesNow() {
-        long unanswered = 0;
-        long unsent = 0;
-        for (Channel each : channels.all()) {
-            ClientHandler client = each.pipeline().get(ClientHandler.class);
-            ChannelOutboundBuffer buffer = each.unsafe().outboundBuffer();
-            unanswered = Math.max(unanswered, client == null ? 0 : client.unansweredBytes());
-            unsent = Math.max(unsent, buffer == null ? 0 : buffer.totalPendingWriteBytes());
-        }
+    private List<QueueLevel> queuesNow(ClientConnections.Usage ofClients) {
+        long unanswered = ofClients.maxUnansweredBytes();
+        long unsent = Math.max(channels.maxUnsentBytes(), ofClients.maxUnsentBytes());
+        int handshakes = Math.max(channels.pendingCount(), ofClients.handshakes());
         long maxBuffered = ConnectionLimits.maxBufferedBytes();
         ConnectionLimits ofPeers = peerConnections.limits();
-        ConnectionLimits ofClients = clients.limits();
         return List.of(
                 new QueueLevel("backlog", Unit.BYTES, store.backlogBytes(), MAX_BACKLOG_BYTES),
                 new QueueLevel("peers", Unit.ENTRIES, ofPeers.size(), PeerConnections.MAX_PEERS),
                 new QueueLevel("peer_buffers", Unit.BYTES, ofPeers.bufferedBytes(), maxBuffered),
-                new QueueLevel("clients", Unit.ENTRIES, ofClients.size(), options.maxClients()),
+                new QueueLevel("clients", Unit.ENTRIES, ofClients.clients(), options.maxClients()),
                 new QueueLevel("client_buffers", Unit.BYTES, ofClients.bufferedBytes(), maxBuffered),
                 new QueueLevel("unanswered_broadcasts", Unit.BYTES, unanswered, ClientHandler.MAX_UNANSWERED_BYTES),
                 new QueueLevel("send_buffer", Unit.BYTES, unsent, Channels.WRITE_BUFFER_LIMITS.high()),
                 new QueueLevel(
                         "startup_broadcasts", Unit.BYTES, requests.queuedBytes(), RequestHandler.MAX_QUEUED_BYTES),
                 new QueueLevel("pending_receipts", Unit.ENTRIES, requests.waiting(), RequestHandler.MAX_WAITING),
-                new QueueLevel("handshakes", Unit.ENTRIES, channels.pendingCount(), PendingConnections.MAX_PENDING));
+                new QueueLevel("handshakes", Unit.ENTRIES, handshakes, PendingConnections.MAX_PENDING));
     }
 
     // --- shutdown
@@ -593,10 +623,11 @@ public final class TcpHost implements NodeLoop {
             closingConnections = true;
             requests.endWaits();
             peers.setStopReason();
-            channels.closeAll().addListener(done -> {
+            var peersClosed = channels.closeAll();
+            clients.closeAll(() -> peersClosed.addListener(done -> {
                 connectionsClosed = true;
                 finishStopIfDisconnected();
-            });
+            }));
         }
     }
 
