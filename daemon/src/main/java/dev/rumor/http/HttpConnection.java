@@ -4,6 +4,7 @@ import dev.rumor.api.NodeException;
 import dev.rumor.api.Principal;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.security.Rights;
+import dev.rumor.net.Loops;
 import dev.rumor.net.RateLimitedLog;
 import dev.rumor.net.Sockets;
 import io.netty.buffer.ByteBuf;
@@ -389,7 +390,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Respo
         } else {
             slot.markBusy();
             awaited = future;
-            future.whenComplete((result, failure) -> HttpEventLoop.post(channel.eventLoop(), resume));
+            future.whenComplete((result, failure) -> Loops.post(channel.eventLoop(), resume));
         }
     }
 

@@ -9,7 +9,6 @@ import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
 /// The event loop that all HTTP servers of this process share. It starts with the first server and stops with
@@ -39,15 +38,6 @@ final class HttpEventLoop {
     static synchronized void release() {
         if (--users == 0) {
             group.shutdownGracefully(0, 1, TimeUnit.SECONDS);
-        }
-    }
-
-    /// Discards the task if the loop has stopped, because all connections are closed then.
-    static void post(EventLoop loop, Runnable task) {
-        try {
-            loop.execute(task);
-        } catch (RejectedExecutionException stopped) {
-            return;
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.rumor.http;
 
 import dev.rumor.api.Authenticator;
+import dev.rumor.net.Loops;
 import dev.rumor.net.RateLimitedLog;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
@@ -100,7 +101,7 @@ public final class HttpServer implements AutoCloseable {
     /// Offers HTTPS, and requires credentials. Call this method before [#serve].
     public void secure(Authenticator security) {
         access = new AccessControl(security);
-        security.onChange(() -> HttpEventLoop.post(loop, this::checkRights));
+        security.onChange(() -> Loops.post(loop, this::checkRights));
     }
 
     private void checkRights() {

@@ -3,6 +3,7 @@ package dev.rumor.http;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.http.StreamedBody.Part;
 import dev.rumor.http.StreamedBody.Piece;
+import dev.rumor.net.Loops;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import java.util.Collections;
@@ -75,7 +76,7 @@ final class ResponseStream {
     }
 
     private void receive(Supplier<Part> supplier) {
-        HttpEventLoop.post(channel.eventLoop(), () -> {
+        Loops.post(channel.eventLoop(), () -> {
             if (!isClosed) {
                 guarded(() -> accept(supplier.get()));
             }
@@ -123,7 +124,7 @@ final class ResponseStream {
         } else if (first.isSlow()) {
             Worker.STREAMS
                     .run(() -> channel.isActive() ? first.bytes() : new byte[0])
-                    .whenComplete((bytes, failure) -> HttpEventLoop.post(channel.eventLoop(), () -> encoded(failure)));
+                    .whenComplete((bytes, failure) -> Loops.post(channel.eventLoop(), () -> encoded(failure)));
         } else {
             ByteBuf chunk = fillChunk();
             // The size of a part does not always include the text of a large piece, and that of a list never does.

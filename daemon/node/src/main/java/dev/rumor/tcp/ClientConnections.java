@@ -4,6 +4,7 @@ import dev.rumor.client.ErrorCode;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.security.Rights;
 import dev.rumor.host.DropReason;
+import dev.rumor.net.Loops;
 import dev.rumor.net.Sockets;
 import dev.rumor.wire.Backpressure;
 import dev.rumor.wire.ClientCodec;
@@ -81,7 +82,7 @@ final class ClientConnections implements ClientTransport {
     }
 
     private void post(Runnable task) {
-        Channels.post(channels.loop(), task);
+        Loops.post(channels.loop(), task);
     }
 
     // --- on the event loop of the clients

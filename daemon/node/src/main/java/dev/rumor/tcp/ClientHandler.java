@@ -12,6 +12,7 @@ import dev.rumor.client.Wait;
 import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.client.protocol.RecordBatch;
 import dev.rumor.client.security.Rights;
+import dev.rumor.net.Loops;
 import dev.rumor.net.Sockets;
 import dev.rumor.wire.ClientCodec;
 import dev.rumor.wire.Framing;
@@ -392,7 +393,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
     }
 
     private void post(Runnable task) {
-        Channels.post(channel.eventLoop(), task);
+        Loops.post(channel.eventLoop(), task);
     }
 
     // --- flow control

@@ -137,7 +137,7 @@ abstract class SecuredNodes {
     /// Returns when the node has applied its files to all connections.
     static void reload(Rumor node) {
         security(node).refresh(LoggerFactory.getLogger("rumor." + node.name()));
-        node.status();
+        node.host().queues().join(); // passes through the event loops of the clients and of the node
     }
 
     static void awaitDrops(Rumor node, DropReason reason, int count) {

@@ -24,6 +24,7 @@ import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.storage.MemoryStore;
+import dev.rumor.wire.Request;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -37,6 +38,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
@@ -76,6 +80,43 @@ class ClientHandlerTest {
             assertThat(read.map(each -> each.text().orElseThrow()))
                     .startsWith("a0", "b0", "a1")
                     .hasSize(600);
+        }
+    }
+
+    @Test
+    void writesWaitInTheirSocketsWhileTheNodeIsBusy() throws Exception {
+        AtomicLong received = new AtomicLong();
+        NodeObserver counter = new NodeObserver() {
+            @Override
+            public void observe(Event event, List<Effect> effects) {}
+
+            @Override
+            public void requestReceived(Request request, int bytes) {
+                received.addAndGet(bytes);
+            }
+        };
+        CompletableFuture<Void> released = new CompletableFuture<>();
+        Config config = Config.of(Map.of("name", "n2", "listen", "127.0.0.1:0", "ephemeral", "true"));
+        try (Rumor busy = Rumor.start(config, counter);
+                ExecutorService writers = Executors.newVirtualThreadPerTaskExecutor()) {
+            busy.ready().join();
+            busy.host().loop().execute(released::join);
+            List<Future<RecordId>> ids = IntStream.range(0, 24)
+                    .mapToObj(k -> writers.submit(() -> {
+                        try (RumorClient writer = RumorClient.connect(busy.address(), TestTimeout.LIMIT)) {
+                            return writer.broadcast("", new byte[1 << 20]);
+                        }
+                    }))
+                    .toList();
+            try {
+                await().until(() -> received.get() > 4 << 20);
+                await().during(Duration.ofMillis(200)).until(() -> received.get() < 6 << 20);
+            } finally {
+                released.complete(null);
+            }
+            for (Future<RecordId> id : ids) {
+                assertThat(id.get().origin()).startsWith("n2~");
+            }
         }
     }
 
