@@ -193,7 +193,8 @@ record PlantedBug(String description, long seed, String file, String original, S
                     518,
                     "state/StateMap.java",
                     "complete = Math.min(complete, progressOf(each.getKey()).timestamp());",
-                    "complete = Math.min(complete, Long.MAX_VALUE);"),
+                    // The map also keeps no tombstone for watchers, as when it is near its limits.
+                    "complete = Math.min(complete, Long.MAX_VALUE); keepNanos = 0;"),
             new PlantedBug(
                     "the write that arrives last wins",
                     184,
@@ -246,7 +247,7 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "map.advance(progress);"),
             new PlantedBug(
                     "a node accepts peers of an older release after the cluster version has risen",
-                    147,
+                    197,
                     "protocol/VersionAgreement.java",
                     "return peer.clusterVersion().isBefore(current)",
                     "return current.isBefore(ClusterVersion.V0_2)"),
