@@ -19,6 +19,7 @@ import dev.rumor.host.QueueLevel;
 import dev.rumor.host.QueueLevel.Unit;
 import dev.rumor.host.RequestHandler;
 import dev.rumor.host.Subscriptions;
+import dev.rumor.net.Loops;
 import dev.rumor.net.RateLimitedLog;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
@@ -34,6 +35,7 @@ import dev.rumor.wire.Backpressure;
 import dev.rumor.wire.RunCodec;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
+import io.netty.util.concurrent.AbstractEventExecutor;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -128,6 +130,9 @@ public final class TcpHost implements NodeLoop {
 
     private boolean versionsMayHaveChanged = true;
     private boolean areClientsPaused;
+
+    /// Belongs to the event loop of the clients.
+    private boolean isWakeScheduled;
 
     /// Empty unless the disk is full.
     private String diskFullReason = "";
@@ -552,10 +557,26 @@ public final class TcpHost implements NodeLoop {
     @Override
     public boolean tryPost(Runnable task) {
         try {
-            loop.execute(task);
+            if (accepted.loop().inEventLoop()) {
+                postForClient(task);
+            } else {
+                loop.execute(task);
+            }
             return true;
         } catch (RejectedExecutionException ended) {
             return false;
+        }
+    }
+
+    /// Wakes the node once for all requests that arrive together, because that costs more than a small write.
+    private void postForClient(Runnable task) {
+        ((AbstractEventExecutor) loop).lazyExecute(task);
+        if (!isWakeScheduled) {
+            isWakeScheduled = true;
+            accepted.loop().execute(() -> {
+                isWakeScheduled = false;
+                Loops.post(loop, () -> {});
+            });
         }
     }
 
