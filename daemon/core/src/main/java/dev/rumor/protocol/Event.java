@@ -119,6 +119,12 @@ public sealed interface Event {
     /// member after all logs had lost them.
     record ChangesApplied(Origin origin, long upTo) implements Event {}
 
+    /// This node has to state something else about itself in the member list.
+    ///
+    /// @param name see [dev.rumor.protocol.cluster.Details]
+    /// @param value empty to remove the name
+    record DetailChanged(String name, String value) implements Event {}
+
     /// The store cannot write any more.
     ///
     /// @param reason a sentence

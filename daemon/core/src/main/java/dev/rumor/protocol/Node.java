@@ -38,6 +38,7 @@ public final class Node implements Links.Listener, Routing.Listener {
     private final Branches branches;
     private final Publisher publisher;
     private final Retention retention;
+    private final ClosedLogs closedLogs;
     private final Departures departures;
     private final Verifier verifier;
     private int membersVersion = -1;
@@ -61,7 +62,7 @@ public final class Node implements Links.Listener, Routing.Listener {
         this.versions = new VersionAgreement(context, settings, membership);
         this.links = new Links(context, settings, random, directory, logs, membership, versions, this);
         this.routes = new Topology(context, settings, random, directory, links, membership, this);
-        this.presence = new Presence(context, settings, random, directory, routes, membership);
+        this.presence = new Presence(context, settings, random, directory, routes, membership, versions);
         this.sender = new Sender(context, directory, links, logs, routes);
         this.fetcher = new Fetcher(context, settings, random, links, logs, routes, membership);
         ReceiptTable table = new ReceiptTable(directory, membership);
@@ -74,6 +75,7 @@ public final class Node implements Links.Listener, Routing.Listener {
         this.branches = new Branches(context, directory, logs, membership, waits);
         this.publisher = new Publisher(context, settings, directory, logs, receipts, links::requireVersion);
         this.retention = new Retention(context, settings, logs, membership);
+        this.closedLogs = new ClosedLogs(context, logs, membership);
         this.departures = new Departures(context, links, logs, presence, publisher, antiEntropy);
         this.verifier = context.hasSecurity()
                 ? new MessageVerifier(
@@ -137,6 +139,7 @@ public final class Node implements Links.Listener, Routing.Listener {
             }
             case Event.Damaged damaged -> logs.damaged(damaged.origin(), damaged.gap());
             case Event.ChangesApplied applied -> directory.applied(applied);
+            case Event.DetailChanged detail -> presence.setDetail(detail.name(), detail.value());
             case Event.StoreFailed failed -> context.stop(failed.reason());
             case Event.BroadcastRequested request -> publisher.requested(request);
             case Event.WaitCancelled cancelled -> waits.cancel(cancelled.request());
@@ -352,6 +355,7 @@ public final class Node implements Links.Listener, Routing.Listener {
     }
 
     private void finishMembers() {
+        presence.publishDetails();
         if (membersVersion != membership.version()) {
             membersVersion = membership.version();
             presence.membersChanged();
@@ -402,6 +406,7 @@ public final class Node implements Links.Listener, Routing.Listener {
             antiEntropy.recordsSent(receivers);
             receiptSender.recordsSent();
         }
+        closedLogs.check();
         retention.check();
     }
 

@@ -147,6 +147,11 @@ final class OriginLog {
         lastCommit = positionAt(upTo);
     }
 
+    /// Records that were committed with other active members can be missing on the current ones.
+    long committedBy(int activeHash) {
+        return committedHash == activeHash ? committed : closedAt;
+    }
+
     Position committedPosition() {
         return lastCommit.number() == committed ? lastCommit : positionAt(committed);
     }

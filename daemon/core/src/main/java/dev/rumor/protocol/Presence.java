@@ -2,9 +2,12 @@ package dev.rumor.protocol;
 
 import dev.rumor.protocol.Effect.Reject.Kind;
 import dev.rumor.protocol.cluster.Absence;
+import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.cluster.Member;
+import dev.rumor.protocol.cluster.Proof;
 import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.version.ClusterVersion;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -40,6 +43,7 @@ final class Presence {
     private final Directory directory;
     private final Routing routes;
     private final Membership membership;
+    private final VersionAgreement versions;
 
     /// How long each member was unreachable while this node was running.
     private final Map<Origin, Long> unreachableNanos = new LinkedHashMap<>();
@@ -56,13 +60,17 @@ final class Presence {
     /// it in a crash.
     private Member published;
 
+    private Details details = Details.NONE;
+
     Presence(
             Context context,
             Settings settings,
             RandomGenerator random,
             Directory directory,
             Routing routes,
-            Membership membership) {
+            Membership membership,
+            VersionAgreement versions) {
+        this.versions = versions;
         this.context = context;
         this.settings = settings;
         this.random = random;
@@ -92,7 +100,9 @@ final class Presence {
                 joinedMillis,
                 settings.isEphemeral(),
                 settings.addresses(),
-                settings.software());
+                settings.software(),
+                Proof.NONE,
+                allowedDetails());
         return context.hasSecurity()
                 ? entry.withProof(context.signatures().sign(entry.statement(settings.cluster())))
                 : entry;
@@ -110,6 +120,23 @@ final class Presence {
         } else {
             published = entry(version, isActive);
             membership.publish(published);
+        }
+    }
+
+    void setDetail(String name, String value) {
+        if (!details.get(name).equals(value)) {
+            details = details.with(name, value);
+        }
+    }
+
+    private Details allowedDetails() {
+        return ClusterVersion.V0_2.isBefore(versions.current()) ? details : Details.NONE;
+    }
+
+    /// Publishes details that have changed, or that the cluster version allows now. Called after each event.
+    void publishDetails() {
+        if (directory.isOpen() && !isLeaving && published.details() != allowedDetails()) {
+            publish(published.isActive());
         }
     }
 

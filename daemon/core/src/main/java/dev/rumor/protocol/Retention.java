@@ -1,6 +1,5 @@
 package dev.rumor.protocol;
 
-import dev.rumor.protocol.cluster.Removal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,8 +17,6 @@ final class Retention {
     /// A flood can fill the rest of a small log within [#MIN_CHECK_NANOS], so this growth causes an earlier check.
     private static final long MAX_UNCHECKED_BYTES = 512 << 10;
 
-    private static final long CLOSE_NANOS = Duration.ofSeconds(10).toNanos();
-
     private static final long RETRY_NANOS = Duration.ofSeconds(1).toNanos();
 
     private final Context context;
@@ -30,7 +27,6 @@ final class Retention {
     private long nextCheck;
     private long bytesAtCheck;
     private long nextAgeCheck;
-    private long nextClose;
 
     /// The removable records of the last attempt; empty if it has removed some of them. The same attempt would
     /// probably fail again. It is repeated later, because the host can keep records until it has saved the keys.
@@ -47,10 +43,6 @@ final class Retention {
 
     /// Called after each event.
     void check() {
-        if (context.now() >= nextClose && membership.hasRemovals()) {
-            nextClose = context.now() + CLOSE_NANOS;
-            List.copyOf(logs.all()).forEach(this::closeIfRemoved);
-        }
         if (isTrimming || context.now() < nextCheck && logs.writtenBytes() - bytesAtCheck < MAX_UNCHECKED_BYTES) {
             return;
         }
@@ -66,22 +58,6 @@ final class Retention {
         boolean isFull = logs.bytes() > limits.maxBytes() - reserve();
         if (!isTrimming && isFull) {
             trim(removable(true), limits.maxBytes() - 2 * reserve());
-        }
-    }
-
-    /// Closes the log of a removed member after its records were trimmed. Otherwise, the version vectors would
-    /// grow with each container that was ever a member.
-    private void closeIfRemoved(OriginLog log) {
-        Removal removal = membership.removal(log.origin);
-        if (removal != null) {
-            long end = log.received().number();
-            if (end > removal.storedUpTo() && log.isEmpty() && committed(log) >= end) {
-                removal = removal.withStoredUpTo(end);
-                membership.publish(removal);
-            }
-            logs.close(log, removal.storedUpTo());
-        } else if (log.closedAt > 0 && log.isEmpty()) {
-            logs.forget(log); // the removal was so long ago that the member list does not contain it any more
         }
     }
 
@@ -103,9 +79,8 @@ final class Retention {
         return removable;
     }
 
-    /// Records that were committed with other active members can be missing on the current ones.
     private long committed(OriginLog log) {
-        return log.committedHash == membership.activeHash() ? log.committed : log.closedAt;
+        return log.committedBy(membership.activeHash());
     }
 
     private long removableWhenFull(OriginLog log) {

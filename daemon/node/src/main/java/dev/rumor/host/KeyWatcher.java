@@ -112,7 +112,7 @@ public final class KeyWatcher implements AutoCloseable {
             snapshot = map.stream(prefix).iterator();
             needsReset = position != null;
         }
-        position = new Position(map.versionVector());
+        position = new Position(map.cursor());
         afterChanges = position;
         needsSnapshot = false;
     }

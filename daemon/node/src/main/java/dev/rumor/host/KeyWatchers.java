@@ -164,7 +164,7 @@ public final class KeyWatchers {
             changed = new LinkedHashMap<>();
             conflicts = new ArrayDeque<>();
         }
-        Position position = new Position(current.versionVector());
+        Position position = new Position(current.cursor());
         entries.forEach((key, entry) -> {
             KeyValue value = KeyMapper.value(entry);
             index.forEachMatch(key, watcher -> watcher.changed(value, position));

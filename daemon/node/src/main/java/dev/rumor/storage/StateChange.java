@@ -2,6 +2,7 @@ package dev.rumor.storage;
 
 import dev.rumor.protocol.cluster.Absence;
 import dev.rumor.protocol.cluster.Branch;
+import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.cluster.Entry;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.cluster.Proof;
@@ -127,6 +128,12 @@ sealed interface StateChange {
 
     private static void write(Entry entry, DataOutputStream out) throws IOException {
         switch (entry) {
+            case Member member
+            when !member.details().isEmpty() -> {
+                out.write(16);
+                write(member.details().pairs(), out);
+                write(member.withDetails(Details.NONE), out);
+            }
             case Member member -> {
                 out.write(member.proof().isEmpty() ? 10 : 14);
                 write(member.origin(), out);
@@ -134,10 +141,7 @@ sealed interface StateChange {
                 out.writeBoolean(member.isActive());
                 out.writeLong(member.joinedMillis());
                 out.writeBoolean(member.isEphemeral());
-                out.writeInt(member.addresses().size());
-                for (String address : member.addresses()) {
-                    out.writeUTF(address);
-                }
+                write(member.addresses(), out);
                 out.writeUTF(member.software());
                 write(member.proof(), out);
             }
@@ -179,6 +183,7 @@ sealed interface StateChange {
             case 13 -> new EntrySaved(new Branch(readOrigin(in), readPosition(in)));
             case 14 -> new EntrySaved(readMember(in).withProof(readProof(in)));
             case 15 -> new EntrySaved(readRemoval(in).withProof(readProof(in)));
+            case 16 -> new EntrySaved(readMemberWithDetails(in));
             default -> throw new IOException("unknown type of state change: " + type);
         };
     }
@@ -189,11 +194,30 @@ sealed interface StateChange {
         boolean isActive = in.readBoolean();
         long joinedMillis = in.readLong();
         boolean isEphemeral = in.readBoolean();
-        List<String> addresses = new ArrayList<>();
-        for (int k = in.readInt(); k > 0; k--) {
-            addresses.add(in.readUTF());
+        return new Member(origin, version, isActive, joinedMillis, isEphemeral, readTexts(in), in.readUTF());
+    }
+
+    private static Member readMemberWithDetails(DataInputStream in) throws IOException {
+        Details details = new Details(readTexts(in));
+        if (read(in.read(), in) instanceof EntrySaved(Member member)) {
+            return member.withDetails(details);
         }
-        return new Member(origin, version, isActive, joinedMillis, isEphemeral, addresses, in.readUTF());
+        throw new IOException("no member follows the details");
+    }
+
+    private static void write(List<String> texts, DataOutputStream out) throws IOException {
+        out.writeInt(texts.size());
+        for (String text : texts) {
+            out.writeUTF(text);
+        }
+    }
+
+    private static List<String> readTexts(DataInputStream in) throws IOException {
+        List<String> texts = new ArrayList<>();
+        for (int k = in.readInt(); k > 0; k--) {
+            texts.add(in.readUTF());
+        }
+        return texts;
     }
 
     private static Removal readRemoval(DataInputStream in) throws IOException {

@@ -11,6 +11,7 @@ import dev.rumor.proto.peer.v2.Receipts;
 import dev.rumor.proto.peer.v2.Runs;
 import dev.rumor.proto.peer.v2.StatusAnswer;
 import dev.rumor.proto.peer.v2.Vector;
+import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.message.Message;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -34,6 +35,7 @@ public final class PeerCodec {
             .with(Entries.getDescriptor(), Entries.ENTRIES_FIELD_NUMBER, MAX_ENTRIES)
             .with(Entry.getDescriptor(), Entry.MEMBER_FIELD_NUMBER, 1)
             .with(Member.getDescriptor(), Member.ADDRESSES_FIELD_NUMBER, MAX_ADDRESSES)
+            .with(Member.getDescriptor(), Member.DETAILS_FIELD_NUMBER, Details.MAX_PAIRS)
             .with(Runs.getDescriptor(), Runs.RUNS_FIELD_NUMBER, MAX_ENTRIES)
             .with(Fetch.getDescriptor(), Fetch.MISSING_FIELD_NUMBER, MAX_ENTRIES)
             .with(Vector.getDescriptor(), Vector.STORED_FIELD_NUMBER, MAX_ENTRIES)

@@ -16,6 +16,7 @@ import dev.rumor.proto.peer.v2.Stored;
 import dev.rumor.proto.peer.v2.Unavailable;
 import dev.rumor.protocol.cluster.Absence;
 import dev.rumor.protocol.cluster.Branch;
+import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.cluster.Proof;
 import dev.rumor.protocol.cluster.Removal;
@@ -199,7 +200,9 @@ final class PeerDecoder {
                 message.getEphemeral(),
                 decodeAll(message.getAddressesList(), each -> checkText("an address", each, MAX_ADDRESS_CHARACTERS)),
                 checkText("a software version", message.getSoftware(), MAX_SOFTWARE_CHARACTERS),
-                proof(message.getProof()));
+                proof(message.getProof()),
+                new Details(decodeAll(
+                        message.getDetailsList(), each -> checkText("a detail", each, Details.MAX_PAIR_CHARACTERS))));
     }
 
     private static Proof proof(dev.rumor.proto.peer.v2.Proof message) throws MalformedException {

@@ -189,7 +189,8 @@ final class PeerEncoder {
                 .setJoinedMs(member.joinedMillis())
                 .setEphemeral(member.isEphemeral())
                 .addAllAddresses(member.addresses())
-                .setSoftware(member.software());
+                .setSoftware(member.software())
+                .addAllDetails(member.details().pairs());
         return member.proof().isEmpty() ? message : message.setProof(proof(member.proof()));
     }
 

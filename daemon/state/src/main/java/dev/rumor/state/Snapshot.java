@@ -48,6 +48,11 @@ public final class Snapshot {
         return vector;
     }
 
+    /// The position of a watcher that has received all values of this snapshot.
+    public Map<Origin, Long> cursor() {
+        return versionVector();
+    }
+
     /// Whether the map had applied all records up to this version vector.
     public boolean contains(Map<Origin, Long> vector) {
         return vector.entrySet().stream()

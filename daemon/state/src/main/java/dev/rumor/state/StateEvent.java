@@ -9,6 +9,9 @@ public sealed interface StateEvent {
     /// @param after not [visible][KeyEntry#isVisible] if the key does not exist any more
     record Changed(KeyEntry before, KeyEntry after) implements StateEvent {}
 
+    /// The map cannot name all changes that its watchers may lack, so they need a reset and all values.
+    record Reset() implements StateEvent {}
+
     /// Two nodes have written a key without knowing about the write of the other. One value was lost.
     ///
     /// A lost value is always reported. A lost delete is reported only while its tombstone exists.

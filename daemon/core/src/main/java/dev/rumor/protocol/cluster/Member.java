@@ -21,7 +21,8 @@ public record Member(
         boolean isEphemeral,
         List<String> addresses,
         String software,
-        Proof proof)
+        Proof proof,
+        Details details)
         implements Entry {
 
     /// Versions start at the wall clock in milliseconds, and no peer can raise them above this limit.
@@ -32,6 +33,18 @@ public record Member(
             throw new IllegalArgumentException("the version of a member is 1 to 2^50, not " + version);
         }
         addresses = List.copyOf(addresses);
+    }
+
+    public Member(
+            Origin origin,
+            long version,
+            boolean isActive,
+            long joinedMillis,
+            boolean isEphemeral,
+            List<String> addresses,
+            String software,
+            Proof proof) {
+        this(origin, version, isActive, joinedMillis, isEphemeral, addresses, software, proof, Details.NONE);
     }
 
     /// An entry without security.
@@ -47,7 +60,12 @@ public record Member(
     }
 
     public Member withProof(Proof newProof) {
-        return new Member(origin, version, isActive, joinedMillis, isEphemeral, addresses, software, newProof);
+        return new Member(origin, version, isActive, joinedMillis, isEphemeral, addresses, software, newProof, details);
+    }
+
+    /// The result needs a new signature.
+    public Member withDetails(Details newDetails) {
+        return new Member(origin, version, isActive, joinedMillis, isEphemeral, addresses, software, proof, newDetails);
     }
 
     /// The text that the member signs. Two different entries never have the same text.
@@ -57,6 +75,9 @@ public record Member(
         text.append(' ').append(software.length()).append(':').append(software);
         addresses.forEach(
                 each -> text.append(' ').append(each.length()).append(':').append(each));
+        for (String pair : details.pairs()) {
+            text.append(" +").append(pair.length()).append(':').append(pair);
+        }
         return text.toString();
     }
 
@@ -65,7 +86,8 @@ public record Member(
     }
 
     public Member withVersion(long newVersion, boolean active) {
-        return new Member(origin, newVersion, active, joinedMillis, isEphemeral, addresses, software);
+        return new Member(
+                origin, newVersion, active, joinedMillis, isEphemeral, addresses, software, Proof.NONE, details);
     }
 
     @Override
@@ -86,6 +108,7 @@ public record Member(
     @Override
     public long contentHash() {
         int rest = Objects.hash(isActive, joinedMillis, isEphemeral, addresses, software);
-        return Hash.combine(Hash.combine(Hash.of(origin), version), rest);
+        long hash = Hash.combine(Hash.combine(Hash.of(origin), version), rest);
+        return details.isEmpty() ? hash : Hash.combine(hash, details.pairs().hashCode());
     }
 }

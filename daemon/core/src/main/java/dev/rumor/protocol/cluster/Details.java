@@ -1,0 +1,64 @@
+package dev.rumor.protocol.cluster;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/// What a member states about itself, as names with values. Nodes sign, store and forward the names that they do
+/// not know too. Release 0.2 would drop them, so a member publishes them only from the cluster version 0.3 on.
+///
+/// @param pairs each as `name=value`, sorted
+@NullMarked
+public record Details(List<String> pairs) {
+
+    public static final Details NONE = new Details(List.of());
+
+    public static final int MAX_PAIRS = 64;
+    public static final int MAX_PAIR_CHARACTERS = 256;
+
+    /// The member has stopped cleanly. Its next start publishes an entry without this name.
+    public static final String STOPPED = "stopped";
+
+    /// The member has a disk, but its host can be destroyed at any time.
+    public static final String TRANSIENT = "transient";
+
+    /// The member cannot hold the keys of the cluster.
+    public static final String TOO_SMALL = "too-small";
+
+    public Details {
+        pairs = List.copyOf(pairs);
+    }
+
+    /// Returns an empty string if the name has no value.
+    public String get(String name) {
+        for (String pair : pairs) {
+            if (hasName(pair, name)) {
+                return pair.substring(name.length() + 1);
+            }
+        }
+        return "";
+    }
+
+    public boolean has(String name) {
+        return !get(name).isEmpty();
+    }
+
+    /// @param value empty to remove the name
+    public Details with(String name, String value) {
+        List<String> changed = new ArrayList<>(pairs);
+        changed.removeIf(pair -> hasName(pair, name));
+        if (!value.isEmpty()) {
+            changed.add(name + "=" + value);
+            changed.sort(null);
+        }
+        return new Details(changed);
+    }
+
+    private static boolean hasName(String pair, String name) {
+        return pair.startsWith(name) && pair.startsWith("=", name.length());
+    }
+
+    public boolean isEmpty() {
+        return pairs.isEmpty();
+    }
+}
