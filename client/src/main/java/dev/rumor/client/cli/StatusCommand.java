@@ -26,6 +26,7 @@ public final class StatusCommand implements Callable<Integer> {
         "",
         "With --json, prints an object with the keys name, cluster, origin, records, bytes, logs (an array of objects "
                 + "with origin, begin, stored and committed), members, connected, limits, version, ephemeral, "
+                + "keys (an object with count, max_count, bytes, max_bytes, memory, capacity, limited_by and problem), "
                 + "cluster_version and held_back_by (members that keep the cluster version from rising). With "
                 + "ID, the keys are id, stored (number of active members that have stored the record), active (number "
                 + "of active members) and missing (names of the others).",
@@ -106,7 +107,7 @@ public final class StatusCommand implements Callable<Integer> {
 
     private void printText(Status status, Versions versions) {
         Status.Limits limits = status.limits();
-        new Table()
+        Table table = new Table()
                 .row("name", status.name())
                 .row("cluster", status.cluster())
                 .row("origin", status.origin().isEmpty() ? "none yet, the node is starting" : status.origin())
@@ -120,11 +121,26 @@ public final class StatusCommand implements Callable<Integer> {
                         "limits",
                         "payload " + Quantity.bytes(limits.maxPayload()) + ", log "
                                 + Quantity.bytes(limits.retainBytes()) + " (" + Quantity.bytes(limits.retainHard())
-                                + " while members lack records)")
-                .print(stdio.out());
+                                + " while members lack records)");
+        status.keys().ifPresent(keys -> addKeys(table, keys));
+        table.print(stdio.out());
         if (!status.logs().isEmpty()) {
             stdio.out().println("");
             logs(status).print(stdio.out());
+        }
+    }
+
+    private static void addKeys(Table table, Status.Keys keys) {
+        table.row(
+                "keys",
+                Quantity.number(keys.count()) + " of " + Quantity.number(keys.maxCount()) + ", "
+                        + Quantity.bytes(keys.bytes()) + " of " + Quantity.bytes(keys.maxBytes()));
+        table.row(
+                "memory",
+                Quantity.bytes(keys.memory()) + " of " + Quantity.bytes(keys.capacity()) + " for keys, limited by "
+                        + keys.limitedBy());
+        if (!keys.problem().isEmpty()) {
+            table.row("problem", keys.problem());
         }
     }
 

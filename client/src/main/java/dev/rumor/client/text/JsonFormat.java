@@ -127,7 +127,20 @@ public final class JsonFormat {
                 .put("ephemeral", status.ephemeral())
                 .put("cluster_version", versions.cluster())
                 .put("held_back_by", versions.heldBackBy());
+        status.keys().ifPresent(keys -> json.put("keys", keys(keys)));
         return Release01Client.addFields(json, status);
+    }
+
+    private static JsonObject keys(Status.Keys keys) {
+        return new JsonObject()
+                .put("count", keys.count())
+                .put("max_count", keys.maxCount())
+                .put("bytes", keys.bytes())
+                .put("max_bytes", keys.maxBytes())
+                .put("memory", keys.memory())
+                .put("capacity", keys.capacity())
+                .put("limited_by", keys.limitedBy())
+                .put("problem", keys.problem());
     }
 
     /// The numbers have the same format as in record ids, because JavaScript cannot represent them exactly.

@@ -18,6 +18,7 @@ import com.google.protobuf.ByteString;
 import dev.rumor.client.FakeDaemon;
 import dev.rumor.client.cli.Cli.Result;
 import dev.rumor.proto.client.v2.ClientReply;
+import dev.rumor.proto.client.v2.KeyUsage;
 import dev.rumor.proto.client.v2.Limits;
 import dev.rumor.proto.client.v2.Log;
 import dev.rumor.proto.client.v2.Member;
@@ -222,6 +223,31 @@ class QueryCommandsTest {
             ORIGIN     BEGIN         STORED        COMMITTED
             n1~00000a  000000000001  00000000001e  000000000014
             """);
+    }
+
+    @Test
+    void statusShowsTheKeysAgainstTheirLimits() {
+        KeyUsage.Builder keys = KeyUsage.newBuilder()
+                .setCount(1_200)
+                .setMaxCount(1_000_000)
+                .setBytes(3 << 20)
+                .setMaxBytes(512 << 20)
+                .setMemory(4 << 20)
+                .setCapacity(28 << 20)
+                .setLimitedBy("n2")
+                .setProblem("too small");
+        daemon.on(
+                STATUS,
+                (request, connection) ->
+                        connection.reply(request, ClientReply.newBuilder().setStatus(status().setKeys(keys))));
+        assertThat(Cli.run(daemon, "", "status").out())
+                .contains(
+                        " 1,200 of 1,000,000, 3 MiB of 512 MiB\n",
+                        " 4 MiB of 28 MiB for keys, limited by n2\n",
+                        " too small\n");
+        assertThat(Cli.run(daemon, "", "status", "--json").out())
+                .contains("\"keys\":{\"count\":1200,\"max_count\":1000000,\"bytes\":3145728,\"max_bytes\":536870912,"
+                        + "\"memory\":4194304,\"capacity\":29360128,\"limited_by\":\"n2\",\"problem\":\"too small\"}");
     }
 
     @Test

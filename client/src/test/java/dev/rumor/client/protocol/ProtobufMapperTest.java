@@ -92,5 +92,9 @@ class ProtobufMapperTest {
                 true);
         assertThat(ProtobufMapper.fromProtobuf(ProtobufMapper.toProtobuf(status)))
                 .isEqualTo(status);
+        Optional<Status.Keys> keys = Optional.of(new Status.Keys(1, 2, 3, 4, 5, 6, "n2", "too small"));
+        Status withKeys = new Status("n1", "default", "", 0, 0, List.of(), 1, 0, status.limits(), "0.3.0", true, keys);
+        assertThat(ProtobufMapper.fromProtobuf(ProtobufMapper.toProtobuf(withKeys)))
+                .isEqualTo(withKeys);
     }
 }

@@ -869,6 +869,27 @@ components:
           description: The members that keep the cluster version from rising.
           type: array
           items: { $ref: "#/components/schemas/Name" }
+        keys: { $ref: "#/components/schemas/KeyUsage" }
+      additionalProperties: false
+    KeyUsage:
+      description: The keys of this node, and their limits.
+      type: object
+      required: [count, max_count, bytes, max_bytes, memory, capacity, limited_by, problem]
+      properties:
+        count: { description: "The number of keys, without deleted ones.", $ref: "#/components/schemas/Count" }
+        max_count: { description: "`--max-keys`", $ref: "#/components/schemas/Count" }
+        bytes:
+          description: The size of all keys and values, including deleted keys that this node still remembers.
+          $ref: "#/components/schemas/Count"
+        max_bytes: { description: "`--max-keys-bytes`", $ref: "#/components/schemas/Count" }
+        memory: { description: "The heap that the keys occupy, in bytes.", $ref: "#/components/schemas/Count" }
+        capacity:
+          description: This node refuses writes that raise `memory` above this value.
+          $ref: "#/components/schemas/Count"
+        limited_by: { description: "The member that has this capacity.", $ref: "#/components/schemas/Name" }
+        problem:
+          description: Empty unless this node cannot hold the keys of its cluster; then a sentence with the solution.
+          type: string
       additionalProperties: false
     ClusterVersion:
       description: The release whose features the cluster can use, for example `0.3`. It never falls.
