@@ -110,7 +110,7 @@ public final class DaemonProcess implements AutoCloseable {
         return name;
     }
 
-    Path dataDirectory() {
+    public Path dataDirectory() {
         return directory.resolve(name);
     }
 
@@ -181,6 +181,11 @@ public final class DaemonProcess implements AutoCloseable {
 
     public List<String> log() {
         return program.errorLines();
+    }
+
+    /// Each start has its own file.
+    public Path logFile() {
+        return program.errors();
     }
 
     /// Starts `rumor COMMAND --node <this daemon>`.

@@ -123,6 +123,10 @@ public final class Program implements AutoCloseable {
         return output;
     }
 
+    Path errors() {
+        return errors;
+    }
+
     public List<String> outputLines() {
         return lines(output);
     }

@@ -2,6 +2,7 @@ package dev.rumor.trial;
 
 import dev.rumor.node.TestTimeout;
 import dev.rumor.trial.consul.ConsulTrial;
+import dev.rumor.trial.history.HistoryTrial;
 import dev.rumor.trial.micro.MicroTrial;
 import dev.rumor.trial.peers.PeersTrial;
 import picocli.CommandLine;
@@ -24,6 +25,7 @@ import picocli.CommandLine.Spec;
         exitCodeList = {"0:passed", "1:failed", "2:usage"},
         subcommands = {
             CrashTrial.class,
+            HistoryTrial.class,
             PowerLossTrial.class,
             BitFlipTrial.class,
             CatchUpTrial.class,
