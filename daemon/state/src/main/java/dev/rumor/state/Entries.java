@@ -20,7 +20,9 @@ final class Entries {
     private final Entries right;
     private final int height;
     private final int size;
+    private final int tombstones;
     private final long cost;
+    private final long memory;
     private final long hash;
 
     private Entries() {
@@ -30,7 +32,9 @@ final class Entries {
         right = this;
         height = 0;
         size = 0;
+        tombstones = 0;
         cost = 0;
+        memory = 0;
         hash = 0;
     }
 
@@ -41,7 +45,9 @@ final class Entries {
         this.right = right;
         height = Math.max(left.height, right.height) + 1;
         size = left.size + right.size + 1;
+        tombstones = left.tombstones + right.tombstones + (entry.isTombstone() ? 1 : 0);
         cost = left.cost + right.cost + entry.cost();
+        memory = left.memory + right.memory + entry.memory();
         hash = left.hash + right.hash + entryHash;
     }
 
@@ -53,9 +59,19 @@ final class Entries {
         return size;
     }
 
-    /// The memory that the entries need, approximately.
+    /// The number of entries that are not tombstones.
+    int keys() {
+        return size - tombstones;
+    }
+
+    /// The size of the entries, see [Limits#maxBytes].
     long cost() {
         return cost;
+    }
+
+    /// See [KeyEntry#memory].
+    long memory() {
+        return memory;
     }
 
     /// A hash of all keys and their writes. It does not depend on lifetimes, because nodes apply them at

@@ -23,6 +23,25 @@ public record KeyEntry(
     /// The memory that an entry needs in addition to its key and value.
     private static final int OVERHEAD_BYTES = 400;
 
+    /// A tombstone has no array for a value, and is in only one index.
+    private static final int TOMBSTONE_BYTES = 330;
+
+    /// The memory for each writer of a key after the first one.
+    static final int WRITER_BYTES = 56;
+
+    /// The G1 garbage collector divides the heap into regions. The launcher sets this size.
+    private static final int REGION_BYTES = 1 << 20;
+
+    private static final int ARRAY_HEADER_BYTES = 16;
+
+    /// Shares equal objects, which a decoder creates separately.
+    public KeyEntry {
+        lifetime = lifetime.isPermanent() ? Lifetime.PERMANENT : lifetime;
+        if (!writes.newest().isEmpty() && writes.newest().getFirst().equals(version)) {
+            version = writes.newest().getFirst();
+        }
+    }
+
     public KeyEntry(
             String key,
             WriteVersion version,
@@ -52,7 +71,35 @@ public record KeyEntry(
     }
 
     static long cost(String key, byte[] value, Attributes attributes) {
-        return OVERHEAD_BYTES + key.length() + (value == null ? 0 : value.length) + attributes.bytes().length;
+        return (value == null ? TOMBSTONE_BYTES : OVERHEAD_BYTES + value.length)
+                + key.length()
+                + attributes.bytes().length;
+    }
+
+    /// The heap that this entry occupies. All members compute the same value.
+    public long memory() {
+        return memory(key, value, attributes) + otherWriters() * WRITER_BYTES;
+    }
+
+    long otherWriters() {
+        return Math.max(0, writes.newest().size() - 1);
+    }
+
+    /// The heap for an entry with one writer.
+    static long memory(String key, byte[] value, Attributes attributes) {
+        return cost(key, value, attributes) + (value == null ? 0 : unusedBytes(value.length));
+    }
+
+    /// An array never crosses the end of a region, and one of more than half a region gets whole regions. A value
+    /// of 1 MiB therefore occupies 2 MiB.
+    private static long unusedBytes(int length) {
+        long bytes = (long) length + ARRAY_HEADER_BYTES;
+        if (bytes < REGION_BYTES / 64) {
+            return 0;
+        }
+        return bytes > REGION_BYTES / 2
+                ? Math.floorMod(-bytes, REGION_BYTES)
+                : REGION_BYTES / (REGION_BYTES / bytes) - bytes;
     }
 
     /// Whether this write replaced `other` without knowing it. Nothing is lost if both have the same value, or
@@ -66,13 +113,14 @@ public record KeyEntry(
     KeyEntry merge(KeyEntry other) {
         int order = version.compareTo(other.version);
         boolean isWinner = order > 0 || order == 0 && isTombstone();
-        return (isWinner ? this : other).with(writes.merge(other.writes));
+        Writes merged = writes.merge(other.writes);
+        KeyEntry winner = isWinner ? this : other;
+        // A newer write gets the merged list in any case, whose origins the map shares.
+        return order >= 0 && merged.equals(winner.writes) ? winner : winner.with(merged);
     }
 
     private KeyEntry with(Writes newWrites) {
-        return newWrites.equals(writes)
-                ? this
-                : new KeyEntry(key, version, wallMillis, value, lifetime, isHidden, newWrites, attributes);
+        return new KeyEntry(key, version, wallMillis, value, lifetime, isHidden, newWrites, attributes);
     }
 
     /// Returns this entry with other record ids.

@@ -39,6 +39,10 @@ class EntriesTest {
                         .isEqualTo(new ArrayList<>(expected.subMap("b", "c").values()));
                 assertThat(entries.stream("b")).isEqualTo(entries.list("b"));
                 assertThat(entries.size()).isEqualTo(expected.size());
+                assertThat(entries.memory())
+                        .isEqualTo(expected.values().stream()
+                                .mapToLong(KeyEntry::memory)
+                                .sum());
                 assertThat(entries.cost())
                         .isEqualTo(expected.values().stream()
                                 .mapToLong(KeyEntry::cost)
