@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 
 /// Returns keys with their values, and then their changes, see [RumorClient#watch]. If the connection to a node is
 /// lost, the watch continues at another node. It misses no change, and does not repeat the changes of the
-/// 100,000 keys that have changed last.
+/// 100,000 keys that have changed last, except after a [KeyEvent.Reset].
 ///
 /// A slow application does not receive every value, but always the newest value of each key.
 ///
@@ -20,6 +20,10 @@ public final class KeyWatch implements Iterator<KeyEvent>, AutoCloseable {
     private String cursor;
     private boolean hasStarted;
     private boolean needsReset;
+
+    /// Whether the application has received a change or a reset that the cursor does not describe.
+    private boolean isPastCursor;
+
     private final DeliveredChanges delivered = new DeliveredChanges();
 
     /// The event that [#next] returns; null if it was not received yet.
@@ -52,6 +56,8 @@ public final class KeyWatch implements Iterator<KeyEvent>, AutoCloseable {
     }
 
     private KeyReader start(Connection connection) {
+        // The next node may lack the changes after the cursor, and would then never replace them.
+        cursor = isPastCursor ? "" : cursor;
         // Without a cursor, the node sends all values again, but not the keys that were deleted in the meantime.
         needsReset = hasStarted && cursor.isEmpty();
         KeyReader reader = KeyReader.start(connection, prefix, cursor, true);
@@ -76,6 +82,7 @@ public final class KeyWatch implements Iterator<KeyEvent>, AutoCloseable {
         hasStarted = true;
         needsReset = false;
         cursor = event instanceof KeyEvent.Live live ? live.cursor() : cursor;
+        isPastCursor = event instanceof KeyEvent.Conflict ? isPastCursor : !(event instanceof KeyEvent.Live);
         received = delivered.add(event) ? event : null;
     }
 

@@ -2,6 +2,9 @@ package dev.rumor.client.protocol;
 
 import dev.rumor.client.RecordId;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.zip.CRC32C;
 
 /// Computes the cursor after each record of a batch. The node sends only the cursor before the batch;
@@ -39,6 +42,22 @@ public final class CursorTracker {
             text.replace(number, number + digits.length(), digits);
         }
         return withChecksum(text.toString());
+    }
+
+    /// Whether both cursors contain records of one origin. Otherwise one of the nodes may have lost its data.
+    public static boolean shareOrigin(String one, String other) {
+        return !Collections.disjoint(origins(one), origins(other));
+    }
+
+    private static Set<String> origins(String cursor) {
+        Set<String> origins = new HashSet<>();
+        String[] parts = cursor.split("/");
+        for (int k = 1; k + 2 < parts.length; k += 2) {
+            if (!parts[k + 1].equals(RecordId.format(0))) {
+                origins.add(parts[k]);
+            }
+        }
+        return origins;
     }
 
     private static String withChecksum(String text) {

@@ -106,7 +106,7 @@ public final class KeyWatcher implements AutoCloseable {
     /// The watcher ignores the changes up to the snapshot, because it is not started or needs a snapshot.
     private void takeSnapshot() {
         Snapshot map = watchers.distribute();
-        if (position != null && map.canResume(position.vector())) {
+        if (position != null && !needsReset && map.canResume(position.vector())) {
             snapshot = map.changesSince(position.vector(), prefix).iterator();
         } else {
             snapshot = map.stream(prefix).iterator();
@@ -128,6 +128,18 @@ public final class KeyWatcher implements AutoCloseable {
                 needsSnapshot = true;
             }
             advance(after);
+        }
+    }
+
+    /// The client must discard its values.
+    void reset() {
+        if (isStarted) {
+            forgetChanges();
+            snapshot = Collections.emptyIterator();
+            needsSnapshot = true;
+            needsReset = true;
+            needsCursor = true;
+            scheduleSend();
         }
     }
 

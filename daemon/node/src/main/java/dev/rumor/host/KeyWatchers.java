@@ -62,6 +62,7 @@ public final class KeyWatchers {
     private volatile Snapshot snapshot;
     private Map<String, KeyEntry> changed = new LinkedHashMap<>();
     private Deque<StateEvent.Conflict> conflicts = new ArrayDeque<>();
+    private boolean needsReset;
     private boolean isScheduled;
 
     /// The watchers that were created and have not ended.
@@ -97,12 +98,18 @@ public final class KeyWatchers {
             } else if (event instanceof StateEvent.Conflict conflict
                     && isWatched(conflict.lost().key())) {
                 addBounded(conflicts, conflict);
+            } else if (event instanceof StateEvent.Reset) {
+                needsReset = true;
             }
         }
-        if (!isScheduled && (!changed.isEmpty() || !conflicts.isEmpty())) {
+        if (!isScheduled && hasEvents()) {
             isScheduled = true;
             executor.execute(this::distribute);
         }
+    }
+
+    private boolean hasEvents() {
+        return needsReset || !changed.isEmpty() || !conflicts.isEmpty();
     }
 
     private boolean isWatched(String key) {
@@ -116,7 +123,8 @@ public final class KeyWatchers {
         }
     }
 
-    Snapshot snapshot() {
+    /// Any thread can call this method.
+    public Snapshot snapshot() {
         return snapshot;
     }
 
@@ -153,16 +161,22 @@ public final class KeyWatchers {
         Snapshot current;
         Map<String, KeyEntry> entries;
         Deque<StateEvent.Conflict> lost;
+        boolean isReset;
         synchronized (this) {
             current = snapshot;
             isScheduled = false;
-            if (changed.isEmpty() && conflicts.isEmpty()) {
+            if (!hasEvents()) {
                 return current;
             }
+            isReset = needsReset;
+            needsReset = false;
             entries = changed;
             lost = conflicts;
             changed = new LinkedHashMap<>();
             conflicts = new ArrayDeque<>();
+        }
+        if (isReset) {
+            index.all().forEach(KeyWatcher::reset);
         }
         Position position = new Position(current.cursor());
         entries.forEach((key, entry) -> {

@@ -156,9 +156,9 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait) {
             watcher.start(() -> stream.passTo(answer));
             return;
         }
-        readable.runOnLoop(() -> awaitStart(position, readable));
+        readable.runOnLoop(() -> awaitStart(keys().watchers().snapshot().recordsOf(position), readable));
         readable.whenComplete((done, failure) -> {
-            // After the time limit for the cursor, the watcher starts with what the node has.
+            // After the time limit for the cursor, the watcher gets a reset and the values that the node has.
             if (failure == null || NodeException.of(failure).code() == ErrorCode.NOT_READY) {
                 watcher.start(() -> {});
             } else {

@@ -8,6 +8,7 @@ import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.Change;
 import dev.rumor.state.Lifetime;
+import dev.rumor.state.StateEvent;
 import dev.rumor.state.StateMap;
 import dev.rumor.state.StateRecord;
 import dev.rumor.state.StateRecordId;
@@ -106,6 +107,18 @@ class KeyWatchersTest {
         for (int k = 0; k < 25_000; k++) {
             write("k" + k, "v");
         }
+        client.assertCatchesUp();
+    }
+
+    @Test
+    void aResetOfTheMapReplacesTheValuesOfAWatcher() {
+        write("kept", "v");
+        Client client = new Client("");
+        client.receive();
+        client.values.put("stale", "v");
+        watchers.publish(map.snapshot(), List.of(new StateEvent.Reset()));
+        assertThat(client.receive().events()).hasSize(3).first().isEqualTo(new KeyEvent.Reset());
+        assertThat(client.values).containsOnlyKeys("kept");
         client.assertCatchesUp();
     }
 

@@ -25,6 +25,7 @@ public final class Attributes {
     private static final long STATED_AUTHOR = 4;
     private static final long MESSAGE = 6;
     private static final long FLAGS = 8;
+    private static final long UNLOGGED_CHANGES = 100;
 
     /// @param isVerified whether the name is that of a token or certificate; otherwise the client has stated it
     public record Author(String name, boolean isVerified) {}
@@ -130,6 +131,15 @@ public final class Attributes {
 
     public Attributes withFlags(long flags) {
         return with(FLAGS, flags == 0 ? new byte[0] : new Encoder().fixed(flags).toBytes());
+    }
+
+    /// A field of the end of a snapshot, see [UnloggedChanges#encode].
+    byte[] unloggedChanges() {
+        return fields().getOrDefault(UNLOGGED_CHANGES, new byte[0]);
+    }
+
+    Attributes withUnloggedChanges(byte[] encoded) {
+        return with(UNLOGGED_CHANGES, encoded);
     }
 
     public boolean isEmpty() {

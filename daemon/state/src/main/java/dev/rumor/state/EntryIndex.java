@@ -1,9 +1,11 @@
 package dev.rumor.state;
 
+import dev.rumor.protocol.log.Hash;
 import dev.rumor.protocol.log.Origin;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -22,6 +24,14 @@ final class EntryIndex {
     private final TreeSet<Key> tombstones = new TreeSet<>();
     private final TreeSet<Key> expiring = new TreeSet<>();
     private final TreeMap<Origin, TreeSet<String>> whileUp = new TreeMap<>();
+
+    /// The values of [#expiring] by their timestamps.
+    private final TreeSet<Key> expiringByAge = new TreeSet<>();
+
+    // See ViewSummary. The tags are null if they have changed.
+    private long permanentHash;
+    private long temporaryHash;
+    private SortedSet<Integer> whileUpTags;
 
     /// When [#removableTombstones] has first found each tombstone.
     private final Map<Key, Long> removableSince = new LinkedHashMap<>();
@@ -48,10 +58,13 @@ final class EntryIndex {
         }
         if (entry.lifetime().expiresMillis() != Lifetime.NEVER) {
             expiring.add(new Key(entry.lifetime().expiresMillis(), entry.key()));
+            expiringByAge.add(new Key(entry.version().timestamp(), entry.key()));
         }
         if (entry.lifetime().isWhileUp()) {
+            whileUpTags = whileUp.containsKey(writer(entry)) ? whileUpTags : null;
             whileUp.computeIfAbsent(writer(entry), any -> new TreeSet<>()).add(entry.key());
         }
+        addToHash(entry, 1);
     }
 
     private void remove(KeyEntry entry) {
@@ -60,7 +73,34 @@ final class EntryIndex {
         TreeSet<String> keys = whileUp.get(writer(entry));
         if (keys != null && keys.remove(entry.key()) && keys.isEmpty()) {
             whileUp.remove(writer(entry));
+            whileUpTags = null;
         }
+        expiringByAge.remove(new Key(entry.version().timestamp(), entry.key()));
+        addToHash(entry, -1);
+    }
+
+    private void addToHash(KeyEntry entry, int sign) {
+        if (entry.isForClients()) {
+            long write =
+                    Hash.combine(entry.version().id().hash(), entry.version().timestamp());
+            long hash = sign * Hash.combine(Hash.of(entry.key()), write);
+            if (entry.lifetime().isPermanent()) {
+                permanentHash += hash;
+            } else {
+                temporaryHash += hash;
+            }
+        }
+    }
+
+    /// @param timestamp the highest one of the map
+    ViewSummary summary(long timestamp) {
+        if (whileUpTags == null) {
+            whileUpTags = new TreeSet<>();
+            whileUp.keySet().forEach(writer -> whileUpTags.add(CursorMarks.tag(writer)));
+        }
+        long oldest =
+                expiringByAge.isEmpty() ? Long.MAX_VALUE : expiringByAge.first().time();
+        return new ViewSummary(timestamp, permanentHash, temporaryHash, nextExpiry(), oldest, whileUpTags);
     }
 
     private static Origin writer(KeyEntry entry) {

@@ -2,6 +2,7 @@ package dev.rumor.state;
 
 import dev.rumor.protocol.log.Origin;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /// What a map has received from all origins.
 ///
@@ -15,6 +16,14 @@ record MapProgress(SortedMap<Origin, OriginProgress> origins, long removedTimest
 
     OriginProgress of(Origin origin) {
         return origins.getOrDefault(origin, OriginProgress.NONE);
+    }
+
+    /// Adds the tombstones that the same map has removed until a later time, as far as this progress covers them.
+    MapProgress withRemovalsOf(MapProgress later) {
+        TreeMap<Origin, OriginProgress> merged = new TreeMap<>(origins);
+        merged.replaceAll((origin, each) -> each.merge(new OriginProgress(
+                0, 0, Math.min(each.number(), later.of(origin).removed()))));
+        return new MapProgress(merged, removedTimestamp);
     }
 
     /// Whether this map has applied all deletions whose tombstones the other map has removed.

@@ -42,6 +42,7 @@ final class Members {
     }
 
     List<StateEvent> update(Status status) {
+        map.setClusterVersion(status.clusterVersion());
         TreeMap<Origin, WriterState> presences = new TreeMap<>();
         for (MemberStatus each : status.members()) {
             boolean isHidden = each.reachability() == Reachability.ABSENT

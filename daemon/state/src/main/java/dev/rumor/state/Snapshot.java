@@ -20,10 +20,33 @@ public final class Snapshot {
 
     private final MapProgress progress;
     private final Entries entries;
+    private final UnloggedChanges unlogged;
 
-    Snapshot(MapProgress progress, Entries entries) {
+    /// Null if the snapshot was decoded.
+    private final ViewSummary view;
+
+    /// The last applied record that has changed a key, or null. It often saves a search of all entries.
+    private final StateRecordId lastChange;
+
+    Snapshot(
+            MapProgress progress,
+            Entries entries,
+            UnloggedChanges unlogged,
+            ViewSummary view,
+            StateRecordId lastChange) {
         this.progress = progress;
         this.entries = entries;
+        this.unlogged = unlogged;
+        this.view = view;
+        this.lastChange = lastChange;
+    }
+
+    UnloggedChanges unlogged() {
+        return unlogged;
+    }
+
+    private ViewSummary view() {
+        return view == null ? new StateMap(this).snapshot().view : view;
     }
 
     MapProgress progress() {
@@ -50,35 +73,57 @@ public final class Snapshot {
 
     /// The position of a watcher that has received all values of this snapshot.
     public Map<Origin, Long> cursor() {
-        return versionVector();
+        return new Cursor(versionVector(), unlogged.ahead(), view()).encode();
     }
 
-    /// Whether the map had applied all records up to this version vector.
-    public boolean contains(Map<Origin, Long> vector) {
-        return vector.entrySet().stream()
+    /// The records that a map must apply to contain all changes of this cursor.
+    public Map<Origin, Long> recordsOf(Map<Origin, Long> cursor) {
+        Cursor decoded = Cursor.decode(cursor);
+        return hasSameValues(decoded) ? decoded.vector() : decoded.reach();
+    }
+
+    private boolean hasSameValues(Cursor cursor) {
+        return cursor.view() != null && cursor.view().hasSameValues(view());
+    }
+
+    /// Whether the map had all changes up to this cursor or version vector.
+    public boolean contains(Map<Origin, Long> cursor) {
+        return recordsOf(cursor).entrySet().stream()
                 .allMatch(each -> progress.of(each.getKey()).number() >= each.getValue());
     }
 
-    /// Whether [#changesSince] can find all changes after this version vector. Otherwise the reader has to start
-    /// with [#stream], because tombstones were removed that it does not know.
-    public boolean canResume(Map<Origin, Long> vector) {
-        return progress.origins().entrySet().stream()
-                .allMatch(each -> vector.getOrDefault(each.getKey(), 0L)
-                        >= each.getValue().removed());
+    /// Whether a watcher at this cursor has exactly the values of this snapshot after [#changesSince]. Otherwise it
+    /// needs a reset and [#stream].
+    public boolean canResume(Map<Origin, Long> cursor) {
+        Cursor decoded = Cursor.decode(cursor);
+        return contains(cursor)
+                && progress.origins().entrySet().stream()
+                        .allMatch(each ->
+                                decoded.number(each.getKey()) >= each.getValue().removed())
+                && unlogged.areKnownSince(decoded, view())
+                && !differsWithoutChange(decoded);
     }
 
-    /// The entries that may have changed after this version vector: those that were written later, and all with a
-    /// lifetime, which can have ended. An entry that is not visible is a deleted key.
-    public List<KeyEntry> changesSince(Map<Origin, Long> vector, String prefix) {
-        return entries.list(prefix).stream()
+    /// Two maps with the same records differ if one of them has given up lost records, until a comparison repairs
+    /// it.
+    private boolean differsWithoutChange(Cursor cursor) {
+        return cursor.view() != null
+                && cursor.view().permanentHash() != view().permanentHash()
+                && (lastChange == null || cursor.includes(lastChange))
+                && entries.stream("")
+                        .allMatch(entry -> cursor.includes(entry.version().id()));
+    }
+
+    /// The entries that may have changed after this cursor: those that were written later or repaired, and all with
+    /// a lifetime, which can have ended. An entry that is not visible is a deleted key.
+    public List<KeyEntry> changesSince(Map<Origin, Long> cursor, String prefix) {
+        Cursor decoded = Cursor.decode(cursor);
+        return entries.stream(prefix)
                 .filter(entry -> !SystemKeys.contains(entry.key()))
-                .filter(entry -> isAfter(vector, entry.version().id())
-                        || !entry.lifetime().isPermanent())
+                .filter(entry -> !decoded.includes(entry.version().id())
+                        || !entry.lifetime().isPermanent()
+                        || unlogged.isRepaired(entry.key()))
                 .toList();
-    }
-
-    private static boolean isAfter(Map<Origin, Long> vector, StateRecordId id) {
-        return id.number() > vector.getOrDefault(id.origin(), 0L);
     }
 
     // --- encoding
@@ -93,7 +138,8 @@ public final class Snapshot {
         private final int maxBytes;
         private final Iterator<Origin> origins = progress.origins().keySet().iterator();
         private final List<KeyEntry> all = entries.list("");
-        private final Format format = Format.neededFor(all);
+        private final Attributes endFields = Attributes.NONE.withUnloggedChanges(unlogged.encode(progress));
+        private final Format format = endFields.isEmpty() ? Format.neededFor(all) : Format.TAGGED;
         private final Iterator<KeyEntry> rest = all.iterator();
         private byte[] next = nextItem();
 
@@ -135,7 +181,7 @@ public final class Snapshot {
                     : new Encoder(format)
                             .number(END)
                             .number(progress.removedTimestamp())
-                            .attributes(Attributes.NONE)
+                            .attributes(endFields)
                             .toBytes();
         }
     }
@@ -165,8 +211,10 @@ public final class Snapshot {
                     add(decoder.entry());
                 } else if (kind == END) {
                     isComplete = true;
-                    snapshot = new Snapshot(new MapProgress(progress, decoder.timestamp()), Entries.of(entries));
-                    decoder.attributes();
+                    MapProgress all = new MapProgress(progress, decoder.timestamp());
+                    UnloggedChanges unlogged =
+                            UnloggedChanges.decode(decoder.attributes().unloggedChanges(), all);
+                    snapshot = new Snapshot(all, Entries.of(entries), unlogged, null, null);
                 } else {
                     throw new InvalidStateException("an item has the unknown kind " + kind);
                 }

@@ -1,7 +1,9 @@
 package dev.rumor.state;
 
+import dev.rumor.protocol.cluster.Branch;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
+import dev.rumor.protocol.version.ClusterVersion;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,6 +25,11 @@ public final class StateMap {
     private final Map<Origin, OriginProgress> progress = new LinkedHashMap<>();
     private final TreeMap<Origin, WriterState> presences = new TreeMap<>();
 
+    private final UnloggedChanges unlogged;
+
+    /// The last applied record that has changed a key, or null.
+    private StateRecordId lastChange;
+
     /// The highest timestamp of all applied records and copied entries.
     private long latestTimestamp;
 
@@ -33,21 +40,28 @@ public final class StateMap {
     private long reportedTimestamp;
 
     /// Whether a comparison has deleted a value since the last [#advance(MapProgress)]. Its tombstone has the id of
-    /// the value, so [Snapshot#changesSince] does not find it.
+    /// the value, and not that of the deletion.
     private boolean hasCopiedDeletion;
 
     private long wallMillis;
 
-    public StateMap() {}
+    public StateMap() {
+        unlogged = new UnloggedChanges();
+    }
 
     /// @param saved the state before a restart
     public StateMap(Snapshot saved) {
         entries.set(saved.entries());
+        unlogged = saved.unlogged().copy();
         for (KeyEntry entry : saved.entries().list("")) {
             index.replace(null, entry);
+            if (!saved.progress().includes(entry.version().id())) {
+                unlogged.copiedAhead(entry.version().id());
+            }
             latestTimestamp = Math.max(latestTimestamp, entry.version().timestamp());
         }
-        advance(saved.progress());
+        saved.progress().origins().forEach(this::advance);
+        removedTimestamp = saved.progress().removedTimestamp();
     }
 
     // --- for all threads
@@ -123,6 +137,7 @@ public final class StateMap {
                     change.seen().with(version),
                     record.attributes().with(change.attributes())));
         }
+        lastChange = record.changes().isEmpty() ? lastChange : id;
         advance(id.origin(), new OriginProgress(id.number(), record.timestamp(), 0));
         return update.publish();
     }
@@ -133,7 +148,8 @@ public final class StateMap {
     }
 
     private void advance(Origin origin, OriginProgress applied) {
-        progress.merge(origin, applied, OriginProgress::merge);
+        unlogged.applied(
+                origin, progress.merge(origin, applied, OriginProgress::merge).number());
         latestTimestamp = Math.max(latestTimestamp, applied.timestamp());
     }
 
@@ -190,6 +206,21 @@ public final class StateMap {
             replace(known, known.merge(written));
         }
 
+        /// Applies an entry of another map.
+        void copy(KeyEntry copied) {
+            KeyEntry before = changed.get(copied.key());
+            write(copied);
+            KeyEntry after = changed.get(copied.key());
+            StateRecordId id = after.version().id();
+            boolean isNew =
+                    before == null ? !after.isTombstone() : !before.version().equals(after.version());
+            if (id.number() > applied(id.origin())) {
+                unlogged.copiedAhead(id);
+            } else if (isNew) {
+                unlogged.repaired(after, latestTimestamp());
+            }
+        }
+
         /// Replaces an entry, unless its lifetime has ended.
         void replace(KeyEntry before, KeyEntry after) {
             KeyEntry valid = applyLifetime(after);
@@ -199,10 +230,12 @@ public final class StateMap {
             if (!isSame) {
                 events.add(new StateEvent.Changed(before, valid));
             }
-            hasCopiedDeletion |= wasVisible
-                    && valid.isTombstone()
-                    && before.lifetime().isPermanent()
-                    && before.version().equals(valid.version());
+            if (before != null && !before.version().equals(valid.version())) {
+                unlogged.replaced(valid.key());
+            } else if (wasVisible && valid.isTombstone() && before.lifetime().isPermanent()) {
+                hasCopiedDeletion = true;
+                unlogged.repaired(valid, latestTimestamp());
+            }
             index.replace(before, valid);
             changed = changed.with(valid);
         }
@@ -265,7 +298,19 @@ public final class StateMap {
     /// something has changed.
     public List<StateEvent> setPresence(Origin origin, WriterState presence) {
         presences.put(origin, presence);
+        if (!isRemoved(origin)) {
+            unlogged.memberSeen(origin);
+        }
         return applyLifetimes(index.whileUp(origin));
+    }
+
+    private boolean isRemoved(Origin origin) {
+        WriterState presence = presences.get(origin);
+        return presence == WriterState.REMOVED || presence == WriterState.COMPLETE;
+    }
+
+    void setClusterVersion(ClusterVersion version) {
+        unlogged.setClusterVersion(version);
     }
 
     // --- tombstones
@@ -306,6 +351,7 @@ public final class StateMap {
             StateRecordId id = tombstone.version().id();
             progress.merge(id.origin(), new OriginProgress(0, 0, id.number()), OriginProgress::merge);
             removedTimestamp = Math.max(removedTimestamp, tombstone.version().timestamp());
+            unlogged.tombstoneRemoved(tombstone, wallMillis, isRemoved(id.origin()));
             update.remove(tombstone);
         }
         update.publish();
@@ -324,7 +370,7 @@ public final class StateMap {
 
     /// The current state. It does not change when the map changes, so another thread can encode it.
     public Snapshot snapshot() {
-        return new Snapshot(progress(), entries.get());
+        return new Snapshot(progress(), entries.get(), unlogged.copy(), index.summary(latestTimestamp()), lastChange);
     }
 
     MapProgress progress() {
@@ -350,7 +396,7 @@ public final class StateMap {
             StateRecordId id = entry.version().id();
             if (update.changed.get(entry.key()) != null
                     || id.number() > progressOf(id.origin()).number()) {
-                update.write(entry);
+                update.copy(entry);
             } else if (entry.isTombstone()) {
                 // This map has removed the tombstone, and the other one still waits for a later timestamp.
                 removedTimestamp = Math.max(removedTimestamp, entry.version().timestamp());
@@ -362,7 +408,7 @@ public final class StateMap {
     /// Applies the entries that a [MapAgreement] has accepted.
     List<StateEvent> write(List<KeyEntry> accepted) {
         Update update = new Update();
-        accepted.forEach(update::write);
+        accepted.forEach(update::copy);
         return update.publish();
     }
 
@@ -370,6 +416,15 @@ public final class StateMap {
     ///
     /// If this map has applied a deletion itself, watchers can resume until it removes its own tombstone.
     void advance(MapProgress other) {
+        List<Origin> missed = other.origins().keySet().stream()
+                .filter(origin -> other.of(origin).removed() > applied(origin))
+                .toList();
+        unlogged.tombstonesMissed(
+                missed,
+                missed.stream()
+                        .mapToLong(origin -> other.of(origin).timestamp())
+                        .max()
+                        .orElse(0));
         other.origins().forEach((origin, each) -> {
             boolean lacksTombstones = hasCopiedDeletion || each.removed() > applied(origin);
             advance(origin, lacksTombstones ? each : new OriginProgress(each.number(), each.timestamp(), 0));
@@ -378,23 +433,38 @@ public final class StateMap {
         removedTimestamp = Math.max(removedTimestamp, other.removedTimestamp());
     }
 
+    /// The log of an origin has two continuations. A watcher that has come from another node can have the values of
+    /// the other one.
+    List<StateEvent> branchFound(Branch branch) {
+        boolean isAffected = unlogged.add(branch)
+                && applied(branch.origin()) >= branch.first().number();
+        return isAffected ? List.of(new StateEvent.Reset()) : List.of();
+    }
+
     /// The log of an origin had two continuations, and one of them now belongs to another origin.
     ///
     /// @param after number of the last record that was not moved
-    public void moveRecords(Origin from, long after, Origin to) {
+    public List<StateEvent> moveRecords(Origin from, long after, Origin to) {
         OriginProgress moved = progressOf(from);
         if (moved.number() <= after) {
-            return;
+            return List.of();
         }
+        progress.put(to, moved);
+        progress.put(from, new OriginProgress(after, 0, Math.min(after, moved.removed())));
+        lastChange = null;
+        unlogged.recordsMoved(latestTimestamp());
         Update update = new Update();
         for (KeyEntry entry : update.changed.list("")) {
             KeyEntry renamed = entry.rename(
                     id -> id.origin().equals(from) && id.number() > after ? new StateRecordId(to, id.number()) : id);
             index.replace(entry, renamed);
             update.changed = update.changed.with(renamed);
+            StateRecordId id = renamed.version().id();
+            if (id.number() > applied(id.origin())) {
+                unlogged.copiedAhead(id);
+            }
         }
         update.publish();
-        progress.put(to, moved);
-        progress.put(from, new OriginProgress(after, 0, Math.min(after, moved.removed())));
+        return List.of(new StateEvent.Reset());
     }
 }
