@@ -86,6 +86,10 @@ final class MapSync {
         if (progress == null) {
             return null;
         }
+        if (answer.progress() != null) {
+            // The other map can remove a tombstone before it sends the range of that key.
+            progress = progress.withRemovalsOf(answer.progress());
+        }
         for (Content content : answer.contents()) {
             events.addAll(map.merge(content, progress));
         }
@@ -102,7 +106,7 @@ final class MapSync {
             map.advance(progress);
             return null;
         }
-        return new Request(number, ProgressMode.NEVER, next);
+        return new Request(number, ProgressMode.ALWAYS, next);
     }
 
     // --- the other member

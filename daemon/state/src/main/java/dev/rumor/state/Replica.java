@@ -3,6 +3,7 @@ package dev.rumor.state;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Status;
+import dev.rumor.protocol.cluster.Branch;
 import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Hash;
 import dev.rumor.protocol.log.Origin;
@@ -239,6 +240,8 @@ public final class Replica {
     private void changeMembers(dev.rumor.protocol.cluster.Entry entry) {
         if (entry instanceof Removal) {
             members.removed(entry.origin());
+        } else if (entry instanceof Branch branch) {
+            publish(map.branchFound(branch));
         }
         nextUpdate = Math.min(nextUpdate, host.nanos() + RETRY_NANOS);
     }
@@ -259,7 +262,7 @@ public final class Replica {
     ///
     /// @param after number of the last record that was not moved
     private void moveLog(Origin from, long after, Origin to) {
-        map.moveRecords(from, after, to);
+        publish(map.moveRecords(from, after, to));
         verifier.reset();
         follower.moved(from, after, to);
         proceed();

@@ -188,6 +188,23 @@ class CursorTest {
         watcher.assertResumesAt(b.map);
     }
 
+    @Test
+    void a_tombstone_that_is_removed_during_a_copy_needs_a_reset() throws InvalidStateException {
+        a.put("z", "1");
+        for (int k = 0; k < 1_000; k++) {
+            a.put("k" + k, "1");
+        }
+        Watcher watcher = Watcher.of(a.map);
+        a.delete("z");
+        a.put("later", "1");
+        MapSync sync = new MapSync(b.map, 1);
+        for (var next = sync.start(SyncMessage.ProgressMode.ALWAYS); next != null; a.removeTombstones(a)) {
+            next = sync.received(MapSync.answer(next, a.map), b.events);
+        }
+        assertThat(b.map.find("z")).isNull();
+        watcher.assertIsResetAt(b.map);
+    }
+
     // --- maps that differ
 
     @Test
