@@ -4,6 +4,7 @@ import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.KeyWatch;
 import dev.rumor.client.RumorException;
+import dev.rumor.client.protocol.CursorTracker;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -18,6 +19,9 @@ final class KeyStateReader {
     private final SortedMap<String, KeyValue> keys = new TreeMap<>();
 
     private boolean hadKeys;
+
+    /// The cursor of the last complete state that had keys before it, or an empty string.
+    private String cursor = "";
 
     /// The newest state that was not returned yet, or null.
     private KeyState newest;
@@ -66,7 +70,10 @@ final class KeyStateReader {
         } else if (event instanceof KeyEvent.Reset) {
             keys.clear();
             hadKeys = false;
-        } else {
+        } else if (event instanceof KeyEvent.Live live) {
+            // After a reset without values, the keys are deleted, unless the node has lost its data.
+            hadKeys |= CursorTracker.shareOrigin(cursor, live.cursor());
+            cursor = hadKeys ? live.cursor() : cursor;
             publish(KeyState.of(keys, hadKeys));
         }
     }

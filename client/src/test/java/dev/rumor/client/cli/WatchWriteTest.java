@@ -7,12 +7,14 @@ import static dev.rumor.client.cli.FakeKeys.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.client.FakeDaemon;
+import dev.rumor.client.KeyEvent;
 import dev.rumor.client.cli.Cli.Result;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -205,6 +207,20 @@ class WatchWriteTest {
         assertThat(files()).isEqualTo(Map.of("a", "1"));
         watch();
         assertThat(files()).isEmpty();
+    }
+
+    @Test
+    void aResetWithoutValuesDeletesTheFilesUnlessTheNodeHasLostItsData() throws IOException {
+        keys.onWatch("nginx/a", "1");
+        watch();
+        for (String origin : List.of("n1~00000b", "n1~00000a")) {
+            keys.onWatch(events -> {
+                events.send(set("nginx/a", "1"), new KeyEvent.Live("rumor/n1~00000a/000000000001/0000000"));
+                events.send(new KeyEvent.Reset(), new KeyEvent.Live("rumor/" + origin + "/000000000002/0000000"));
+            });
+            assertThat(watch()).isEqualTo(SUCCESS);
+            assertThat(files()).isEqualTo(origin.endsWith("b") ? Map.of("a", "1") : Map.of());
+        }
     }
 
     @Test

@@ -20,7 +20,7 @@ import java.util.function.Function;
 /// Lists the keys with a prefix, and follows their changes.
 final class KeyListEndpoint {
 
-    private record Encoded(KeyBatch batch, Part part) {}
+    private record Encoded(KeyBatch batch, boolean clearsCursor, Part part) {}
 
     /// A program can list the keys while its host starts, and gets them when the node is ready.
     private static final Duration MAX_LIST_WAIT = Duration.ofDays(1);
@@ -74,11 +74,19 @@ final class KeyListEndpoint {
 
             @Override
             public Part apply(KeyBatch batch) {
-                Part part = encode(needsReset ? withReset(batch) : batch);
+                Part part = encode(needsReset ? withReset(batch) : batch, !needsReset && outdatesCursor(batch));
                 needsReset = false;
                 return part;
             }
         });
+    }
+
+    /// A client that loses its connection after a reset, or between two cursors, has other values than its last
+    /// cursor describes.
+    private static boolean outdatesCursor(KeyBatch batch) {
+        List<KeyEvent> events = batch.events();
+        return !events.isEmpty()
+                && (events.getFirst() instanceof KeyEvent.Reset || !(events.getLast() instanceof KeyEvent.Live));
     }
 
     private static KeyBatch withReset(KeyBatch batch) {
@@ -87,20 +95,24 @@ final class KeyListEndpoint {
         return new KeyBatch(events, batch.isLast());
     }
 
-    private Part encode(KeyBatch batch) {
+    /// @param clearsCursor whether the first event has an empty id, so that a browser reconnects without a cursor
+    private Part encode(KeyBatch batch, boolean clearsCursor) {
         Encoded known = latest.get();
-        if (known != null && known.batch().equals(batch)) {
+        if (known != null
+                && known.clearsCursor() == clearsCursor
+                && known.batch().equals(batch)) {
             return known.part();
         }
         List<Piece> pieces = new ArrayList<>(batch.events().size());
         long bytes = 0;
         for (KeyEvent event : batch.events()) {
-            pieces.add(new Piece(size(event), () -> text(event)));
+            String id = clearsCursor && pieces.isEmpty() ? "id: \n" : "";
+            pieces.add(new Piece(size(event), () -> id + text(event)));
             bytes += BatchStream.EVENT_BYTES + size(event);
         }
         // The pieces keep their JSON for the other watchers, which doubles the size.
         Part part = new Part(pieces, 2 * bytes, batch.isLast());
-        latest = new WeakReference<>(new Encoded(batch, part));
+        latest = new WeakReference<>(new Encoded(batch, clearsCursor, part));
         return part;
     }
 

@@ -77,9 +77,10 @@ paths:
         key changes often, some values are left out, but never the newest one. Other events have a name:
 
         * `reset`: the following events contain all current values, so discard all others. This is the first event,
-          unless the client continues after a cursor.
+          unless the client continues after a cursor. It can also come later.
         * `live`: the client has received all changes up to now. The id of this event is a cursor: a client that
           reconnects to any node with the cursor in `Last-Event-ID` (browsers do this) receives only later changes.
+          Another event has an empty id if that cursor does not describe the values of the client any more.
         * `conflict`: two nodes have written the key without knowing the write of the other, and one value was lost.
       parameters:
         - name: prefix

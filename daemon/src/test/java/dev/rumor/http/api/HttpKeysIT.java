@@ -9,6 +9,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.rumor.metrics.Scrape;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.wire.CursorCodec;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -264,6 +266,16 @@ class HttpKeysIT {
             assertThat(change.get("key").asText()).isEqualTo("f/a");
             assertThat(change.get("deleted").asBoolean()).isTrue();
             assertThat(stream.next().has("cursor")).isTrue();
+        }
+    }
+
+    /// A browser that loses its connection during the values must not continue at its old cursor.
+    @Test
+    void aResetClearsTheCursorOfTheClient() throws IOException {
+        Rumor node = nodes.start("n1");
+        String cursor = new CursorCodec(node.status().cluster()).encode(Map.of(new Origin("lost", 1), 1L));
+        try (EventStreamClient stream = watch(node, cursor)) {
+            assertThat(stream.event()).containsExactly("id: ", "event: reset", "data: {\"reset\":true}");
         }
     }
 
