@@ -47,7 +47,7 @@ final class Faults {
         Collections.shuffle(kinds, random);
         List<String> daemons = shuffledDaemons();
         while (!kinds.isEmpty()) {
-            Threads.pause(random.nextInt(3_000));
+            Threads.pause(random.nextInt(5_000));
             // A daemon that is still recovering is often the next victim too.
             daemons = random.nextBoolean() ? daemons : shuffledDaemons();
             Deque<String> victims = new ArrayDeque<>(daemons);
@@ -64,7 +64,7 @@ final class Faults {
             }
         }
         // The last victims recover under load.
-        Threads.pause(random.nextInt(3_000));
+        Threads.pause(random.nextInt(2_000, 6_000));
     }
 
     private List<String> shuffledDaemons() {

@@ -25,7 +25,8 @@ final class MovingWatcher implements AutoCloseable {
         STAY,
         /// Stops every few seconds, and continues at a random daemon.
         MOVE,
-        /// Remains disconnected, so that its cursor becomes old.
+        /// Stops after a few seconds and remains disconnected, so that its values expire and its cursor becomes
+        /// old.
         AWAY
     }
 
@@ -82,8 +83,8 @@ final class MovingWatcher implements AutoCloseable {
         try (KeyWatch watch = KeyWatch.open("", from, addresses, timeout, this::logFailover)) {
             timeout = MIN_TIMEOUT;
             reader = Threads.start(() -> read(watch));
-            int ticks = random.nextInt(5, 50);
-            while (!isClosed && !reader.isDone() && (mode == Mode.STAY || mode == Mode.MOVE && ticks-- > 0)) {
+            int ticks = random.nextInt(10, 50);
+            while (!isClosed && !reader.isDone() && (mode == Mode.STAY || ticks-- > 0)) {
                 Threads.pause(100);
             }
         } catch (RumorException e) {
