@@ -22,9 +22,6 @@ final class Membership {
 
     private static final int MAX_MEMBERS = 20_000;
 
-    /// If there are more removals, the oldest ones are forgotten.
-    private static final int MAX_REMOVALS = 10_000;
-
     private static final int MAX_BRANCHES = 1_000;
 
     /// How long a change usually takes to reach all members of a large cluster.
@@ -265,7 +262,7 @@ final class Membership {
         if (absence != null) {
             removeAbsence(absence);
         }
-        if (removals.size() > MAX_REMOVALS) {
+        if (removals.size() > Removal.MAX_KEPT) {
             Removal oldest = Collections.min(removals.values(), Membership::compareAge);
             deleteRemoval(oldest.origin());
             changed = oldest == removal ? null : changed;

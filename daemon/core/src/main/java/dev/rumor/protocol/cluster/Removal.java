@@ -11,6 +11,9 @@ import dev.rumor.protocol.log.Origin;
 /// @param proof keeps the key of the member for its records. The member or an admin can have signed it
 public record Removal(Origin origin, Reason reason, long removedMillis, long storedUpTo, Proof proof) implements Entry {
 
+    /// If a member list has more removals, the oldest ones are forgotten.
+    public static final int MAX_KEPT = 10_000;
+
     /// If several reasons are published, the last one of this list applies.
     public enum Reason {
         /// Its node has lost the directory, or could not use it any more, and has joined with another one.
