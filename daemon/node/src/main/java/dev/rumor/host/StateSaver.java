@@ -60,6 +60,9 @@ final class StateSaver {
     /// The size of the records since then that have changed the map.
     private long changedBytes;
 
+    /// Whether the map has applied no record since the last trim.
+    private boolean isQuietSinceTrim;
+
     /// @param writer see [dev.rumor.storage.Store#saveState]
     /// @param map the saved map, without any later records
     StateSaver(BiConsumer<Snapshot, Consumer<Boolean>> writer, ReadableLogs logs, StateMap map, LongSupplier nanos) {
@@ -74,6 +77,7 @@ final class StateSaver {
     /// The map has applied these records of the run.
     void applied(Run run, List<LoggedRecord> records) {
         unsavedBytes += run.cost();
+        isQuietSinceTrim = false;
         if (!records.isEmpty()) {
             unsaved.merge(run.origin(), records.getFirst().number(), Math::min);
             changedBytes += run.cost();
@@ -104,9 +108,10 @@ final class StateSaver {
     ///
     /// @param performer performs the effect
     void trim(Effect.Trim trim, Consumer<Effect.Trim> performer) {
-        if (!isSaving && isDueBefore(trim)) {
+        if (!isSaving && (isDueBefore(trim) || isBlockedByUnsavedChanges(trim))) {
             save();
         }
+        isQuietSinceTrim = true;
         if (!isSaving) {
             performer.accept(trim.limitedTo(this::lastBeforeUnsavedChange));
         } else if (previousSaveCoversOldestRecords(trim)) {
@@ -119,6 +124,13 @@ final class StateSaver {
     private boolean isDueBefore(Effect.Trim trim) {
         boolean hasNewRecords = !unsaved.isEmpty() || unsavedBytes > 0 && !isPaused();
         return unsavedBytes > trim.maxBytes() / 4 || trim.maxAgeMillis() > 0 && hasNewRecords;
+    }
+
+    /// A node repeats a trim if the last one has freed too little. A few unsaved changes can keep a whole segment,
+    /// and a full log gets no further records that would make a save due.
+    private boolean isBlockedByUnsavedChanges(Effect.Trim trim) {
+        return isQuietSinceTrim
+                && !trim.limitedTo(this::lastBeforeUnsavedChange).equals(trim);
     }
 
     private boolean previousSaveCoversOldestRecords(Effect.Trim trim) {

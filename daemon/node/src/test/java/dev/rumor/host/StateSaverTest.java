@@ -77,6 +77,16 @@ class StateSaverTest {
     }
 
     @Test
+    void aFewUnsavedChangesDoNotBlockALogThatHasStoppedGrowing() {
+        append(true);
+        trim(100 * RECORD_BYTES, 0);
+        assertThat(saves).isEmpty();
+        trim(100 * RECORD_BYTES, 0);
+        saves.remove().accept(true);
+        assertThat(trimmed).containsExactly(0L, 1L);
+    }
+
+    @Test
     void afterAFailedSaveOnlyTheBroadcastsBeforeTheFirstChangeAreTrimmed() {
         append(false);
         append(true);
