@@ -32,8 +32,8 @@ final class CommitAnnouncer {
     private long bytesAtCommit;
 
     /// Whether the next announcement contains records that all members have stored. A majority is announced early
-    /// only if an almost full log keeps growing, because members trim such records while a slower member still
-    /// fetches them.
+    /// only if the log is full, or almost full and growing, because members trim such records while a slower member
+    /// still fetches them.
     private boolean hasCompleteCommit;
 
     /// The logs whose commits the origin has to know immediately, because its clients wait for them.
@@ -104,6 +104,20 @@ final class CommitAnnouncer {
                     && each.upTo().number() < log.committed
                     && log.positions.contains(each.upTo())) {
                 commits.add(new Commit(log.origin, each.upTo(), log.committedMembers, log.committedHash, true));
+            }
+        }
+        if (!commits.isEmpty()) {
+            context.send(link, new Message.Commits(commits));
+        }
+    }
+
+    /// Version vectors do not say what a majority has stored, and a node forgets it when it stops. While a member
+    /// is absent, the peer cannot trim its full log without this.
+    void sendMajorities(Link link) {
+        List<Commit> commits = new ArrayList<>();
+        for (OriginLog log : logs.all()) {
+            if (log.majority > log.committed && canAnnounce(log)) {
+                commits.add(commits(log).getLast());
             }
         }
         if (!commits.isEmpty()) {

@@ -70,6 +70,9 @@ final class Fetcher {
         /// The number of branches that this node knew when [#wasRefused] was set.
         private int knownBranches;
 
+        /// Whether no peer could provide the records at the last attempt.
+        private boolean lacksSource;
+
         /// Forgets the refusals if other records are missing now.
         private void moveTo(Position position) {
             if (!position.equals(after)) {
@@ -294,13 +297,13 @@ final class Fetcher {
             return;
         }
         alarm = Context.NEVER;
-        Key first = logs.hasRoom(0) ? null : firstKey();
+        Key first = logs.hasReachedLimit() ? firstKey() : null;
         Map<Link, List<Message.Missing>> messages = new LinkedHashMap<>();
         new LinkedHashMap<>(requests).forEach((key, request) -> {
             if (isComplete(key, request)) {
                 requests.remove(key);
             } else if (context.now() >= request.deadline) {
-                proceed(key, request, first == null || first.equals(key), messages);
+                proceed(key, request, first == null || key.origin().compareTo(first.origin()) <= 0, messages);
             }
             if (requests.containsKey(key)) {
                 alarm = Math.min(alarm, request.deadline);
@@ -309,13 +312,15 @@ final class Fetcher {
         messages.forEach((link, missing) -> context.send(link, new Message.Fetch(missing)));
     }
 
-    /// If the logs are almost full, all members request the records of the same origin first. As soon as all
-    /// have stored them, they can remove them. Repaired records need no additional space.
+    /// If the logs are full, all members request the records of the same origin first. As soon as all
+    /// have stored them, they can remove them. Repaired records need no additional space, and records
+    /// without a source must not delay the others.
     private Key firstKey() {
         Key first = null;
         for (Key key : requests.keySet()) {
             boolean isBefore = first == null || key.origin().compareTo(first.origin()) < 0;
-            first = isBefore && !key.isRepair() && logs.hasReserve(key.origin()) ? key : first;
+            boolean isWanted = !key.isRepair() && !requests.get(key).lacksSource;
+            first = isBefore && isWanted && logs.hasReserve(key.origin()) ? key : first;
         }
         return first;
     }
@@ -332,6 +337,7 @@ final class Fetcher {
         }
         boolean hasRoom = key.isRepair() || isAllowed && logs.hasReserve(key.origin());
         Link source = hasRoom ? chooseSource(key, request) : null;
+        request.lacksSource = hasRoom && source == null;
         if (source != null) {
             request.timeout = Math.min(maxTimeout, request.source == null ? request.timeout : 2 * request.timeout);
             request.source = source;
@@ -341,7 +347,8 @@ final class Fetcher {
             return;
         }
         request.source = null;
-        request.deadline = context.now() + MIN_TIMEOUT_NANOS;
+        boolean needsOnlyRoom = !hasRoom && request.refusals.isEmpty();
+        request.deadline = context.now() + (needsOnlyRoom ? PATIENCE_NANOS : MIN_TIMEOUT_NANOS);
         boolean isRepairing = key.isRepair() && logs.get(key.origin()).isRepairing(request.after);
         if (!request.refusals.isEmpty() && !isRepairing) {
             skip(key, request);

@@ -17,6 +17,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /// The logs of all origins.
 ///
@@ -79,6 +80,9 @@ final class Logs {
     private long writtenBytes;
     private long vectorHash;
 
+    /// See [#allowOverflow].
+    private Predicate<Origin> mayOverflow = any -> false;
+
     Logs(Context context, Settings settings) {
         this.context = context;
         this.settings = settings;
@@ -137,7 +141,7 @@ final class Logs {
         if (!run.previous().equals(last)) {
             return Outcome.DIVERGED;
         }
-        boolean hasRoom = isRequested ? hasReserve(log.origin) : hasRoom(run.cost());
+        boolean hasRoom = isRequested ? hasReserve(log.origin) : !hasReachedLimit();
         if (log.ownWrites > 0 || !hasRoom || unwrittenBytes > MAX_UNWRITTEN_BYTES) {
             return Outcome.DISCARDED;
         }
@@ -186,8 +190,8 @@ final class Logs {
 
     // --- space
 
-    /// Whether there is room for records that cost this much. The rest of the space is reserved for records that
-    /// this node requests.
+    /// Whether there is room for new records of this node that cost this much. The rest of the space is reserved
+    /// for the records that other members write at the same time.
     boolean hasRoom(long cost) {
         Settings.Retention limits = settings.retention();
         return bytes + cost <= limits.maxBytes() - (limits.maxBytes() - limits.bytes()) / 4;
@@ -200,7 +204,22 @@ final class Logs {
     boolean hasReserve(Origin origin) {
         long maxBytes = settings.retention().maxBytes();
         return bytes < 2 * maxBytes
-                || bytes < 3 * maxBytes && (isNeededForCommit(origin) || isFirstUncommitted(origin));
+                || bytes < 3 * maxBytes && (isNeededForCommit(origin) || isFirstUncommitted(origin))
+                || mayOverflow.test(origin);
+    }
+
+    /// Partitions can fill a reserve of any size. The requested records of these origins are stored anyway.
+    void allowOverflow(Predicate<Origin> origins) {
+        mayOverflow = origins;
+    }
+
+    /// Whether this node stores only the records that it requests.
+    boolean hasReachedLimit() {
+        return bytes >= settings.retention().maxBytes();
+    }
+
+    boolean isFull() {
+        return bytes > settings.retention().fullBytes();
     }
 
     /// If the records were committed before this node joined, it needs all of them before it can trim the log.
@@ -232,12 +251,12 @@ final class Logs {
 
     /// Whether the logs have grown by more than one step since this value of [#writtenBytes]. At each hop, receipts
     /// and commits wait for one step at most. Members trim only committed records, so in a flood their logs would
-    /// be full before the usual delays end.
+    /// be full before the usual delays end. A full log may not grow any more, so it never waits for a step.
     ///
     /// @param isForwarding a tree needs small steps, because it has several hops
     boolean hasGrownOneStep(long earlierBytes, boolean isForwarding) {
         int steps = isForwarding || isAlmostFull() ? SMALL_STEPS_PER_LOG : LARGE_STEPS_PER_LOG;
-        return writtenBytes - earlierBytes > settings.retention().maxBytes() / steps;
+        return isFull() || writtenBytes - earlierBytes > settings.retention().maxBytes() / steps;
     }
 
     // --- records of this node

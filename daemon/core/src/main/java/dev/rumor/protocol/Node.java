@@ -73,8 +73,10 @@ public final class Node implements Links.Listener, Routing.Listener {
         this.statusQueries = new StatusQueries(context, logs, routes, membership, table);
         this.antiEntropy = new AntiEntropy(context, settings, random, logs, membership, fetcher, routes);
         this.branches = new Branches(context, directory, logs, membership, waits);
-        this.publisher = new Publisher(context, settings, directory, logs, receipts, links::requireVersion);
-        this.retention = new Retention(context, settings, logs, membership);
+        this.retention = new Retention(context, settings, logs, membership, routes);
+        WriteThrottle throttle =
+                new WriteThrottle(context, logs, retention, () -> links.all().forEach(antiEntropy::requestVector));
+        this.publisher = new Publisher(context, settings, directory, logs, receipts, throttle, links::requireVersion);
         this.closedLogs = new ClosedLogs(context, logs, membership);
         this.departures = new Departures(context, links, logs, presence, publisher, antiEntropy);
         this.verifier = context.hasSecurity()
@@ -310,6 +312,9 @@ public final class Node implements Links.Listener, Routing.Listener {
                         new Message.Commit(each.origin(), each.committed(), each.members(), each.activeHash(), true))
                 .toList());
         announcer.sendCommits(link, vector.stored());
+        if (vector.isComplete() && (vector.isAnswerRequired() || !link.isPositionKnown)) {
+            announcer.sendMajorities(link);
+        }
         if (vector.isComplete() && !link.isPositionKnown) {
             sender.positionsKnown(link, vector.stored());
         }
@@ -407,6 +412,7 @@ public final class Node implements Links.Listener, Routing.Listener {
             receiptSender.recordsSent();
         }
         closedLogs.check();
+        publisher.write();
         retention.check();
     }
 
@@ -416,6 +422,7 @@ public final class Node implements Links.Listener, Routing.Listener {
         next = Math.min(next, Math.min(antiEntropy.alarm(), receipts.alarm()));
         next = Math.min(next, Math.min(receiptSender.alarm(), announcer.alarm()));
         next = Math.min(next, statusQueries.alarm());
+        next = Math.min(next, Math.min(retention.alarm(), publisher.alarm()));
         next = Math.min(next, Math.min(departures.alarm(), routes.alarm()));
         next = Math.min(next, Math.min(membership.alarm(), sender.alarm()));
         if (next != alarm && next != Context.NEVER) {

@@ -71,7 +71,7 @@ final class OriginLog {
     /// The last stored record when the collector last checked for lost receipts.
     long expected;
 
-    /// The newest announcements of the collector about records that this node has not received yet.
+    /// The oldest and newest announcements of the collector about records that this node has not received yet.
     List<Message.Commit> announcements = List.of();
 
     /// A client waits for the receipts of the records up to this number; 0 if there is no such client.

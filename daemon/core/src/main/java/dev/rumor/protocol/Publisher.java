@@ -13,7 +13,8 @@ import java.util.function.Function;
 /// Writes the records of clients to the log of this node.
 ///
 /// One run is written at a time. Records that arrive in the meantime form the next run, so that a slow disk
-/// leads to larger runs and not to a longer queue of writes.
+/// leads to larger runs and not to a longer queue of writes. Records also wait while the log is full, see
+/// [WriteThrottle].
 final class Publisher {
 
     private static final int MAX_RUN_BYTES = 256 << 10;
@@ -31,6 +32,7 @@ final class Publisher {
     private final Directory directory;
     private final Logs logs;
     private final ReceiptCollector receipts;
+    private final WriteThrottle throttle;
     private final Function<ClusterVersion, Rejection> requireVersion;
     private final ArrayDeque<Event.BroadcastRequested> waiting = new ArrayDeque<>();
 
@@ -53,6 +55,7 @@ final class Publisher {
             Directory directory,
             Logs logs,
             ReceiptCollector receipts,
+            WriteThrottle throttle,
             Function<ClusterVersion, Rejection> requireVersion) {
         this.requireVersion = requireVersion;
         this.context = context;
@@ -60,6 +63,7 @@ final class Publisher {
         this.directory = directory;
         this.logs = logs;
         this.receipts = receipts;
+        this.throttle = throttle;
     }
 
     void requested(Event.BroadcastRequested request) {
@@ -90,12 +94,15 @@ final class Publisher {
                         "the record has " + each.length + " bytes, but the limit is "
                                 + (settings.maxPayload() + MAX_RECORD_OVERHEAD));
             }
+            if (each.length > settings.retention().maxBytes()) {
+                return new Rejection(
+                        Kind.FULL,
+                        "the log is full: its limit of " + settings.retention().maxBytes()
+                                + " bytes (--retain-hard) is too small for a record of " + each.length + " bytes");
+            }
         }
-        if (!logs.hasRoom(waitingBytes + Run.RUN_OVERHEAD_BYTES + draft.size())) {
-            return new Rejection(
-                    Kind.FULL,
-                    "the log is full: it has reached " + settings.retention().maxBytes()
-                            + " bytes, and other members have not stored the oldest records yet");
+        if (throttle.isStalled()) {
+            return full();
         }
         if (!quorum.equals(Quorum.ONE) && receipts.waits() + writing.size() + waiting.size() >= MAX_REQUESTS) {
             return new Rejection(
@@ -104,20 +111,33 @@ final class Publisher {
                             + MAX_REQUESTS);
         }
         if (waitingBytes > MAX_WAITING_BYTES) {
-            return new Rejection(
-                    Kind.OVERLOADED, "the disk is too slow: " + waitingBytes + " bytes are waiting to be written");
+            String cause = throttle.isWaiting() ? "other members are too slow: " : "the disk is too slow: ";
+            return new Rejection(Kind.OVERLOADED, cause + waitingBytes + " bytes are waiting to be written");
         }
         // This comes last, because a request that fails for another reason must not raise the version.
         return requireVersion.apply(draft.clusterVersion());
+    }
+
+    private Rejection full() {
+        return new Rejection(
+                Kind.FULL,
+                "the log is full: it has reached " + settings.retention().maxBytes()
+                        + " bytes, and other members have not stored the oldest records yet");
     }
 
     private static long cost(Event.BroadcastRequested request) {
         return request.draft().size() + (long) request.draft().count() * Run.RECORD_OVERHEAD_BYTES;
     }
 
-    /// Writes the next run, unless one is being written.
+    /// Writes the next run, unless one is being written or the log has no room. Called after each event.
     void write() {
         if (!writing.isEmpty() || waiting.isEmpty() || !directory.isOpen()) {
+            return;
+        }
+        if (!throttle.admits(directory.origin(), Run.RUN_OVERHEAD_BYTES + cost(waiting.peek()))) {
+            if (!refusal.isEmpty() || throttle.isStalled()) {
+                rejectWaiting(refusal.isEmpty() ? full() : new Rejection(Kind.STOPPING, refusal));
+            }
             return;
         }
         first = directory.nextNumber(logs.received(directory.origin()));
@@ -129,7 +149,7 @@ final class Publisher {
         List<Run.Draft> drafts = new ArrayList<>();
         long cost = Run.RUN_OVERHEAD_BYTES;
         int count = 0;
-        while (!waiting.isEmpty() && (writing.isEmpty() || cost + cost(waiting.peek()) <= MAX_RUN_BYTES)) {
+        while (!waiting.isEmpty() && (writing.isEmpty() || fitsIntoRun(cost + cost(waiting.peek())))) {
             Event.BroadcastRequested request = waiting.remove();
             writing.add(request);
             drafts.add(request.draft());
@@ -138,6 +158,29 @@ final class Publisher {
         }
         writtenTo = directory.origin();
         logs.appendOwn(directory.origin(), first, count, cost, drafts);
+        if (logs.isFull()) {
+            // The next records wait for the receipts of these.
+            logs.get(writtenTo).urgentUpTo = first + count - 1;
+        }
+    }
+
+    private boolean fitsIntoRun(long cost) {
+        return cost <= MAX_RUN_BYTES && logs.hasRoom(cost);
+    }
+
+    /// Rejects all of them, so that no record is stored after an earlier one was refused.
+    private void rejectWaiting(Rejection rejection) {
+        for (Event.BroadcastRequested request : waiting) {
+            waitingBytes -= cost(request);
+            waitingRecords -= request.draft().count();
+            context.add(rejection.of(request.request()));
+        }
+        waiting.clear();
+        throttle.endWait();
+    }
+
+    long alarm() {
+        return directory.isOpen() ? throttle.alarm() : Context.NEVER;
     }
 
     /// Runs are durable. They can include the one that is being written.

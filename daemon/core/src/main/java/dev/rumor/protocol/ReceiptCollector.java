@@ -282,9 +282,14 @@ final class ReceiptCollector {
         }
     }
 
+    /// Also keeps the oldest commit of each kind, because a slow member would never reach the newest one in a
+    /// flood.
     private static List<Commit> newest(List<Commit> known, Commit commit) {
         List<Commit> newest = new ArrayList<>(known);
-        newest.removeIf(each -> each.isComplete() == commit.isComplete());
+        known.stream()
+                .filter(each -> each.isComplete() == commit.isComplete())
+                .skip(1)
+                .forEach(newest::remove);
         newest.add(commit);
         return newest;
     }

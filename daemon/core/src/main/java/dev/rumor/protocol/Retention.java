@@ -1,8 +1,13 @@
 package dev.rumor.protocol;
 
+import dev.rumor.protocol.cluster.Member;
+import dev.rumor.protocol.log.Origin;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 
 /// Removes old records when the logs exceed their size or age.
 ///
@@ -19,46 +24,137 @@ final class Retention {
 
     private static final long RETRY_NANOS = Duration.ofSeconds(1).toNanos();
 
+    /// How long a full log waits for connected members before it removes records that they lack. The time starts
+    /// again whenever they have stored enough to free [#reserve] bytes.
+    private static final long GRACE_NANOS = Duration.ofSeconds(1).toNanos();
+
+    /// Members that were too slow get no grace for this time, so that they do not slow down the others.
+    private static final long SLOW_NANOS = Duration.ofSeconds(10).toNanos();
+
+    /// The last attempt of one kind. If it has removed nothing, the same attempt would probably fail again. It is
+    /// repeated later, because the host can keep records until it has applied and saved the keys.
+    private static final class Attempt {
+        private List<Effect.Removable> removable = List.of();
+        private long pause;
+        private long retryAt;
+    }
+
     private final Context context;
     private final Settings.Retention limits;
     private final Logs logs;
     private final Membership membership;
+    private final Routing routes;
+    private final Attempt normal = new Attempt();
+    private final Attempt early = new Attempt();
     private boolean isTrimming;
     private long nextCheck;
     private long bytesAtCheck;
     private long nextAgeCheck;
 
-    /// The removable records of the last attempt; empty if it has removed some of them. The same attempt would
-    /// probably fail again. It is repeated later, because the host can keep records until it has saved the keys.
-    private List<Effect.Removable> attempted = List.of();
+    /// Only a full log has an alarm, because writers wait for it and no other event may follow.
+    private long alarm = Context.NEVER;
 
-    private long retryAt;
+    private long freedBytes;
+    private long progressAt = Long.MIN_VALUE;
 
-    Retention(Context context, Settings settings, Logs logs, Membership membership) {
+    /// The records that the full log could remove at the last check.
+    private List<Effect.Removable> lastRemovable = List.of();
+
+    private long graceUntil = Context.NEVER;
+    private long freedBeforeGrace;
+    private long slowUntil = Long.MIN_VALUE;
+
+    Retention(Context context, Settings settings, Logs logs, Membership membership, Routing routes) {
         this.membership = membership;
         this.context = context;
         this.limits = settings.retention();
         this.logs = logs;
+        this.routes = routes;
     }
 
     /// Called after each event.
     void check() {
         if (isTrimming || context.now() < nextCheck && logs.writtenBytes() - bytesAtCheck < MAX_UNCHECKED_BYTES) {
+            alarm = !isTrimming && logs.isFull() ? nextCheck : Context.NEVER;
             return;
         }
+        alarm = Context.NEVER;
         bytesAtCheck = logs.writtenBytes();
         nextCheck = context.now() + MIN_CHECK_NANOS;
         boolean isAgeCheckDue = !limits.age().isZero() && context.now() >= nextAgeCheck && logs.bytes() > 0;
         if (logs.bytes() > limits.bytes() || isAgeCheckDue) {
-            attempted = isAgeCheckDue ? List.of() : attempted; // the same records may be old enough now
+            // The same records may be old enough now.
+            normal.removable = isAgeCheckDue ? List.of() : normal.removable;
             nextAgeCheck =
                     context.now() + Math.min(MAX_AGE_CHECK_NANOS, limits.age().toNanos() / 16);
-            trim(removable(false), limits.bytes());
+            trim(normal, removable(false), limits.bytes());
         }
-        boolean isFull = logs.bytes() > limits.maxBytes() - reserve();
-        if (!isTrimming && isFull) {
-            trim(removable(true), limits.maxBytes() - 2 * reserve());
+        if (logs.isFull()) {
+            checkFull();
+        } else {
+            graceUntil = Context.NEVER;
         }
+        logs.allowOverflow(logs.hasReachedLimit() ? neededOrigins() : any -> false);
+    }
+
+    private void checkFull() {
+        List<Effect.Removable> removable = removable(true);
+        progressAt = removable.equals(lastRemovable) ? progressAt : context.now();
+        lastRemovable = removable;
+        if (graceUntil == Context.NEVER || freedBytes - freedBeforeGrace > reserve()) {
+            graceUntil = context.now() + GRACE_NANOS;
+            freedBeforeGrace = freedBytes;
+        }
+        if (isTrimming || limits.whenFull() == Settings.WhenFull.REFUSE) {
+            return;
+        }
+        if (context.now() >= graceUntil || context.now() < slowUntil) {
+            slowUntil = context.now() + SLOW_NANOS;
+        } else if (unreachable() == 0) {
+            alarm = Math.min(alarm, graceUntil);
+            return;
+        }
+        trim(early, removable, limits.maxBytes() - 2 * reserve());
+    }
+
+    /// The number of active members that this node cannot reach.
+    private long unreachable() {
+        return routes.unreachable().stream().filter(Member::isActive).count();
+    }
+
+    /// The origins whose records this node stores even if its reserve is full. All members complete the first log
+    /// that they cannot remove yet, remove it, and continue with the next one. The logs therefore grow by the
+    /// records of one origin at most, and only while enough members are connected to remove them afterwards.
+    private Predicate<Origin> neededOrigins() {
+        long tolerated = limits.whenFull() == Settings.WhenFull.REFUSE ? 0 : (membership.activeMembers() - 1) / 2;
+        if (unreachable() > tolerated) {
+            return any -> false;
+        }
+        Optional<Origin> first = logs.all().stream()
+                .filter(log -> log.received().number() > Math.max(log.committed, removableWhenFull(log)))
+                .map(log -> log.origin)
+                .min(Comparator.naturalOrder());
+        return origin -> first.isEmpty() || origin.compareTo(first.get()) <= 0;
+    }
+
+    /// The size of all runs that were removed since the start.
+    long freedBytes() {
+        return freedBytes;
+    }
+
+    /// When records were last removed, or have become removable in a full log.
+    long progressAt() {
+        return progressAt;
+    }
+
+    /// Whether a full log may remove all records of this origin.
+    boolean isRemovable(Origin origin) {
+        OriginLog log = logs.get(origin);
+        return log == null || log.received().number() <= removableWhenFull(log);
+    }
+
+    long alarm() {
+        return alarm;
     }
 
     /// The logs do not become fuller than this much below their maximum, if records can be removed.
@@ -91,18 +187,32 @@ final class Retention {
         };
     }
 
-    private void trim(List<Effect.Removable> removable, long maxBytes) {
-        if (!removable.isEmpty() && (!removable.equals(attempted) || context.now() >= retryAt)) {
-            retryAt = context.now() + RETRY_NANOS;
-            isTrimming = true;
-            attempted = removable;
-            context.add(new Effect.Trim(removable, maxBytes, limits.age().toMillis()));
+    private void trim(Attempt attempt, List<Effect.Removable> removable, long maxBytes) {
+        if (removable.isEmpty()) {
+            return;
         }
+        boolean isRepeated = removable.equals(attempt.removable);
+        if (isRepeated && context.now() < attempt.retryAt) {
+            boolean isSoon = logs.isFull() && attempt.pause < RETRY_NANOS;
+            alarm = isSoon ? Math.min(alarm, Math.max(nextCheck, attempt.retryAt)) : alarm;
+            return;
+        }
+        long pause = isRepeated ? 2 * attempt.pause : MIN_CHECK_NANOS;
+        attempt.pause = logs.isFull() ? Math.min(pause, RETRY_NANOS) : RETRY_NANOS;
+        attempt.retryAt = context.now() + attempt.pause;
+        attempt.removable = removable;
+        isTrimming = true;
+        context.add(new Effect.Trim(removable, maxBytes, limits.age().toMillis()));
     }
 
     void trimmed(Event.Trimmed event) {
         isTrimming = false;
-        attempted = event.bytes() > 0 ? List.of() : attempted;
+        if (event.bytes() > 0) {
+            freedBytes += event.bytes();
+            progressAt = context.now();
+            normal.removable = List.of();
+            early.removable = List.of();
+        }
         if (event.logs().stream().anyMatch(this::isEarly)) {
             context.warn(
                     Effect.Warn.Kind.TRIMMED_EARLY,

@@ -72,7 +72,8 @@ public record Settings(
     }
 
     /// @param bytes the node removes committed records when its log is larger
-    /// @param maxBytes the log never becomes larger
+    /// @param maxBytes new records wait before the log reaches this size. It grows further only by one large
+    ///     request, and by the records that members have to exchange before they can remove any
     /// @param age the node removes committed records that are older; 0 for no limit, or 1 s to 3650 days
     public record Retention(long bytes, long maxBytes, Duration age, WhenFull whenFull) {
 
@@ -81,6 +82,11 @@ public record Settings(
         /// The middle between the two limits. The rest of the space is for records that arrive during a trim.
         public long almostFullBytes() {
             return bytes / 2 + maxBytes / 2;
+        }
+
+        /// Above this size, [WhenFull] applies. A log that is not larger always accepts the next request.
+        public long fullBytes() {
+            return maxBytes - 3 * (maxBytes - bytes) / 8;
         }
 
         public Retention {

@@ -191,7 +191,7 @@ class LogsTest {
             sync(context, logs);
             accepted++;
         }
-        assertThat(accepted).isEqualTo(13);
+        assertThat(accepted).isEqualTo(16);
         assertThat(logs.receive(runs.get(accepted), true, true)).isEqualTo(Outcome.APPENDED);
     }
 

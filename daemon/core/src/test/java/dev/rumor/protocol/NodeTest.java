@@ -295,10 +295,13 @@ class NodeTest {
         TestHost.pass(SECOND.multipliedBy(20), pair);
         pair[0].disconnect(1);
         int accepted = 0;
-        while (TestHost.only(pair[0].handle(broadcast(accepted, Quorum.ONE, 1_000)), Effect.Reject.class)
+        while (!TestHost.only(pair[0].handle(broadcast(accepted, Quorum.ONE, 1_000)), Effect.AppendOwn.class)
                 .isEmpty()) {
             accepted++;
         }
+        assertThat(pair[0].effects(Effect.Reject.class)).isEmpty();
+        TestHost.pass(SECOND.multipliedBy(6), pair);
+        assertThat(pair[0].effects(Effect.Reject.class)).hasSize(1);
         assertThat(accepted).isBetween(10, 20);
         assertThat(pair[0].storedBytes()).isBetween(10_000L, 20_000L);
         assertThat(rejection(pair[0].handle(broadcast(98, Quorum.ONE, 1_000)))).contains("the log is full");

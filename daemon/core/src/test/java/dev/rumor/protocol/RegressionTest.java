@@ -427,7 +427,7 @@ class RegressionTest {
         assertThat(host.sent(Message.Fetch.class).stream()
                         .flatMap(fetch -> fetch.missing().stream())
                         .map(Message.Missing::origin))
-                .containsExactly(PEER, PEER);
+                .containsExactly(PEER, new Origin("a", 1), PEER);
     }
 
     @Test

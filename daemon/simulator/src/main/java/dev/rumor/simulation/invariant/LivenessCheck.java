@@ -1,6 +1,5 @@
 package dev.rumor.simulation.invariant;
 
-import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.Status.LogStatus;
 import dev.rumor.protocol.Status.MemberStatus;
@@ -12,7 +11,6 @@ import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.disk.SimulatedDisk;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,7 +20,8 @@ import java.util.TreeMap;
 
 /// Checks that the cluster converges after the faults have been repaired and the broadcasts have ended. In a
 /// converged cluster, all members are active and reachable, and have stored the same records. These include
-/// every acknowledged record that any disk had when the check began. All records are committed.
+/// every acknowledged record that any disk had when the check began. All records are committed, and all logs
+/// have room for new ones.
 public final class LivenessCheck {
 
     /// Long enough for several of these steps in sequence: a member detects a dead connection after 15 s,
@@ -49,10 +48,6 @@ public final class LivenessCheck {
     /// The acknowledged runs that were on any disk when the check began, by their end.
     private final Map<Position, Run> surviving = new LinkedHashMap<>();
 
-    /// Whether the nodes have written so many records while they were disconnected that no node can store all of
-    /// them, and must not remove any either.
-    private final boolean isBlockedByFullLogs;
-
     private final Duration limit;
 
     private LivenessCheck(Simulation simulation, InvariantChecker checker) {
@@ -72,9 +67,6 @@ public final class LivenessCheck {
                         .forEach(run -> surviving.putIfAbsent(run.end(), run));
             }
         }
-        Settings.Retention retention = simulation.host(0).settings().retention();
-        isBlockedByFullLogs =
-                retention.whenFull() != Settings.WhenFull.TRIM && uncommittedBytes() > retention.maxBytes();
         limit = LIMIT.plus(SKIP_TIME.multipliedBy(countLostRuns()))
                 .plus(simulation.hasSecurity() ? CONFIRMATION_TIME : Duration.ZERO);
     }
@@ -95,41 +87,23 @@ public final class LivenessCheck {
         return damaged.size();
     }
 
-    /// The cost of all runs that some hosts have and others have not.
-    private long uncommittedBytes() {
-        Map<Position, Run> runs = new HashMap<>();
-        for (SimulatedHost host : simulation.hosts()) {
-            for (Origin origin : host.disk().origins()) {
-                host.disk().runs(origin).forEach(run -> runs.put(run.end(), run));
-            }
-        }
-        return runs.values().stream()
-                .filter(run -> simulation.hosts().stream()
-                        .anyMatch(host -> !host.disk().hasStored(run.origin(), run.end())))
-                .mapToLong(Run::cost)
-                .sum();
-    }
-
     /// Runs the simulation until the cluster has converged.
     ///
-    /// @return false if full logs prevent this, see [#isBlockedByFullLogs]
+    /// @return true, because a cluster that does not converge is a violation
     public static boolean run(Simulation simulation, InvariantChecker checker) {
-        return new LivenessCheck(simulation, checker).run();
+        new LivenessCheck(simulation, checker).run();
+        return true;
     }
 
-    private boolean run() {
+    private void run() {
         Duration elapsed = Duration.ZERO;
         String problem = findProblem();
         while (!problem.isEmpty()) {
-            if (elapsed.compareTo(limit) >= 0) {
-                Violation.unless(isBlockedByFullLogs, "%d s after the last fault, %s", limit.toSeconds(), problem);
-                return false;
-            }
+            Violation.unless(elapsed.compareTo(limit) < 0, "%d s after the last fault, %s", limit.toSeconds(), problem);
             simulation.run(INTERVAL);
             elapsed = elapsed.plus(INTERVAL);
             problem = findProblem();
         }
-        return true;
     }
 
     /// Returns the first difference from a converged cluster, or an empty string.
@@ -214,7 +188,9 @@ public final class LivenessCheck {
                 return "has not repaired " + log.origin() + " " + host.disk().damaged(log.origin());
             }
         }
-        return "";
+        return status.bytes() > host.settings().retention().fullBytes()
+                ? "has a full log of " + status.bytes() + " bytes"
+                : "";
     }
 
     /// Leaves out the closed logs of removed members. New members do not get them, even if a disk that was

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Full logs.
@@ -27,9 +28,142 @@ class RetentionScenarioTest {
     private static final Duration ONE_MINUTE = Duration.ofMinutes(1);
 
     private static SimulationOptions options(int hosts, long seed) {
-        Settings.Retention retention =
-                new Settings.Retention(10_000, 50_000, Duration.ZERO, Settings.WhenFull.MAJORITY);
+        return options(hosts, seed, 10_000, 50_000, Settings.WhenFull.MAJORITY);
+    }
+
+    private static SimulationOptions options(int hosts, long seed, long bytes, long maxBytes, Settings.WhenFull mode) {
+        Settings.Retention retention = new Settings.Retention(bytes, maxBytes, Duration.ZERO, mode);
         return SimulationOptions.of(hosts, seed).withSettings(settings -> settings.withRetention(retention));
+    }
+
+    private static void assertAllAcknowledged(TestCluster cluster) {
+        assertThat(cluster.effects(Effect.Reject.class)).isEmpty();
+        assertThat(cluster.effects(Effect.Acknowledge.class)).hasSize(cluster.broadcasts());
+    }
+
+    /// Requests 300 kB at once, which is six times the size of the log.
+    private static void burst(SimulatedHost host) {
+        for (int k = 0; k < 100; k++) {
+            host.broadcast(3, 1_000);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aBurstOfAllMembersWaitsForRoomAndReachesAllOfThem(Settings.WhenFull mode) {
+        TestCluster cluster = TestCluster.started(options(3, 1, 25_000, 50_000, mode));
+        cluster.run(10);
+        cluster.simulation.hosts().forEach(RetentionScenarioTest::burst);
+        cluster.run(20);
+        assertAllAcknowledged(cluster);
+        cluster.awaitConvergence();
+        assertThat(cluster.effects(Effect.Skip.class)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 72})
+    void aBurstNeedsOnlyAMajority(int minMembers) {
+        SimulationOptions options = options(5, 1);
+        TestCluster cluster = TestCluster.started(options.withSettings(
+                settings -> options.configure().apply(settings).withTree(new Settings.Tree(minMembers, 2))));
+        cluster.run(10);
+        cluster.host(2).powerOff();
+        cluster.run(30);
+        burst(cluster.host(4));
+        cluster.run(10);
+        assertAllAcknowledged(cluster);
+    }
+
+    @Test
+    void aMemberWithASmallLogWritesWhileAnotherOneFloods() {
+        Settings.Retention small = new Settings.Retention(5_000, 10_000, Duration.ZERO, Settings.WhenFull.REFUSE);
+        TestCluster cluster = TestCluster.started(SimulationOptions.of(3, 1)
+                .withSettings(settings -> settings.name().endsWith("1") ? settings.withRetention(small) : settings));
+        cluster.run(10);
+        for (int k = 0; k < 1_000; k++) {
+            cluster.host(1).broadcast(1, 500);
+            if (k % 100 == 50) {
+                cluster.host(0).broadcast(1, 100);
+            }
+            cluster.simulation.run(Duration.ofMillis(20));
+        }
+        cluster.run(10);
+        assertAllAcknowledged(cluster);
+    }
+
+    @Test
+    void waitingRecordsAreRefusedTogetherIfNoMemberMakesProgress() {
+        TestCluster cluster = TestCluster.started(options(3, 1));
+        cluster.run(10);
+        cluster.isolate(0);
+        burst(cluster.host(0));
+        long small = cluster.host(0).broadcast(1, 1);
+        cluster.run(4);
+        assertThat(cluster.effects(Effect.Reject.class)).isEmpty();
+        cluster.run(2);
+        assertThat(cluster.rejection(small)).contains("the log is full");
+        assertThat(cluster.host(0).status().waiting()).isZero();
+
+        long later = cluster.host(0).broadcast(1, 1);
+        cluster.simulation.run(Duration.ofMillis(1));
+        assertThat(cluster.rejection(later)).contains("the log is full");
+    }
+
+    /// The retained records leave no room for the request, but they are not too many either.
+    @ParameterizedTest
+    @ValueSource(ints = {40_000, 50_000})
+    void retainedRecordsDoNotBlockLargeRequests(int retainedBytes) {
+        TestCluster cluster = TestCluster.started(options(3, 1, retainedBytes, 50_000, Settings.WhenFull.REFUSE));
+        cluster.run(10);
+        for (int k = 1; k <= 8; k++) {
+            cluster.host(0).broadcast(k, 9_000);
+            cluster.run(10);
+        }
+        assertAllAcknowledged(cluster);
+    }
+
+    @Test
+    void aMemberThatRestartsWithAFullLogLearnsWhatAMajorityHasStored() {
+        TestCluster cluster = TestCluster.started(options(3, 1));
+        cluster.run(10);
+        cluster.host(2).powerOff();
+        cluster.run(30);
+        cluster.host(0).broadcast(30, 1_000);
+        cluster.run(10);
+        cluster.host(1).stop();
+        cluster.run(5);
+        cluster.host(1).start();
+        cluster.run(10);
+        cluster.host(1).broadcast(1, 9_000);
+        cluster.run(10);
+        assertAllAcknowledged(cluster);
+        assertThat(cluster.host(1).disk().runs(cluster.host(0).disk().origin())).isEmpty();
+    }
+
+    /// Each half fills all reserves with its own records, and so can store nothing of the other half.
+    @ParameterizedTest
+    @EnumSource
+    void connectedMembersNeverRemainBlocked(Settings.WhenFull mode) {
+        TestCluster cluster = TestCluster.started(options(8, 1, 10_000, 20_000, mode));
+        cluster.run(10);
+        cluster.simulation.partition((from, to) -> false, "all hosts isolated");
+        cluster.run(20);
+        for (SimulatedHost host : cluster.simulation.hosts()) {
+            host.broadcast(1, 100);
+            cluster.run(1);
+            host.broadcast(4, 16_000);
+        }
+        cluster.run(10);
+        cluster.simulation.partition((from, to) -> from / 4 == to / 4, "two halves");
+        cluster.run(30);
+        cluster.simulation.healPartition();
+        cluster.awaitConvergence();
+        cluster.simulation.hosts().forEach(host -> host.broadcast(1, 100));
+        cluster.run(10);
+        assertAllAcknowledged(cluster);
+        if (mode == Settings.WhenFull.REFUSE) {
+            assertThat(cluster.effects(Effect.Skip.class)).isEmpty();
+        }
     }
 
     /// Case 8.
@@ -40,6 +174,7 @@ class RetentionScenarioTest {
         cluster.isolate(0);
         SimulatedHost host = cluster.host(0);
         long last = cluster.broadcastEach(host, 300, Quorum.ONE);
+        cluster.run(5);
         assertThat(cluster.rejection(last)).contains("50000 bytes");
         int acknowledged = cluster.effects(Effect.Acknowledge.class).size();
         assertThat(acknowledged).isGreaterThan(100);
