@@ -410,7 +410,7 @@ public final class DurableStore implements Store {
         Segment newest = segments.newest();
         boolean hasOldRecords = maxAgeMillis > 0 && newest.hasRecordsBefore(wallMillis - segmentMillis);
         List<Segment> found = segments.findRemovable(limits);
-        if (hasOldRecords || newest.cost() > 0 && found.contains(newest)) {
+        if (hasOldRecords || newest.cost() > 0 && found.contains(newest) || segments.isNewestTooLarge(maxBytes)) {
             writer.add(new WriteRequest.StartSegment(() -> delete(segments.findRemovable(limits), removable)));
         } else {
             delete(found, removable);

@@ -34,6 +34,13 @@ final class RetainedSegments {
         return segments.lastEntry().getValue();
     }
 
+    /// Whether the log exceeds this size, and the newest segment contains most of it. A small log could otherwise
+    /// never delete anything, because other members keep adding records to its only segment.
+    boolean isNewestTooLarge(long maxBytes) {
+        long bytes = segments.values().stream().mapToLong(Segment::cost).sum();
+        return bytes > maxBytes && newest().cost() > bytes / 2;
+    }
+
     /// Selects the oldest segments until the total [Run#cost][dev.rumor.protocol.log.Run#cost] is at most
     /// `maxBytes`, and all segments whose records are older than `oldestMillis`.
     record TrimLimits(List<Effect.Removable> removable, long maxBytes, long oldestMillis) {}

@@ -267,6 +267,17 @@ class DurableStoreTest {
     }
 
     @Test
+    void newRecordsDoNotKeepTheOnlySegmentOfASmallLog() throws IOException {
+        try (TestStore store = TestStore.create(disk)) {
+            store.appendAndWait(run(A, 1, 3), run(A, 4, 4));
+            store.trim(0, 0, new Removable(A, 3));
+            store.appendAndWait(run(A, 5, 5));
+            store.trim(0, 0, new Removable(A, 4));
+            assertThat(store.readable(A)).isEqualTo("5..5");
+        }
+    }
+
+    @Test
     void recordsAppendedDuringATrimRemain() throws IOException {
         try (TestStore store = TestStore.create(disk)) {
             store.appendAndWait(run(A, 1, 3));
