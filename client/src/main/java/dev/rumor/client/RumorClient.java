@@ -69,6 +69,14 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     private final ConnectOptions options;
     private final PendingRequests requests;
 
+    private final Object sequenceLock = new Object();
+
+    /// The last result of [#broadcastInSequence]; null before its first call.
+    private CompletableFuture<Acknowledgement> lastInSequence;
+
+    /// Whether the daemon itself refuses the broadcasts of a sequence that follow a failed one.
+    private boolean daemonStopsSequence;
+
     private RumorClient(Address address, ConnectOptions options) {
         this.address = address;
         this.options = options;
@@ -118,7 +126,7 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     /// 1,024 requests are not acknowledged.
     ///
     /// The future completes with the acknowledgement or with a [RumorException]. A refused request does not
-    /// affect the requests after it.
+    /// affect the requests after it, unlike in [#broadcastInSequence].
     ///
     /// Functions that you add to the future run on separate threads and may block. The functions of different
     /// futures run concurrently and in any order. To handle acknowledgements in order, wait for the futures in
@@ -134,10 +142,46 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     /// of later requests.
     public CompletableFuture<Acknowledgement> broadcastAsync(String topic, List<byte[]> payloads, Wait wait) {
         Arguments.allRequired(payloads, "payloads");
-        int count = payloads.size();
+        return send(broadcastRequest(topic, payloads, wait), payloads.size(), wait);
+    }
+
+    /// Like [#broadcastAsync(String, List, Wait)], but after one call of this method has failed, all later ones of
+    /// this client fail too. So no record is stored after a refused one. If the daemon runs release 0.2, each call
+    /// first waits for the result of the previous one.
+    public CompletableFuture<Acknowledgement> broadcastInSequence(String topic, List<byte[]> payloads, Wait wait) {
+        Arguments.allRequired(payloads, "payloads");
+        ClientRequest.Builder request = broadcastRequest(topic, payloads, wait);
+        request.getBroadcastBuilder().setStopAfterFailure(true);
+        synchronized (sequenceLock) {
+            try {
+                awaitTurnInSequence();
+                lastInSequence = send(request, payloads.size(), wait);
+            } catch (RumorException e) {
+                lastInSequence = CompletableFuture.failedFuture(e);
+            }
+            return lastInSequence.copy();
+        }
+    }
+
+    private void awaitTurnInSequence() {
+        if (lastInSequence == null) {
+            daemonStopsSequence = await(requests.call(VersionExchange.request(), Duration.ZERO))
+                    .hasVersions();
+        } else if (!daemonStopsSequence || lastInSequence.isDone()) {
+            try {
+                await(lastInSequence);
+            } catch (RumorException e) {
+                throw RumorException.of(
+                        ErrorCode.CONDITION_FAILED,
+                        "the records were not stored, because an earlier broadcast has failed");
+            }
+        }
+    }
+
+    private CompletableFuture<Acknowledgement> send(ClientRequest.Builder request, int count, Wait wait) {
         // The thread that completes a future also runs the functions that were added to it. If this were the
         // thread that receives the replies, a function that waits for another reply would block forever.
-        return requests.send(broadcastRequest(topic, payloads, wait), wait.within())
+        return requests.send(request, wait.within())
                 .thenApply(reply -> acknowledgement(reply, count, wait))
                 .whenCompleteAsync((result, failure) -> {}, CALLBACKS);
     }

@@ -52,6 +52,7 @@ public final class FakeDaemon implements AutoCloseable {
     public static final class ClientConnection {
         private final Socket socket;
         private final DataOutputStream out;
+        private boolean hasSequenceFailed;
 
         private ClientConnection(Socket socket) throws IOException {
             this.socket = socket;
@@ -59,6 +60,7 @@ public final class FakeDaemon implements AutoCloseable {
         }
 
         public void reply(ClientRequest request, ClientReply.Builder reply) throws IOException {
+            hasSequenceFailed |= request.getBroadcast().getStopAfterFailure() && reply.hasFailure();
             byte[] frame = reply.setId(request.getId()).build().toByteArray();
             out.writeInt(frame.length);
             out.write(frame);
@@ -219,6 +221,10 @@ public final class FakeDaemon implements AutoCloseable {
     /// Stores all records of the request, or refuses the request because a payload is larger than the limit.
     public void store(ClientRequest request, ClientConnection client) throws IOException {
         BroadcastRequest broadcast = request.getBroadcast();
+        if (broadcast.getStopAfterFailure() && client.hasSequenceFailed) {
+            client.reply(request, failure("an earlier broadcast has failed", 0));
+            return;
+        }
         for (int k = 0; k < broadcast.getRecordsCount(); k++) {
             int size = broadcast.getRecords(k).getPayload().size();
             if (size > maxPayload) {

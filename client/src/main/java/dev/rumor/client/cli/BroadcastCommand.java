@@ -5,7 +5,6 @@ import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.Wait;
 import dev.rumor.client.text.JsonFormat;
-import dev.rumor.client.text.Quantity;
 import java.io.File;
 import java.io.FileInputStream;
 import java.io.FileNotFoundException;
@@ -28,7 +27,8 @@ public final class BroadcastCommand implements Callable<Integer> {
                 + "empty record.",
         "",
         "Prints the id of each record when the node has stored it. After a failure, standard error "
-                + "names the first line that was not confirmed. The command never repeats a broadcast.",
+                + "names the first line that was not confirmed. No line is stored after a refused one. The command "
+                + "never repeats a broadcast.",
         "",
         "With --wait, the command also waits until other members have stored each record. On timeout, it lists the "
                 + "members that lack records and exits with code 4. These members receive the records later.",
@@ -151,9 +151,8 @@ public final class BroadcastCommand implements Callable<Integer> {
             stdio.writeError("Reading from standard input. Each line becomes one record. Press Ctrl-D to finish.\n");
         }
         LineReader lines = new LineReader(input, RumorClient.MAX_PAYLOAD_BYTES);
-        LineBroadcaster broadcaster = new LineBroadcaster(
-                        client, topic, wait, lines, client.status().limits().maxPayload())
-                .start();
+        LineBroadcaster broadcaster =
+                new LineBroadcaster(client, topic, wait, lines, client.status().limits()).start();
         long lastConfirmed = 0;
         try (Progress progress = new Progress(stdio, "stored", !quiet)) {
             for (LineBroadcaster.Batch batch = nextBatch(broadcaster); batch != null; batch = nextBatch(broadcaster)) {
@@ -204,7 +203,7 @@ public final class BroadcastCommand implements Callable<Integer> {
         return ExitCode.TIMED_OUT.number();
     }
 
-    /// Reports the refused line, the first line that was not confirmed, and whether later lines were stored.
+    /// Reports the refused line and the first line that was not confirmed.
     private int reportFailure(
             LineBroadcaster.Batch failed, RumorException reason, List<LineBroadcaster.Batch> sentAfter) {
         stdio.out().flush();
@@ -217,14 +216,6 @@ public final class BroadcastCommand implements Callable<Integer> {
                 : sentAfter.get(sentAfter.size() - 1).last();
         if (!refused && lastSent >= failed.first()) {
             stdio.printError(unknownOutcome(failed.first(), lastSent));
-        }
-        List<LineBroadcaster.Batch> stored =
-                sentAfter.stream().filter(BroadcastCommand::isStored).toList();
-        if (!stored.isEmpty()) {
-            int count = stored.stream().mapToInt(LineBroadcaster.Batch::lines).sum();
-            stdio.printError("later lines were stored: " + Quantity.records(count) + " from lines "
-                    + stored.get(0).first() + " to "
-                    + stored.get(stored.size() - 1).last());
         }
         if (!missingReceipts.isEmpty()) {
             stdio.printError(missingReceipts.message());

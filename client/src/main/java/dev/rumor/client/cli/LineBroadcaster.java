@@ -3,6 +3,7 @@ package dev.rumor.client.cli;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
+import dev.rumor.client.Status;
 import dev.rumor.client.Wait;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -18,8 +19,8 @@ import java.util.concurrent.Semaphore;
 ///
 /// This class sends the lines in batches. It sends a batch when the batch is full or when no more input is
 /// available, so lines that are typed on a terminal are sent immediately. The daemon stores either all lines of
-/// a batch or none. Therefore a line above the daemon's limit has its own batch, and the next batch waits for
-/// the answer.
+/// a batch or none. Therefore a line above the daemon's limit has its own batch. No batch is stored after one that
+/// has failed.
 final class LineBroadcaster {
 
     private static final int MAX_BATCH_BYTES = 256 << 10;
@@ -43,10 +44,6 @@ final class LineBroadcaster {
                 throw e.getCause() instanceof RumorException known ? known : e;
             }
         }
-
-        void awaitIgnoringFailure() {
-            result.handle((acknowledgement, failure) -> acknowledgement).join();
-        }
     }
 
     private static final Batch END = new Batch(0, 0, 0, null);
@@ -56,6 +53,7 @@ final class LineBroadcaster {
     private final Wait wait;
     private final LineReader lines;
     private final long maxPayload;
+    private final long maxBatchBytes;
 
     private final BlockingQueue<Batch> batches = new LinkedBlockingQueue<>();
     private final Semaphore permits = new Semaphore(MAX_PENDING_BATCHES);
@@ -66,14 +64,21 @@ final class LineBroadcaster {
     private long collectedBytes;
     private long firstLine = 1;
 
-    /// @param maxPayload the daemon's limit for a payload, in bytes
-    LineBroadcaster(RumorClient client, String topic, Wait wait, LineReader lines, long maxPayload) {
+    LineBroadcaster(RumorClient client, String topic, Wait wait, LineReader lines, Status.Limits limits) {
         this.client = client;
         this.topic = topic;
         this.wait = wait;
         this.lines = lines;
-        this.maxPayload = maxPayload;
+        this.maxPayload = limits.maxPayload();
+        this.maxBatchBytes = maxBatchBytes(limits);
         thread.setDaemon(true);
+    }
+
+    /// A batch must be a small part of the log. Otherwise, the log would exceed its limit and keep no older
+    /// records.
+    private static long maxBatchBytes(Status.Limits limits) {
+        long share = Math.max((limits.retainHard() - limits.retainBytes()) / 4, limits.retainHard() / 16);
+        return share > 0 ? Math.min(share, MAX_BATCH_BYTES) : MAX_BATCH_BYTES;
     }
 
     LineBroadcaster start() {
@@ -139,29 +144,25 @@ final class LineBroadcaster {
     private void add(byte[] line) throws IOException, InterruptedException {
         boolean tooLarge = line.length > maxPayload;
         long cost = line.length + topic.length() + LINE_OVERHEAD_BYTES;
-        if (tooLarge || collectedBytes + cost > MAX_BATCH_BYTES) {
+        if (tooLarge || collectedBytes + cost > maxBatchBytes) {
             sendCollectedLines();
         }
         collectedLines.add(line);
         collectedBytes += cost;
-        if (tooLarge) {
-            sendCollectedLines().awaitIgnoringFailure();
-        } else if (collectedLines.size() == RumorClient.MAX_RECORDS || !lines.isReady()) {
+        if (tooLarge || collectedLines.size() == RumorClient.MAX_RECORDS || !lines.isReady()) {
             sendCollectedLines();
         }
     }
 
-    /// @return null if there is nothing to send
-    private Batch sendCollectedLines() throws InterruptedException {
-        if (collectedLines.isEmpty()) {
-            return null;
+    private void sendCollectedLines() throws InterruptedException {
+        if (!collectedLines.isEmpty()) {
+            permits.acquire();
+            sendBatch();
         }
-        permits.acquire();
-        return sendBatch();
     }
 
     /// Synchronized with [#stop], so that `stop` returns every batch that was sent.
-    private synchronized Batch sendBatch() throws InterruptedException {
+    private synchronized void sendBatch() throws InterruptedException {
         if (stopped) {
             throw new InterruptedException();
         }
@@ -171,12 +172,11 @@ final class LineBroadcaster {
         firstLine += collectedLines.size();
         collectedLines = new ArrayList<>();
         collectedBytes = 0;
-        return batch;
     }
 
     /// After the first failure, no further batch is sent.
     private CompletableFuture<Acknowledgement> broadcastCollectedLines() {
-        return client.broadcastAsync(topic, collectedLines, wait).whenComplete((acknowledgement, failure) -> {
+        return client.broadcastInSequence(topic, collectedLines, wait).whenComplete((acknowledgement, failure) -> {
             if (failure != null) {
                 stopped = true;
             }

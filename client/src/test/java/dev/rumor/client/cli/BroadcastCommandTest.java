@@ -8,7 +8,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.client.FakeDaemon;
 import dev.rumor.client.cli.Cli.Result;
+import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest;
+import dev.rumor.proto.client.v2.Failure;
 import dev.rumor.proto.client.v2.Wait;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -249,7 +251,7 @@ class BroadcastCommandTest {
     }
 
     @Test
-    void linesStoredAfterARefusalAreReported() {
+    void noLineIsStoredAfterARefusedOne() {
         List<ClientRequest> pending = new ArrayList<>();
         daemon.on(BROADCAST, (request, connection) -> {
             if (pending.isEmpty()) {
@@ -262,8 +264,30 @@ class BroadcastCommandTest {
         assertThat(Cli.run(daemon, "x\n".repeat(2 * 4096), "broadcast")).isEqualTo(new Result(1, "", """
             rumor: line 1: full
             rumor: the first line that was not confirmed is line 1
-            rumor: later lines were stored: 4,096 records from lines 4097 to 8192
             """));
+        assertThat(daemon.payloads()).isEmpty();
+    }
+
+    @Test
+    void aDaemonOfRelease02GetsNoLineAfterARefusedOne() {
+        Failure.Builder unsupported = Failure.newBuilder().setCode(Failure.Code.CODE_UNSUPPORTED);
+        daemon.on(
+                ClientRequest.AskedCase.VERSIONS,
+                (request, connection) ->
+                        connection.reply(request, ClientReply.newBuilder().setFailure(unsupported)));
+        AtomicInteger requests = new AtomicInteger();
+        daemon.on(BROADCAST, (request, connection) -> {
+            if (requests.incrementAndGet() == 2) {
+                connection.reply(request, failure("full", 0));
+            } else {
+                ClientRequest.Builder withoutFlag = request.toBuilder();
+                withoutFlag.getBroadcastBuilder().clearStopAfterFailure();
+                daemon.store(withoutFlag.build(), connection);
+            }
+        });
+        Result result = Cli.run(daemon, "x\n".repeat(8 * 4096), "broadcast", "--quiet");
+        assertThat(result.err()).startsWith("rumor: line 4097: full");
+        assertThat(daemon.payloads()).hasSize(4096);
     }
 
     @Test

@@ -80,6 +80,9 @@ public final class RequestHandler {
 
         private Future<?> timer;
 
+        /// Null if this broadcast does not depend on another one, or is done.
+        private Future<?> previous;
+
         private PendingBroadcast(Run.Draft draft, Wait wait, Callback<Acknowledgement> callback) {
             this.draft = draft;
             this.wait = wait;
@@ -149,6 +152,7 @@ public final class RequestHandler {
 
         private void end() {
             isDone = true;
+            previous = null; // otherwise, the last broadcast of a client would keep all earlier ones in memory
             waiting -= wait.isLocal() ? 0 : 1;
             if (timer != null) {
                 timer.cancel(false);
@@ -161,7 +165,15 @@ public final class RequestHandler {
 
     /// Broadcasts records, and waits until a quorum has stored them. They are queued until the node is ready.
     public PendingBroadcast broadcast(Run.Draft draft, Wait wait, Callback<Acknowledgement> callback) {
+        return broadcast(draft, wait, null, callback);
+    }
+
+    /// @param previous the result of an earlier broadcast, or null. If it fails, this broadcast fails too: the
+    ///     previous one has either failed when the node gets this one, or the node rejects both together
+    public PendingBroadcast broadcast(
+            Run.Draft draft, Wait wait, Future<?> previous, Callback<Acknowledgement> callback) {
         PendingBroadcast broadcast = new PendingBroadcast(draft, wait, callback);
+        broadcast.previous = previous;
         waiting += wait.isLocal() ? 0 : 1;
         NodeException rejection = findRejection(draft, wait);
         if (rejection != null) {
@@ -210,6 +222,13 @@ public final class RequestHandler {
     }
 
     private void submit(PendingBroadcast broadcast) {
+        Future<?> previous = broadcast.previous;
+        if (previous != null && previous.isDone() && previous.state() != Future.State.SUCCESS) {
+            broadcast.fail(new NodeException(
+                    ErrorCode.CONDITION_FAILED,
+                    "the records were not stored, because an earlier broadcast has failed"));
+            return;
+        }
         broadcast.request = ++lastRequest;
         broadcasts.put(broadcast.request, broadcast);
         unstored++;

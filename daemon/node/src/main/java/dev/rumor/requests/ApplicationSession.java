@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /// The session of the application that contains the node. Each write first ends the combined broadcast, so that it
 /// keeps its place between earlier and later records.
@@ -49,11 +50,13 @@ final class ApplicationSession extends ClientSession implements EmbeddedSession 
         }
     };
 
+    private final WriteWindow window;
     private final BroadcastQueue broadcasts;
 
     ApplicationSession(NodeRequests parts) {
         super(parts, APPLICATION, NO_LIMIT);
-        this.broadcasts = new BroadcastQueue(parts.node(), parts.handler());
+        this.window = new WriteWindow(parts.node());
+        this.broadcasts = new BroadcastQueue(parts.node(), parts.handler(), window);
     }
 
     @Override
@@ -68,14 +71,31 @@ final class ApplicationSession extends ClientSession implements EmbeddedSession 
 
     @Override
     public CompletableFuture<Written> write(List<KeyChange> changes, Wait wait) {
-        broadcasts.endBatch();
-        return super.write(changes, wait);
+        long bytes = 0;
+        for (KeyChange change : changes) {
+            bytes += change.key().length() + (change.value() == null ? 0 : change.value().length);
+        }
+        return inWindow(bytes, wait, () -> super.write(changes, wait));
     }
 
     @Override
     public CompletableFuture<Acknowledgement> broadcast(String topic, byte[] payload, Wait wait) {
-        broadcasts.endBatch();
-        return super.broadcast(topic, payload, wait);
+        return inWindow(payload.length, wait, () -> super.broadcast(topic, payload, wait));
+    }
+
+    /// A request that waits for other members takes no room, because it can remain open long after it was stored.
+    private <T> CompletableFuture<T> inWindow(long bytes, Wait wait, Supplier<CompletableFuture<T>> request) {
+        long cost = wait.isLocal() ? WriteWindow.OVERHEAD_BYTES + bytes : 0;
+        window.acquire(cost);
+        try {
+            broadcasts.endBatch();
+            CompletableFuture<T> result = request.get();
+            result.whenComplete((value, failure) -> window.release(cost));
+            return result;
+        } catch (RuntimeException | Error bug) {
+            window.release(cost);
+            throw bug;
+        }
     }
 
     @Override
@@ -90,8 +110,10 @@ final class ApplicationSession extends ClientSession implements EmbeddedSession 
             stored.accept(acknowledgement.first());
             return acknowledgement.first();
         });
-        broadcasts.endBatch();
-        answer.run(same -> records.broadcast(topic, payload, Wait.local(), answer));
+        inWindow(
+                payload.length,
+                Wait.local(),
+                () -> answer.run(same -> records.broadcast(topic, payload, Wait.local(), answer)));
         return id;
     }
 

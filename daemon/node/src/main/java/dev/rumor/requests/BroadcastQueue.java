@@ -26,6 +26,7 @@ final class BroadcastQueue {
 
     private final NodeLoop host;
     private final RequestHandler requests;
+    private final WriteWindow window;
 
     /// The batch that accepts more records, or null.
     private Batch open;
@@ -33,13 +34,19 @@ final class BroadcastQueue {
     /// Whether the node has got a batch in this iteration of the event loop.
     private boolean isBusy;
 
-    BroadcastQueue(NodeLoop host, RequestHandler requests) {
+    BroadcastQueue(NodeLoop host, RequestHandler requests, WriteWindow window) {
+        this.window = window;
         this.requests = requests;
         this.host = host;
     }
 
     /// @param record an encoded record
-    synchronized CompletableFuture<RecordId> add(byte[] record) {
+    CompletableFuture<RecordId> add(byte[] record) {
+        window.acquire(WriteWindow.OVERHEAD_BYTES + Run.RECORD_OVERHEAD_BYTES + record.length);
+        return addToBatch(record);
+    }
+
+    private synchronized CompletableFuture<RecordId> addToBatch(byte[] record) {
         if (open != null && open.bytes + record.length <= MAX_BATCH_BYTES) {
             return open.add(record);
         }
@@ -103,10 +110,15 @@ final class BroadcastQueue {
             return id;
         }
 
+        private void leaveWindow() {
+            window.release(bytes + (long) records.size() * WriteWindow.OVERHEAD_BYTES);
+        }
+
         /// Waking another thread takes time. The event loop therefore first sends the records, and receives them for
         /// the other nodes on this loop. The subscribers of these nodes then share a thread with the futures.
         @Override
         public void succeeded(Acknowledgement result) {
+            leaveWindow();
             Runnable complete =
                     () -> Callbacks.runAll(futures.size(), k -> futures.get(k).complete(result.id(k)));
             Callbacks.of(host.loop()).execute(complete, host::runAfterNextRead);
@@ -115,6 +127,7 @@ final class BroadcastQueue {
         @Override
         public void failed(NodeException reason) {
             discard(this);
+            leaveWindow();
             Throwable failure = new CompletionException(RumorException.of(reason.code(), reason.getMessage()));
             Callbacks.startThread(
                     () -> Callbacks.runAll(futures.size(), k -> futures.get(k).completeExceptionally(failure)));

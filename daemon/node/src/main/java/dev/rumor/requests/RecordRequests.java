@@ -21,14 +21,16 @@ import dev.rumor.protocol.log.Run;
 import dev.rumor.wire.StoredRecord;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Future;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// The requests of one client for records.
 record RecordRequests(NodeRequests parts, Principal client) {
 
     void broadcast(String topic, byte[] payload, Wait wait, Answer<Acknowledgement> answer) {
         Checks.allow(client.rights().denial(Rights.Action.WRITE, topic));
-        submit(new Run.Draft(List.of(Checks.encode(topic, payload, parts.maxPayload()))), wait, answer);
+        submit(new Run.Draft(List.of(Checks.encode(topic, payload, parts.maxPayload()))), wait, null, answer);
     }
 
     void broadcast(EncodedBroadcast encoded, Wait wait, Answer<Acknowledgement> answer) {
@@ -39,11 +41,11 @@ record RecordRequests(NodeRequests parts, Principal client) {
             }
         }
         Checks.payload(encoded.largestPayloadBytes(), parts.maxPayload(), encoded.largestIndex());
-        submit(encoded.draft(), wait, answer);
+        submit(encoded.draft(), wait, encoded.previous(), answer);
     }
 
-    private void submit(Run.Draft draft, Wait wait, Answer<Acknowledgement> answer) {
-        answer.runOnLoop(() -> answer.onCancel(parts.handler().broadcast(draft, wait, answer)::cancel));
+    private void submit(Run.Draft draft, Wait wait, @Nullable Future<?> previous, Answer<Acknowledgement> answer) {
+        answer.runOnLoop(() -> answer.onCancel(parts.handler().broadcast(draft, wait, previous, answer)::cancel));
     }
 
     /// @param configure is called on the event loop, before the reader returns a batch

@@ -18,6 +18,7 @@ import io.netty.channel.Channel;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
 
 /// Accepts the connections of clients up to a limit, and creates a [ClientHandler] for each. They have their own
 /// event loop, so that clients and the protocol do not delay each other.
@@ -38,6 +39,7 @@ final class ClientConnections implements ClientTransport {
     private final Backpressure backpressure;
     private final ConnectionLimits limits;
     private final FairQueue readQueue;
+    private final AtomicLong unansweredBytes = new AtomicLong();
 
     private long inTransitBytes;
     private long unconfirmedBytes;
@@ -120,7 +122,10 @@ final class ClientConnections implements ClientTransport {
         ConnectionLimits.LimitedConnection connection = limits.add(
                 channel, why -> channel.writeAndFlush(failure(Code.REFUSED, ErrorCode.OUTCOME_UNKNOWN, why)));
         channel.pipeline()
-                .addLast(framing, new ClientHandler(host.api(), this, readQueue, framing, connection, options.log()));
+                .addLast(
+                        framing,
+                        new ClientHandler(
+                                host.api(), this, readQueue, unansweredBytes, framing, connection, options.log()));
     }
 
     @Override

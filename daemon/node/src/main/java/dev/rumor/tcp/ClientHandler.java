@@ -6,6 +6,7 @@ import dev.rumor.api.NodeApi;
 import dev.rumor.api.NodeException;
 import dev.rumor.api.Principal;
 import dev.rumor.api.Session;
+import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.ReadOptions;
 import dev.rumor.client.Wait;
@@ -34,6 +35,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -46,6 +48,10 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
 
     /// Maximum size of a client's unanswered broadcasts.
     static final long MAX_UNANSWERED_BYTES = 4 << 20;
+
+    /// If all clients together have more unanswered bytes, each of them can send only one request at a time. The
+    /// node would refuse requests if too many of them waited for room in its log.
+    private static final long MAX_TOTAL_UNANSWERED_BYTES = 8 << 20;
 
     /// Memory that an unanswered record uses in addition to its bytes.
     private static final int RECORD_OVERHEAD_BYTES = 64;
@@ -89,6 +95,10 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
     /// The start of the oldest read.
     private CompletableFuture<? extends Batches<?>> opening;
 
+    /// The result of the last broadcast that stops after a failure; null if there was none.
+    private CompletableFuture<?> lastInSequence;
+
+    private final AtomicLong totalUnansweredBytes;
     private long unansweredBytes;
     private boolean closing;
     private Channel channel;
@@ -97,16 +107,19 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
     private volatile Rights rights = new Rights("anonymous", List.of());
 
     /// @param readQueue runs the reads of all clients
+    /// @param totalUnansweredBytes is shared by all clients of the node
     ClientHandler(
             NodeApi node,
             ClientTransport transport,
             FairQueue readQueue,
+            AtomicLong totalUnansweredBytes,
             Framing.Decoder framing,
             ConnectionLimits.LimitedConnection connection,
             Logger log) {
         this.session = node.open(this, MAX_WAIT);
         this.transport = transport;
         this.readQueue = readQueue;
+        this.totalUnansweredBytes = totalUnansweredBytes;
         this.framing = framing;
         this.connection = connection;
         this.log = log;
@@ -163,7 +176,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
 
     private void serve(long id, Request request) {
         switch (request) {
-            case Request.Broadcast broadcast -> broadcast(id, broadcast.encoded(), broadcast.waitFor());
+            case Request.Broadcast broadcast -> broadcast(id, broadcast);
             case Request.Write write -> write(write);
             case Request.Read _, Request.Watch _ -> {
                 reads.add(request);
@@ -184,15 +197,23 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
                         id,
                         session.evict(evict.name(), evict.force(), evict.approval(), evict.isPreview()),
                         result -> new Reply.Evicted(id, evict.name(), result.origin(), result.needsMajority()));
-            case Request.Faulty faulty ->
+            case Request.Faulty faulty -> {
+                // It may have been a part of the sequence.
+                lastInSequence = CompletableFuture.failedFuture(
+                        new NodeException(ErrorCode.INVALID, faulty.answer().text()));
                 enqueue(RECORD_OVERHEAD_BYTES + faulty.answer().text().length()).complete(faulty.answer());
+            }
         }
     }
 
-    private void broadcast(long id, EncodedBroadcast records, Wait wait) {
+    private void broadcast(long id, Request.Broadcast request) {
+        EncodedBroadcast records = request.encoded(request.stopsAfterFailure() ? lastInSequence : null);
+        Wait wait = request.waitFor();
         OrderedReply reply = enqueue(records.size() + (long) records.topics().size() * RECORD_OVERHEAD_BYTES);
+        CompletableFuture<Acknowledgement> stored = session.broadcast(records, wait);
+        lastInSequence = request.stopsAfterFailure() ? stored : lastInSequence;
         await(
-                session.broadcast(records, wait),
+                stored,
                 result -> reply.complete(new Reply.Accepted(id, result, wait)),
                 failure -> reply.complete(failed(id, failure)));
     }
@@ -269,14 +290,19 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
     private OrderedReply enqueue(long bytes) {
         OrderedReply reply = new OrderedReply(bytes);
         orderedReplies.add(reply);
-        unansweredBytes += bytes;
+        addUnanswered(bytes);
         return reply;
+    }
+
+    private void addUnanswered(long bytes) {
+        unansweredBytes += bytes;
+        totalUnansweredBytes.addAndGet(bytes);
     }
 
     private void sendOrderedReplies() {
         while (!orderedReplies.isEmpty() && orderedReplies.peek().reply != null) {
             OrderedReply next = orderedReplies.remove();
-            unansweredBytes -= next.bytes;
+            addUnanswered(-next.bytes);
             reply(next.reply);
         }
     }
@@ -409,7 +435,8 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
 
     /// While the connection is closing, incoming data is read and ignored, see [Channels#closeWithMessage].
     private boolean canRead() {
-        boolean hasCapacity = unansweredBytes < MAX_UNANSWERED_BYTES && reads.isEmpty() && channel.isWritable();
+        long limit = totalUnansweredBytes.get() < MAX_TOTAL_UNANSWERED_BYTES ? MAX_UNANSWERED_BYTES : 1;
+        boolean hasCapacity = unansweredBytes < limit && reads.isEmpty() && channel.isWritable();
         boolean waitsForNode =
                 unanswered.contains(overview) || unanswered.size() - orderedReplies.size() >= MAX_UNANSWERED_QUERIES;
         return closing || hasCapacity && !waitsForNode && !connection.hasReachedFrameLimit();
@@ -450,6 +477,8 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
         cancelReads();
         List<CompletableFuture<?>> cancelled = List.copyOf(unanswered);
         unanswered.clear();
+        orderedReplies.clear();
+        addUnanswered(-unansweredBytes);
         cancelled.forEach(each -> each.cancel(false));
     }
 

@@ -135,7 +135,8 @@ public final class ClientCodec {
             encoded.add(RecordCodec.encode(topic, payload));
         }
         int largestBytes = records.get(largest).getPayload().size();
-        return new Request.Broadcast(id, new Run.Draft(encoded), topics, largestBytes, largest, wait);
+        return new Request.Broadcast(
+                id, new Run.Draft(encoded), topics, largestBytes, largest, wait, request.getStopAfterFailure());
     }
 
     private static Request write(long id, WriteRequest request) {

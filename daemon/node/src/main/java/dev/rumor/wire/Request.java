@@ -9,6 +9,7 @@ import dev.rumor.protocol.log.Run;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Future;
 
 /// A request of a client. The metrics use the names of these records as labels.
 public sealed interface Request {
@@ -22,12 +23,20 @@ public sealed interface Request {
     /// @param largestPayloadBytes the size of the largest payload, to check `--max-payload`
     /// @param largestIndex the index of the record with the largest payload
     /// @param topics the topic of each record, to check the rights of the client
+    /// @param stopsAfterFailure whether to refuse the records if the previous request of this kind has failed
     record Broadcast(
-            long id, Run.Draft draft, List<String> topics, int largestPayloadBytes, int largestIndex, Wait waitFor)
+            long id,
+            Run.Draft draft,
+            List<String> topics,
+            int largestPayloadBytes,
+            int largestIndex,
+            Wait waitFor,
+            boolean stopsAfterFailure)
             implements Request {
 
-        public EncodedBroadcast encoded() {
-            return new EncodedBroadcast(draft, topics, largestPayloadBytes, largestIndex);
+        /// @param previous see [EncodedBroadcast]
+        public EncodedBroadcast encoded(Future<?> previous) {
+            return new EncodedBroadcast(draft, topics, largestPayloadBytes, largestIndex, previous);
         }
     }
 

@@ -1,0 +1,135 @@
+package dev.rumor.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.rumor.client.Acknowledgement;
+import dev.rumor.client.RumorClient;
+import dev.rumor.client.Wait;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Writers that are faster than their cluster.
+class FullLogTest {
+
+    private final TestNodes nodes = new TestNodes();
+
+    @TempDir
+    private Path directory;
+
+    @AfterEach
+    void stop() {
+        nodes.close();
+    }
+
+    private List<Rumor> start(int count, String bytes, String hard, boolean isDurable) throws IOException {
+        for (int k = 1; k <= count; k++) {
+            Map<String, String> settings = new HashMap<>(Map.of("retain-bytes", bytes, "retain-hard", hard));
+            if (isDurable) {
+                settings.putAll(Map.of(
+                        "ephemeral",
+                        "false",
+                        "data-dir",
+                        directory.resolve("n" + k).toString()));
+            }
+            if (k > 1) {
+                settings.put("seeds", TestNodes.address(nodes.all().getFirst()));
+            }
+            nodes.start("n" + k, settings);
+        }
+        await().until(() -> nodes.all().stream().allMatch(each -> TestNodes.seesCompleteCluster(each, count)));
+        return nodes.all();
+    }
+
+    private static RumorClient connect(Rumor node) {
+        return RumorClient.connect(node.address(), TestTimeout.LIMIT);
+    }
+
+    private static void broadcastBurst(Rumor node, int batches) {
+        try (RumorClient client = connect(node)) {
+            List<byte[]> lines = Collections.nCopies(250, new byte[1_000]);
+            List<CompletableFuture<Acknowledgement>> sent = IntStream.range(0, batches)
+                    .mapToObj(k -> client.broadcastAsync("", lines))
+                    .toList();
+            assertThat(sent).allSatisfy(each -> assertThat(each.join().count()).isEqualTo(250));
+        }
+    }
+
+    @Test
+    void aSmallLogAcceptsBurstsOfRecordsAndKeysWhileAMajorityRuns() throws IOException {
+        List<Rumor> cluster = start(3, "128KiB", "256KiB", true);
+        Rumor writer = cluster.get(1);
+        broadcastBurst(writer, 6);
+        cluster.get(2).close();
+        broadcastBurst(writer, 6);
+        for (int k = 0; k < 60; k++) {
+            writer.set("key", new byte[15_000]).join();
+        }
+        List<CompletableFuture<?>> writes = new ArrayList<>();
+        for (int k = 0; k < 100; k++) {
+            writes.add(writer.set("key" + k, new byte[10_000]));
+        }
+        writes.forEach(CompletableFuture::join);
+        await().untilAsserted(() -> assertThat(cluster.getFirst().list("key")).hasSize(101));
+    }
+
+    /// The node refuses requests if more than 32 MiB wait for room.
+    @Test
+    void theApplicationAndManyClientsWaitInsteadOfBeingRefused() throws Exception {
+        Rumor writer = start(2, "2MiB", "4MiB", false).getFirst();
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            List<Future<?>> writes = new ArrayList<>();
+            for (int k = 0; k < 20; k++) {
+                writes.add(threads.submit(() -> broadcastBurst(writer, 8)));
+            }
+            byte[] payload = new byte[100_000];
+            for (int k = 0; k < 500; k++) {
+                writes.add(writer.broadcast("", payload));
+                writes.add(writer.set("key", payload));
+            }
+            for (Future<?> write : writes) {
+                assertThat(write).succeedsWithin(TestTimeout.LIMIT);
+            }
+        }
+    }
+
+    @Test
+    void noBroadcastOfASequenceIsStoredAfterARefusedOne() throws Exception {
+        Rumor node = start(1, "64KiB", "128KiB", false).getFirst();
+        List<byte[]> small = List.of(new byte[1]);
+        CompletableFuture<Void> released = new CompletableFuture<>();
+        try (RumorClient client = connect(node)) {
+            client.broadcastInSequence("", small, Wait.local()).join();
+            node.host().loop().execute(released::join); // the client sends all requests before it gets an answer
+            var before = client.broadcastInSequence("", small, Wait.local());
+            var refused = client.broadcastInSequence("", List.of(new byte[200_000]), Wait.local());
+            var later = client.broadcastInSequence("", small, Wait.local());
+            var independent = client.broadcastAsync("", small);
+            var last = client.broadcastInSequence("", small, Wait.local());
+            released.complete(null);
+
+            assertThat(before.join().count()).isOne();
+            assertThatThrownBy(refused::join).hasMessageContaining("131072 bytes (--retain-hard) is too small");
+            assertThatThrownBy(later::join).hasMessageContaining("an earlier broadcast has failed");
+            assertThatThrownBy(last::join).hasMessageContaining("an earlier broadcast has failed");
+            assertThat(independent.join().count()).isOne();
+            assertThat(client.status().records()).isEqualTo(3);
+        } finally {
+            released.complete(null);
+        }
+    }
+}
