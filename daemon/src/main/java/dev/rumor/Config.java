@@ -82,7 +82,7 @@ public final class Config {
     }
 
     public boolean first() {
-        return config.get(HttpSettings.FIRST);
+        return config.get(NodeSettings.FIRST);
     }
 
     public Duration gossipInterval() {

@@ -90,7 +90,7 @@ final class HttpApi implements AutoCloseable {
         Routes.Options options = new Routes.Options(
                 config.get(HttpSettings.READ_ONLY),
                 config.get(HttpSettings.METRICS_OPEN),
-                !config.get(HttpSettings.FIRST)
+                !config.get(NodeSettings.FIRST)
                         && !config.get(NodeSettings.SEEDS).isEmpty());
         server.serve(Routes.of(node, options, metrics, spreads, server.loop()), hostNames());
     }

@@ -1,5 +1,6 @@
 package dev.rumor;
 
+import dev.rumor.client.cli.ExitCode;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -7,7 +8,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /// Waits until the nodes of this process have started or ended, and stops them on a signal. After a signal, the
-/// process exits with code 0.
+/// process exits with code 0, unless a node has taken records with it.
 final class NodeLifecycle {
 
     private final List<DaemonNode> nodes;
@@ -82,7 +83,10 @@ final class NodeLifecycle {
 
     /// Halts the JVM, because it would otherwise exit with a code that reports the signal as a failure.
     private void stopAndHalt() {
+        List<DaemonNode> running =
+                nodes.stream().filter(each -> !each.ended().isDone()).toList();
         close();
-        Runtime.getRuntime().halt(0);
+        boolean hasFailed = running.stream().anyMatch(each -> each.ended().isCompletedExceptionally());
+        Runtime.getRuntime().halt((hasFailed ? ExitCode.FAILED : ExitCode.DONE).number());
     }
 }

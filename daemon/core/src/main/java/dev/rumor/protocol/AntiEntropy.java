@@ -175,7 +175,14 @@ final class AntiEntropy {
 
     private static Message.Stored stored(OriginLog log) {
         return new Message.Stored(
-                log.origin, log.stored(), log.committedPosition(), log.committedMembers, log.committedHash);
+                log.origin,
+                log.stored(),
+                log.committedPosition(),
+                log.committedMembers,
+                log.committedHash,
+                log.confirmed(),
+                log.memberGaps.own(),
+                log.memberGaps.skippedByAny());
     }
 
     // --- rounds
@@ -243,7 +250,9 @@ final class AntiEntropy {
                 - DELIVERY_MILLIS
                 - settings.deliveryBudget().toMillis();
         long cutoff = isComplete ? Long.MAX_VALUE : newest << Run.CLOCK_COUNTER_BITS;
-        context.send(link, new Message.Digest(cutoff, logs.vectorHash(cutoff), commitHash(), entriesHash(cutoff)));
+        // An equal hash counts as a receipt for all records. A different one makes the peer ask for the details.
+        long vector = logs.vectorHash(cutoff) + (logs.hasUnconfirmedRecords() ? 1 : 0);
+        context.send(link, new Message.Digest(cutoff, vector, commitHash(), entriesHash(cutoff)));
     }
 
     private long entriesHash(long cutoff) {

@@ -1,5 +1,6 @@
 package dev.rumor.protocol;
 
+import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.protocol.message.Message.Commit;
 import java.time.Duration;
@@ -103,7 +104,7 @@ final class CommitAnnouncer {
                     && each.committed().number() < each.upTo().number()
                     && each.upTo().number() < log.committed
                     && log.positions.contains(each.upTo())) {
-                commits.add(new Commit(log.origin, each.upTo(), log.committedMembers, log.committedHash, true));
+                commits.add(complete(log, each.upTo()));
             }
         }
         if (!commits.isEmpty()) {
@@ -130,10 +131,17 @@ final class CommitAnnouncer {
     }
 
     private static List<Commit> commits(OriginLog log) {
-        Commit all = new Commit(log.origin, log.committedPosition(), log.committedMembers, log.committedHash, true);
-        return log.majority > log.committed
-                ? List.of(all, new Commit(log.origin, log.positionAt(log.majority), log.majorityMembers, 0, false))
-                : List.of(all);
+        Commit all = complete(log, log.committedPosition());
+        if (log.majority <= log.committed) {
+            return List.of(all);
+        }
+        Position majority = log.positionAt(log.majority);
+        return List.of(all, new Commit(log.origin, majority, log.majorityMembers, 0, false, all.skippedByAny()));
+    }
+
+    private static Commit complete(OriginLog log, Position upTo) {
+        return new Commit(
+                log.origin, upTo, log.committedMembers, log.committedHash, true, log.memberGaps.skippedByAny());
     }
 
     void expired() {

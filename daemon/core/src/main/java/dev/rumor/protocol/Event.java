@@ -84,7 +84,9 @@ public sealed interface Event {
     record Disconnected(long link) implements Event {}
 
     /// Every seed has answered at least once.
-    record SeedsReached() implements Event {}
+    ///
+    /// @param names the nodes that have answered, which can include this one
+    record SeedsReached(List<String> names) implements Event {}
 
     /// Further messages on this link would only wait in memory.
     record SendBufferFull(long link) implements Event {}
@@ -118,6 +120,10 @@ public sealed interface Event {
     /// The replicated map contains changes of this origin up to this number. It can have copied them from another
     /// member after all logs had lost them.
     record ChangesApplied(Origin origin, long upTo) implements Event {}
+
+    /// The replicated map lacks the changes after `applied`, so the node does not confirm these records until
+    /// [ChangesApplied]. Precedes the [Stored] event for the records up to `upTo`.
+    record ChangesPending(Origin origin, long applied, long upTo) implements Event {}
 
     /// This node has to state something else about itself in the member list.
     ///

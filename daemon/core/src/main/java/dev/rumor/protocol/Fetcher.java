@@ -1,5 +1,6 @@
 package dev.rumor.protocol;
 
+import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Gap;
 import dev.rumor.protocol.log.Origin;
@@ -30,6 +31,12 @@ final class Fetcher {
 
     /// Without connections, requests can be lost.
     private static final long DATAGRAM_TIMEOUT_NANOS = Duration.ofSeconds(1).toNanos();
+
+    /// How long this node tries to reach the origin of records that its peers have trimmed.
+    private static final long ORIGIN_NANOS = Duration.ofMinutes(1).toNanos();
+
+    /// A member that others can reach ends its absence within this time.
+    private static final long ABSENT_NANOS = Duration.ofSeconds(5).toNanos();
 
     private static final int MAX_REQUESTS = 100_000;
 
@@ -73,12 +80,16 @@ final class Fetcher {
         /// Whether no peer could provide the records at the last attempt.
         private boolean lacksSource;
 
+        /// Since when this node waits for the origin, or [Context#NEVER].
+        private long awaitsOriginSince = Context.NEVER;
+
         /// Forgets the refusals if other records are missing now.
         private void moveTo(Position position) {
             if (!position.equals(after)) {
                 after = position;
                 refusals.clear();
                 wasRefused = false;
+                awaitsOriginSince = Context.NEVER;
             }
         }
     }
@@ -90,6 +101,7 @@ final class Fetcher {
     private final Routing routes;
     private final Membership membership;
     private final Map<Key, Request> requests = new LinkedHashMap<>();
+    private final String ownName;
     private final long maxTimeout;
     private long alarm = Context.NEVER;
 
@@ -102,6 +114,7 @@ final class Fetcher {
             Routing routes,
             Membership membership) {
         this.maxTimeout = settings.hasConnections() ? MAX_TIMEOUT_NANOS : DATAGRAM_TIMEOUT_NANOS;
+        this.ownName = settings.name();
         this.context = context;
         this.random = random;
         this.links = links;
@@ -377,8 +390,8 @@ final class Fetcher {
         return candidates.isEmpty() ? null : candidates.get(random.nextInt(candidates.size()));
     }
 
-    /// All peers lack the next records. If one of them has trimmed them, or if this node has asked all members,
-    /// nobody can provide the records any more, and the log continues after them.
+    /// All peers lack the next records. If one of them has trimmed them and the origin lacks them too, or if this
+    /// node has asked all members, nobody can provide the records any more, and the log continues after them.
     private void skip(Key key, Request request) {
         Position next = null;
         boolean isTrimmed = false;
@@ -392,7 +405,7 @@ final class Fetcher {
             next = other.number() > 0 && isCloser ? other : next;
             isTrimmed |= refusal.answer.isTrimmed() && isConfirmed;
         }
-        if (!isTrimmed && !visitOthers(request)) {
+        if (isTrimmed ? awaitsOrigin(key.origin(), request) : !visitOthers(request)) {
             return;
         }
         if (!isTrimmed && !request.wasRefused) {
@@ -410,6 +423,23 @@ final class Fetcher {
                 request.deadline = context.now();
             }
         }
+    }
+
+    /// Members have different limits, so the origin can still have records that the peers have trimmed. Nobody has
+    /// kept them for a joining member, which would only miss the next records while it waits.
+    private boolean awaitsOrigin(Origin origin, Request request) {
+        Member member = membership.get(origin);
+        boolean canAsk = member != null
+                && !origin.name().equals(ownName)
+                && membership.absentNanos(origin) < ABSENT_NANOS
+                && !member.details().has(Details.STOPPED)
+                && membership.named(ownName).stream().anyMatch(Member::isActive);
+        if (!canAsk || request.refusals.containsKey(origin.name())) {
+            return false;
+        }
+        request.awaitsOriginSince = Math.min(request.awaitsOriginSince, context.now());
+        routes.visit(member);
+        return context.now() < request.awaitsOriginSince + ORIGIN_NANOS;
     }
 
     /// With security, one member must not make this node skip the records of another one. The origin itself has

@@ -98,6 +98,7 @@ final class Logs {
             log.delivered = positions.last().number();
             each.damaged().forEach(log::addDamaged);
             each.skipped().forEach(log::addSkipped);
+            log.memberGaps.addOwn(0, each.begin().number()); // the store does not remember the gaps that it has trimmed
             logs.put(log.origin, log);
             updateHash(log);
         }
@@ -323,6 +324,26 @@ final class Logs {
         while (recent.size() > MAX_RECENT || recent.peek().storedAt() < now - RECENT_NANOS) {
             recent.remove();
         }
+    }
+
+    void pending(Event.ChangesPending event) {
+        OriginLog log = logs.get(event.origin());
+        if (log != null) {
+            log.setPending(event.applied(), event.upTo());
+        }
+    }
+
+    void applied(Event.ChangesApplied event) {
+        OriginLog log = logs.get(event.origin());
+        if (log != null && log.advanceApplied(event.upTo())) {
+            changed.add(log);
+        }
+    }
+
+    /// Whether the positions of the logs say more than this node would confirm in its receipts.
+    boolean hasUnconfirmedRecords() {
+        return logs.values().stream()
+                .anyMatch(log -> log.isPending() || log.memberGaps.own().upTo() > log.committed && log.isInVector());
     }
 
     /// The store cannot read these records any more.

@@ -2,6 +2,7 @@ package dev.rumor.protocol;
 
 import dev.rumor.protocol.cluster.Absence;
 import dev.rumor.protocol.cluster.Branch;
+import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.cluster.Entry;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.cluster.Removal;
@@ -412,6 +413,11 @@ final class Membership {
     boolean isAbsent(Member member) {
         Absence absence = absences.get(member.origin());
         return absence != null && absence.version() >= member.version();
+    }
+
+    /// Whether a client that waits for all members also waits for this one.
+    boolean isAwaited(Member member) {
+        return member.isActive() || !isAbsent(member) && !member.details().has(Details.TOO_SMALL);
     }
 
     /// The highest version of this member that was announced as absent, or 0.

@@ -161,9 +161,7 @@ final class MessageVerifier implements Verifier {
     private Message verify(Link link, Message.Vector vector) {
         List<Message.Stored> stored = vector.stored().stream()
                 .filter(each -> isPossible(link, each.origin(), each.upTo()))
-                .map(each -> routes.trustsForwardedReceipts() || link.isTo(each.origin())
-                        ? each
-                        : new Message.Stored(each.origin(), each.upTo(), Position.START, 0, 0))
+                .map(each -> routes.trustsForwardedReceipts() || link.isTo(each.origin()) ? each : each.withoutCommit())
                 .toList();
         return new Message.Vector(stored, vector.isComplete(), vector.isAnswerRequired(), vector.isActive());
     }

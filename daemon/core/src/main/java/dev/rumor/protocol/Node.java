@@ -1,6 +1,7 @@
 package dev.rumor.protocol;
 
 import dev.rumor.protocol.cluster.Branch;
+import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.cluster.Entry;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.cluster.Removal;
@@ -68,7 +69,7 @@ public final class Node implements Links.Listener, Routing.Listener {
         ReceiptTable table = new ReceiptTable(directory, membership);
         this.receiptSender = new ReceiptSender(context, directory, logs, routes, membership, table);
         this.announcer = new CommitAnnouncer(context, directory, logs, routes);
-        this.waits = new QuorumWaits(context, membership);
+        this.waits = new QuorumWaits(context, membership, table);
         this.receipts = new ReceiptCollector(context, logs, routes, membership, table, receiptSender, announcer, waits);
         this.statusQueries = new StatusQueries(context, logs, routes, membership, table);
         this.antiEntropy = new AntiEntropy(context, settings, random, logs, membership, fetcher, routes);
@@ -112,6 +113,7 @@ public final class Node implements Links.Listener, Routing.Listener {
             case Event.StopRequested _ -> {
                 publisher.reject("this node is stopping");
                 sender.stop();
+                presence.setDetail(Details.STOPPED, "true");
             }
             case Event.Connected connected -> links.connected(connected.link(), connected.isDialler());
             case Event.Authenticated peer -> links.authenticated(peer.link(), peer.key());
@@ -140,7 +142,11 @@ public final class Node implements Links.Listener, Routing.Listener {
                 retention.trimmed(trimmed);
             }
             case Event.Damaged damaged -> logs.damaged(damaged.origin(), damaged.gap());
-            case Event.ChangesApplied applied -> directory.applied(applied);
+            case Event.ChangesApplied applied -> {
+                directory.applied(applied);
+                logs.applied(applied);
+            }
+            case Event.ChangesPending pending -> logs.pending(pending);
             case Event.DetailChanged detail -> presence.setDetail(detail.name(), detail.value());
             case Event.StoreFailed failed -> context.stop(failed.reason());
             case Event.BroadcastRequested request -> publisher.requested(request);
@@ -308,8 +314,8 @@ public final class Node implements Links.Listener, Routing.Listener {
             receipts.received(member, vector.stored());
         }
         receipts.receivedCommits(vector.stored().stream()
-                .map(each ->
-                        new Message.Commit(each.origin(), each.committed(), each.members(), each.activeHash(), true))
+                .map(each -> new Message.Commit(
+                        each.origin(), each.committed(), each.members(), each.activeHash(), true, each.skippedByAny()))
                 .toList());
         announcer.sendCommits(link, vector.stored());
         if (vector.isComplete() && (vector.isAnswerRequired() || !link.isPositionKnown)) {
@@ -364,6 +370,7 @@ public final class Node implements Links.Listener, Routing.Listener {
         if (membersVersion != membership.version()) {
             membersVersion = membership.version();
             presence.membersChanged();
+            receipts.membersChanged();
             if (context.isStopped()) {
                 return;
             }
@@ -454,7 +461,7 @@ public final class Node implements Links.Listener, Routing.Listener {
     public Status status() {
         List<Status.MemberStatus> members = new ArrayList<>();
         for (Member member : membership.all()) {
-            members.add(new Status.MemberStatus(member, reachability(member)));
+            members.add(new Status.MemberStatus(member, reachability(member), membership.absentNanos(member.origin())));
         }
         List<Status.LogStatus> states = logs.all().stream()
                 .filter(log -> log.received().number() > 0)

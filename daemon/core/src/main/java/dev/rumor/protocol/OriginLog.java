@@ -91,6 +91,13 @@ final class OriginLog {
     /// records before the gap.
     long lastBeforeGap;
 
+    final MemberGaps memberGaps = new MemberGaps();
+
+    /// While the map lacks stored changes: it has those up to [#applied], and needs those up to [#pending].
+    private long applied;
+
+    private long pending;
+
     private List<Gap> damaged = List.of();
     private List<Gap> skipped = List.of();
 
@@ -123,6 +130,29 @@ final class OriginLog {
     Position stored() {
         boolean hasDamage = !damaged.isEmpty() && damaged.getFirst().after().number() < written.number();
         return hasDamage ? damaged.getFirst().after() : written;
+    }
+
+    /// The position for receipts. A client that has waited for this member must be able to read its keys here.
+    Position confirmed() {
+        Position stored = stored();
+        return isPending() && applied < stored.number() ? positionAt(applied) : stored;
+    }
+
+    boolean isPending() {
+        return applied < pending;
+    }
+
+    /// See [Event.ChangesPending].
+    void setPending(long appliedUpTo, long pendingUpTo) {
+        applied = appliedUpTo;
+        pending = pendingUpTo;
+    }
+
+    /// Returns whether [#confirmed] may have changed.
+    boolean advanceApplied(long upTo) {
+        boolean hasChanged = isPending() && upTo > applied;
+        applied = Math.max(applied, upTo);
+        return hasChanged;
     }
 
     /// Whether a log that contains this position has other records than this one.
@@ -222,6 +252,7 @@ final class OriginLog {
     void addSkipped(Gap gap) {
         skipped = new ArrayList<>(skipped);
         skipped.add(gap);
+        memberGaps.addOwn(gap.after().number(), gap.upTo().number());
     }
 
     /// Moves the records after this position to another log.
@@ -232,6 +263,9 @@ final class OriginLog {
         rest.damaged = gapsAfter(after, damaged);
         rest.skipped = gapsAfter(after, skipped);
         rest.lastBeforeGap = lastBeforeGap;
+        memberGaps.copyTo(rest.memberGaps);
+        rest.setPending(applied, pending);
+        pending = Math.min(pending, after.number());
         damaged = gapsBefore(after, damaged);
         skipped = gapsBefore(after, skipped);
         repairs.forEach((begin, end) -> {

@@ -19,7 +19,8 @@ import java.util.random.RandomGenerator;
 ///
 /// A node that cannot reach a member announces it as absent. If the member still runs and receives this
 /// announcement from another node, it publishes a newer entry. Only a node that reaches a majority removes a
-/// durable member, so that the two halves of a partitioned cluster do not remove each other.
+/// durable member, so that the two halves of a partitioned cluster do not remove each other. A member that has
+/// announced its stop is not in the other half.
 final class Presence {
 
     private static final long CHECK_NANOS = Duration.ofSeconds(5).toNanos();
@@ -29,6 +30,9 @@ final class Presence {
 
     /// An ephemeral member cannot return after it has stopped, so it is removed earlier.
     private static final Duration FORGET_EPHEMERAL = Duration.ofMinutes(1);
+
+    /// Longer than a reboot, but autoscaling has probably destroyed the host.
+    private static final Duration FORGET_TRANSIENT = Duration.ofMinutes(3);
 
     /// If the wall clock is behind, the version increases by a random number. After a crash, a node can have lost
     /// its newest entry, and should not use the same version for another one.
@@ -231,7 +235,7 @@ final class Presence {
                 unreachableNanos.put(member.origin(), 0L);
                 membership.publish(new Absence(member.origin(), member.version()));
             }
-        } else if (nanos >= forgetAfter(member).toNanos() && (member.isEphemeral() || reachesMajority())) {
+        } else if (nanos >= forgetAfter(member).toNanos() && mayRemove(member)) {
             membership.publish(removal(member, Removal.Reason.ABSENT, ""));
         }
     }
@@ -241,12 +245,18 @@ final class Presence {
     boolean wouldRemoveSoon(Member member) {
         long nanos = forgetAfter(member).toNanos();
         return membership.absentNanos(member.origin()) >= Math.max(nanos / 2, nanos - 2 * ABSENT_NANOS)
-                && (member.isEphemeral() || reachesMajority());
+                && mayRemove(member);
+    }
+
+    private boolean mayRemove(Member member) {
+        return member.isEphemeral() || member.details().has(Details.STOPPED) || reachesMajority();
     }
 
     private Duration forgetAfter(Member member) {
         Duration time = settings.forgetAfter();
-        return member.isEphemeral() && time.compareTo(FORGET_EPHEMERAL) > 0 ? FORGET_EPHEMERAL : time;
+        Duration limit = member.details().has(Details.TRANSIENT) ? FORGET_TRANSIENT : time;
+        limit = member.isEphemeral() ? FORGET_EPHEMERAL : limit;
+        return time.compareTo(limit) > 0 ? limit : time;
     }
 
     /// Whether this node and the members that it can reach are more than half of the cluster.
@@ -329,7 +339,7 @@ final class Presence {
         if (directory.isOwn(member.origin())) {
             return new Rejection(Kind.INVALID, "'" + event.name() + "' is this node; use leave to remove it");
         }
-        return event.isForced() || reachesMajority()
+        return event.isForced() || member.details().has(Details.STOPPED) || reachesMajority()
                 ? null
                 : new Rejection(
                         Kind.NOT_READY,

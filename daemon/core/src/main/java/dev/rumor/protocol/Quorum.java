@@ -16,7 +16,7 @@ public record Quorum(Kind kind, int count) {
 
     public static final Quorum MAJORITY = new Quorum(Kind.MAJORITY, 0);
 
-    /// All active members.
+    /// All active members, and the joining ones that can store the record.
     public static final Quorum ALL = new Quorum(Kind.ALL, 0);
 
     public Quorum {

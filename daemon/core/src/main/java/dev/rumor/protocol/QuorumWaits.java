@@ -1,5 +1,7 @@
 package dev.rumor.protocol;
 
+import dev.rumor.protocol.cluster.Member;
+import dev.rumor.protocol.log.Origin;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,14 +13,19 @@ import org.jspecify.annotations.Nullable;
 final class QuorumWaits {
 
     /// A client waits until the quorum has stored all records of the log up to this number.
-    private record Wait(long request, OriginLog log, long number, Quorum quorum) {}
+    ///
+    /// @param joining the members that were joining at the time of the request, if it waits for all members. Later
+    ///     ones do not count, because some member of a large cluster may always be joining
+    private record Wait(long request, OriginLog log, long number, Quorum quorum, List<Origin> joining) {}
 
     private final Context context;
     private final Membership membership;
+    private final ReceiptTable table;
 
     private final Map<Long, Wait> waits = new LinkedHashMap<>();
 
-    QuorumWaits(Context context, Membership membership) {
+    QuorumWaits(Context context, Membership membership, ReceiptTable table) {
+        this.table = table;
         this.context = context;
         this.membership = membership;
     }
@@ -31,7 +38,15 @@ final class QuorumWaits {
             context.add(new Effect.Confirm(request));
             return false;
         }
-        waits.put(request, new Wait(request, log, number, quorum));
+        boolean hasJoining = quorum.kind() == Quorum.Kind.ALL
+                && membership.activeMembers() < membership.all().size();
+        List<Origin> joining = hasJoining
+                ? membership.all().stream()
+                        .filter(member -> !member.isActive())
+                        .map(Member::origin)
+                        .toList()
+                : List.of();
+        waits.put(request, new Wait(request, log, number, quorum, joining));
         log.waits++;
         log.urgentUpTo = number;
         return true;
@@ -45,7 +60,7 @@ final class QuorumWaits {
             }
             from.waits--;
             to.waits++;
-            return new Wait(request, to, wait.number, wait.quorum);
+            return new Wait(request, to, wait.number, wait.quorum, wait.joining);
         });
     }
 
@@ -54,6 +69,13 @@ final class QuorumWaits {
         if (wait != null) {
             wait.log.waits--;
         }
+    }
+
+    /// The logs for whose records clients wait.
+    List<OriginLog> logs() {
+        return waits.isEmpty()
+                ? List.of()
+                : waits.values().stream().map(Wait::log).distinct().toList();
     }
 
     /// The number of requests that wait for their confirmation.
@@ -67,16 +89,43 @@ final class QuorumWaits {
         if (log.waits == 0) {
             return;
         }
-        // A member that has skipped trimmed records sends the same receipt as one that has stored them.
+        // Release 0.2 does not report its gaps, and this node forgets those of others when it trims its log.
         long unprovable = Math.max(log.lastBeforeGap, log.positions.begin().number());
         waits.values().removeIf(wait -> {
-            boolean isConfirmed = wait.log == log && wait.number > unprovable && isReached(wait, stored);
+            boolean isConfirmed = wait.log == log
+                    && wait.number > unprovable
+                    && isReached(wait, stored)
+                    && isReachedWithoutGaps(wait)
+                    && isReachedByJoining(wait);
             if (isConfirmed) {
                 log.waits--;
                 context.add(new Effect.Confirm(wait.request));
             }
             return isConfirmed;
         });
+    }
+
+    private boolean isReachedWithoutGaps(Wait wait) {
+        OriginLog log = wait.log;
+        if (wait.number > log.memberGaps.skippedByAny()) {
+            return true;
+        }
+        long holders = membership.all().stream()
+                .filter(member -> member.isActive() && table.hasStored(member, log, wait.number))
+                .count();
+        return log.memberGaps.isKnown(wait.number, log.positions.begin().number())
+                && holders >= wait.quorum.size(membership.activeMembers());
+    }
+
+    /// In a tree, the origin has no receipts. It waits until these members are active and a commit includes them.
+    private boolean isReachedByJoining(Wait wait) {
+        for (Origin origin : wait.joining) {
+            Member member = membership.get(origin);
+            if (member != null && membership.isAwaited(member) && !table.hasStored(member, wait.log, wait.number)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private boolean isReached(Wait wait, @Nullable List<Long> stored) {

@@ -3,6 +3,7 @@ package dev.rumor.protocol;
 import dev.rumor.protocol.cluster.Entry;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.cluster.Removal;
+import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.protocol.message.Message.Commit;
@@ -107,6 +108,17 @@ final class ReceiptCollector {
         }
     }
 
+    /// A joining member for which a client waits can have become absent.
+    void membersChanged() {
+        for (OriginLog log : waits.logs()) {
+            if (routes.collects(log.origin)) {
+                changed.add(log);
+            } else {
+                waits.confirm(log, null);
+            }
+        }
+    }
+
     /// The number of requests that wait for their confirmation.
     int waits() {
         return waits.size();
@@ -121,6 +133,9 @@ final class ReceiptCollector {
             if (child != null && log != null && receipt.member().equals(receipt.origin())) {
                 log.linkToOrigin = child;
             }
+            if (log != null) {
+                addGap(log, receipt.member(), receipt.skipped());
+            }
             if (log == null || !table.add(log, receipt, child)) {
                 continue;
             }
@@ -132,6 +147,17 @@ final class ReceiptCollector {
         }
     }
 
+    private void addGap(OriginLog log, Origin member, Message.Skipped skipped) {
+        if (skipped.isEmpty()) {
+            return;
+        }
+        if (routes.collects(log.origin)) {
+            log.memberGaps.add(member, skipped, log.positions.begin().number(), membership);
+        } else {
+            log.memberGaps.addUnknown(skipped.upTo());
+        }
+    }
+
     /// A peer has sent its version vector. This replaces receipts that were lost.
     void received(Member member, List<Message.Stored> vector) {
         List<Receipt> message = new ArrayList<>();
@@ -139,6 +165,9 @@ final class ReceiptCollector {
             Receipt known = table.newest(member.origin(), each.origin());
             // After a branch, the known receipt can be one for records that were moved.
             OriginLog log = logs.get(each.origin());
+            if (log != null) {
+                addGap(log, member.origin(), each.skipped());
+            }
             if (known != null
                     && log != null
                     && (!routes.trustsForwardedReceipts() || logs.isMoved(log.origin, known.upTo()))
@@ -148,10 +177,12 @@ final class ReceiptCollector {
             }
             if (routes.collects(each.origin())
                     && !logs.isMoved(each.origin(), each.upTo())
-                    && (known == null || known.upTo().number() < each.upTo().number())) {
+                    && (known == null
+                            || known.upTo().number() < each.confirmed().number())) {
                 long version = known == null ? 0 : known.version();
                 long number = known == null ? 0 : known.number();
-                message.add(new Receipt(member.origin(), version, number, each.origin(), each.upTo()));
+                message.add(
+                        new Receipt(member.origin(), version, number, each.origin(), each.confirmed(), each.skipped()));
             }
         }
         received(null, message);
@@ -171,6 +202,9 @@ final class ReceiptCollector {
 
     /// The member has stored the same records as this node. This replaces receipts that were lost.
     void hasSameRecords(Member member) {
+        if (!member.isActive()) {
+            return; // it can have skipped committed records, which its digest does not show
+        }
         List<Message.Stored> vector = new ArrayList<>();
         for (OriginLog log : logs.all()) {
             if (needsReceipts(log)) {
@@ -260,6 +294,9 @@ final class ReceiptCollector {
     void receivedCommits(List<Commit> commits) {
         for (Commit commit : commits) {
             OriginLog log = logs.getOrCreate(commit.origin());
+            if (log != null) {
+                log.memberGaps.addUnknown(commit.skippedByAny());
+            }
             if (log != null && commit.upTo().number() > log.received().number()) {
                 log.announcements = newest(log.announcements, commit);
             } else if (log != null && log.positions.contains(commit.upTo())) {

@@ -1,6 +1,7 @@
 package dev.rumor.protocol;
 
 import dev.rumor.protocol.cluster.Member;
+import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.protocol.message.Message.Receipt;
 import java.time.Duration;
@@ -147,8 +148,12 @@ final class ReceiptSender {
                 continue;
             }
             List<Receipt> message = messages.computeIfAbsent(link, any -> new ArrayList<>());
-            if (log.stored().number() > 0) {
-                message.add(new Receipt(own.origin(), own.version(), lastNumber, log.origin, log.stored()));
+            Position upTo = log.confirmed();
+            if (upTo.number() > 0) {
+                Message.Skipped skipped = log.memberGaps.own();
+                // An active member has reported a gap before it was committed.
+                skipped = own.isActive() && skipped.upTo() <= log.committed ? Message.Skipped.NONE : skipped;
+                message.add(new Receipt(own.origin(), own.version(), lastNumber, log.origin, upTo, skipped));
             }
             if (routes.trustsForwardedReceipts()) {
                 table.takeUnsent(log, message);

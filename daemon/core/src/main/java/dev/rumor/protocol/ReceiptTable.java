@@ -218,6 +218,18 @@ final class ReceiptTable {
                 && (others == null || others.slowest == null || storedBy(others.slowest, log) > log.committed);
     }
 
+    /// Whether the member has got a gap in place of this record, as far as this node knows.
+    boolean isSkippedBy(Member member, OriginLog log, long number) {
+        return directory.isOwn(member.origin())
+                ? log.memberGaps.own().contains(number)
+                : log.memberGaps.isSkippedBy(member.origin(), number);
+    }
+
+    /// Whether this node knows that the member has stored this record itself, and not a gap in its place.
+    boolean hasStored(Member member, OriginLog log, long number) {
+        return storedBy(member, log) >= number && !isSkippedBy(member, log, number);
+    }
+
     long storedBy(Member member, OriginLog log) {
         return storedBy(member, log, receipts.get(log.origin));
     }
@@ -227,9 +239,10 @@ final class ReceiptTable {
     /// @param others the receipts for this log, or null
     private long storedBy(Member member, OriginLog log, @Nullable LogReceipts others) {
         if (directory.isOwn(member.origin())) {
-            return log.stored().number();
+            return log.confirmed().number();
         }
-        long committed = membership.activeSince(member.origin()) <= log.committedVersion ? log.committed : 0;
+        boolean isIncluded = member.isActive() && membership.activeSince(member.origin()) <= log.committedVersion;
+        long committed = isIncluded ? log.committed : 0;
         Receipt receipt = others == null ? null : others.newest.get(member.origin());
         return receipt != null && log.positions.contains(receipt.upTo())
                 ? Math.max(committed, receipt.upTo().number())

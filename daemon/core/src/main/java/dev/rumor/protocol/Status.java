@@ -44,7 +44,13 @@ public record Status(
         ABSENT
     }
 
-    public record MemberStatus(Member member, Reachability reachability) {}
+    /// @param absentNanos how long this process has known that the member is absent, or 0
+    public record MemberStatus(Member member, Reachability reachability, long absentNanos) {
+
+        public MemberStatus(Member member, Reachability reachability) {
+            this(member, reachability, 0);
+        }
+    }
 
     /// @param begin the log begins after this position
     /// @param stored the node has stored all records up to this position

@@ -80,22 +80,30 @@ final class StatusQueries {
     Message.StatusAnswer status(long query, Origin origin, long number) {
         OriginLog log = logs.get(origin);
         boolean isCollected = routes.collects(origin);
-        if (log == null || !isCollected && number > log.committed) {
+        if (log == null
+                || !isCollected && (number > log.committed || number <= log.memberGaps.skippedByAny())
+                || !log.memberGaps.isKnown(number, log.positions.begin().number())) {
             return new Message.StatusAnswer(query, false, 0, List.of());
         }
         List<String> missing = new ArrayList<>();
         int stored = 0;
         for (Member member : membership.all()) {
             // The origin stores a record before it sends the record.
-            boolean isStored =
-                    number <= log.committed || member.origin().equals(origin) || table.storedBy(member, log) >= number;
-            if (isStored || !member.isActive()) {
+            boolean isStored = member.origin().equals(origin)
+                    || table.hasStored(member, log, number)
+                    || isCommittedBy(member, log, number) && !table.isSkippedBy(member, log, number);
+            if (isStored) {
                 stored += member.isActive() ? 1 : 0;
-            } else if (missing.size() < MAX_NAMES) {
+            } else if (membership.isAwaited(member) && missing.size() < MAX_NAMES) {
                 missing.add(member.name());
             }
         }
         return new Message.StatusAnswer(query, true, stored, missing);
+    }
+
+    /// A member becomes active only after it has received the committed records, or gaps in their place.
+    private static boolean isCommittedBy(Member member, OriginLog log, long number) {
+        return member.isActive() && number <= log.committed;
     }
 
     /// Answers the questions to which the collector has not answered in time.

@@ -14,10 +14,12 @@ import java.util.function.Consumer;
 /// requests that are possible only in the same process.
 public interface EmbeddedSession extends Session {
 
-    /// Like [#get], but returns the values of the last start until the node is ready.
+    /// Like [#get], but blocks until the node is ready, and also works after its stop.
+    ///
+    /// @throws NodeException if the node has not synchronised with its cluster
     Optional<KeyValue> getStored(String key);
 
-    /// Like [#list], but returns the values of the last start until the node is ready.
+    /// Like [#getStored], for all keys with this prefix.
     List<KeyValue> listStored(String prefix);
 
     /// Combines the record with those that the application broadcasts at the same time. The future is meant for the
@@ -35,6 +37,8 @@ public interface EmbeddedSession extends Session {
     /// Runs code of the application on virtual threads.
     Executor callbacks();
 
-    /// Stops the node. An ephemeral node first leaves the cluster, because it cannot return.
-    CompletableFuture<Void> stop();
+    /// Stops the node.
+    ///
+    /// @param leaves whether the node first leaves the cluster, because it may not return
+    CompletableFuture<Void> stop(boolean leaves);
 }

@@ -58,4 +58,12 @@ public final class NodeException extends RuntimeException {
     public Optional<String> currentId() {
         return Optional.ofNullable(currentId);
     }
+
+    /// The node cannot answer, because it has never had the keys and the members of its cluster.
+    public static NodeException notSynchronised() {
+        return new NodeException(
+                ErrorCode.NOT_READY,
+                "the node is not ready: it has not synchronised with its cluster yet; check its --seeds and its log,"
+                        + " or start it with --first if it is the first node of a new cluster");
+    }
 }

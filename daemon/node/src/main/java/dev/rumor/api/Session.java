@@ -29,6 +29,15 @@ public interface Session {
 
     boolean isValidKey(String key);
 
+    /// Completes when the node has the keys of its cluster, and fails like [#get] if that takes too long.
+    CompletableFuture<Boolean> ready();
+
+    /// Whether [#ready] is complete.
+    boolean isReady();
+
+    /// For how long no member is connected; empty if one is, or if the node is a cluster of its own.
+    Optional<Duration> outOfContact();
+
     /// Returns the current value. If the node has the keys and has reached `after`, the future is complete when
     /// this method returns, and the event loop of the node is not involved.
     ///

@@ -90,8 +90,9 @@ public final class ApiMapper {
 
     /// Returns nothing if the node does not know which members have stored the record.
     static Optional<Receipts> receipts(Message.StatusAnswer answer, int activeMembers) {
+        int members = Math.max(activeMembers, answer.stored() + answer.missing().size()); // some may be joining
         return answer.isKnown()
-                ? Optional.of(new Receipts(answer.stored(), activeMembers, answer.missing()))
+                ? Optional.of(new Receipts(answer.stored(), members, answer.missing()))
                 : Optional.empty();
     }
 

@@ -6,6 +6,7 @@ import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.Wait;
+import dev.rumor.net.Loops;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Status;
@@ -13,6 +14,8 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.state.Change;
+import dev.rumor.state.ClusterNotes;
+import dev.rumor.state.Contact;
 import dev.rumor.state.InvalidStateException;
 import dev.rumor.state.KeyEntry;
 import dev.rumor.state.Limits;
@@ -35,6 +38,7 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -48,10 +52,11 @@ import java.util.function.Consumer;
 public final class KeyValues {
 
     /// @param hideAfter how long a node must be unreachable until its values with `--while-up` are hidden
-    public record Options(Limits limits, Duration hideAfter) {
+    /// @param mustJoin see [Replica.Host#mustJoin]
+    public record Options(Limits limits, Duration hideAfter, boolean mustJoin) {
 
         public static final Options DEFAULT =
-                new Options(new Limits(1_000_000, 512 << 20, 1 << 20), Duration.ofSeconds(30));
+                new Options(new Limits(1_000_000, 512 << 20, 1 << 20), Duration.ofSeconds(30), false);
     }
 
     /// What this class needs from its node.
@@ -104,8 +109,19 @@ public final class KeyValues {
     /// What to do when the map is ready.
     private final Set<Runnable> waitingForMap = new LinkedHashSet<>();
 
+    /// What to do when the map accepts writes.
+    private final Set<Runnable> waitingToWrite = new LinkedHashSet<>();
+
     private final KeyWatchers watchers;
+    private final boolean mustJoin;
     private volatile boolean isReady;
+    private volatile boolean wasReady;
+    private volatile boolean isWaitingForCluster;
+    private volatile long outOfContactSince;
+
+    /// Empty until the node accepts records.
+    private volatile String ownName = "";
+
     private boolean isPerforming;
     private long alarm = Long.MAX_VALUE;
     private Future<?> timer;
@@ -126,6 +142,7 @@ public final class KeyValues {
         this.requests = requests;
         this.loop = loop;
         this.node = node;
+        this.mustJoin = options.mustJoin();
         Snapshot saved = store.savedState();
         StateMap map = saved == null ? new StateMap() : new StateMap(saved);
         this.replica = new Replica(new ReplicaHost(), map, options.limits(), options.hideAfter());
@@ -148,11 +165,47 @@ public final class KeyValues {
         return isReady && (position.isEmpty() || watchers.snapshot().contains(position));
     }
 
+    /// Whether the map has been readable, even if the node has stopped since. Any thread can call this method.
+    public boolean wasReadable() {
+        return wasReady;
+    }
+
+    /// Whether the node has started, and lacks only the keys of its cluster. Any thread can call this method.
+    public boolean isWaitingForCluster() {
+        return isWaitingForCluster;
+    }
+
+    /// A node that waits for its cluster still knows the keys that it has written. Any thread can call this method.
+    public boolean isOwnWrite(String key) {
+        KeyEntry entry = isWaitingForCluster ? map().find(key) : null;
+        return entry != null && entry.version().id().origin().name().equals(ownName);
+    }
+
+    /// For how long no member is connected; empty if one is, or if the node is a cluster of its own. Any thread can
+    /// call this method.
+    public Optional<Duration> outOfContact() {
+        long since = outOfContactSince;
+        return since == 0
+                ? Optional.empty()
+                : Optional.of(Duration.ofMillis(Math.max(0, System.currentTimeMillis() - since)));
+    }
+
+    public Contact contact() {
+        return replica.contact();
+    }
+
     // --- events and effects of the node
+
+    /// See [Replica#precedingEvent].
+    public Event precedingEvent(Event event) {
+        return replica.precedingEvent(event);
+    }
 
     public void eventOccurred(Event event) {
         replica.eventOccurred(event);
-        if (event instanceof Event.Started || event instanceof Event.Disconnected) {
+        if (event instanceof Event.Started
+                || event instanceof Event.Disconnected
+                || event instanceof Event.SeedsReached) {
             update();
         }
     }
@@ -160,6 +213,9 @@ public final class KeyValues {
     public void effectPerformed(Effect effect) {
         if (effect instanceof Effect.Deliver deliver && skip(deliver)) {
             return;
+        }
+        if (effect instanceof Effect.Ready(Origin origin)) {
+            ownName = origin.name();
         }
         isPerforming = true; // the store can answer a read immediately
         boolean isForReplica = replica.effectPerformed(effect);
@@ -273,6 +329,35 @@ public final class KeyValues {
         }
 
         @Override
+        public boolean mustJoin() {
+            return mustJoin;
+        }
+
+        @Override
+        public ClusterNotes savedNotes() {
+            return store.savedNotes();
+        }
+
+        @Override
+        public void saveNotes(ClusterNotes notes, Runnable done) {
+            if (closeReason.isEmpty()) {
+                store.saveNotes(
+                        notes,
+                        () -> Loops.post(loop, () -> {
+                            done.run();
+                            update();
+                        }));
+            }
+        }
+
+        @Override
+        public void saveMap(Runnable done) {
+            if (closeReason.isEmpty()) {
+                saver.saveNow(done);
+            }
+        }
+
+        @Override
         public Status status() {
             return node.status();
         }
@@ -302,7 +387,9 @@ public final class KeyValues {
         if (isReady != replica.isReady() && closeReason.isEmpty()) {
             publishProgress();
             isReady = replica.isReady();
+            wasReady |= isReady;
         }
+        updateContact();
         if (!waitingForMap.isEmpty() && replica.isReady()) {
             waitingForMap.forEach(loop::execute);
             waitingForMap.clear();
@@ -314,6 +401,17 @@ public final class KeyValues {
             }
             alarm = next;
             timer = loop.schedule(this::wake, next - node.nanos(), TimeUnit.NANOSECONDS);
+        }
+    }
+
+    private void updateContact() {
+        Contact contact = replica.contact();
+        isWaitingForCluster = replica.acceptsWrites() && !contact.isSynchronised();
+        outOfContactSince = contact.outOfContactSince();
+        requests.setSynchronised(contact.isSynchronised());
+        if (!waitingToWrite.isEmpty() && replica.acceptsWrites()) {
+            waitingToWrite.forEach(loop::execute);
+            waitingToWrite.clear();
         }
     }
 
@@ -361,13 +459,41 @@ public final class KeyValues {
 
     // --- writes
 
+    /// Calls the callback when the map accepts writes that have no condition and no time limit.
+    ///
+    /// @return a task that stops waiting without calling the callback
+    public Runnable whenWritable(Callback<Void> callback) {
+        Runnable ready = () -> whenApplied(new Waiting(
+                Map.of(),
+                () -> callback.succeeded(null),
+                reason -> callback.failed(new NodeException(ErrorCode.STOPPED, reason))));
+        if (replica.acceptsWrites() || !closeReason.isEmpty()) {
+            ready.run();
+        } else {
+            waitingToWrite.add(ready);
+        }
+        return () -> waitingToWrite.remove(ready);
+    }
+
+    public boolean acceptsWrites() {
+        return replica.acceptsWrites() && closeReason.isEmpty();
+    }
+
     /// Writes keys, and waits until a quorum has stored the record. All changes become visible at the same time.
-    /// The map must be [readable][#whenReadable].
+    /// The map must [accept writes][#whenWritable].
     ///
     /// @return a task that stops waiting without calling the callback
     public Runnable write(List<KeyChange> changes, Wait wait, Callback<Acknowledgement> callback) {
         CompletableFuture<Runnable> cancel = new CompletableFuture<>();
-        long now = System.currentTimeMillis();
+        long now = replica.clusterMillis();
+        for (KeyChange change : changes) {
+            long ttl = TimeUnit.MILLISECONDS.convert(change.ttl());
+            String problem = change.ttl().isZero() ? "" : replica.findProblemOfLifetime(ttl);
+            if (!problem.isEmpty()) {
+                callback.failed(new NodeException(ErrorCode.NOT_READY, problem));
+                return () -> {};
+            }
+        }
         switch (replica.prepare(
                 changes.stream().map(change -> KeyMapper.draft(change, now)).toList())) {
             case Preparation.Ready(StateRecord record) -> append(new Write(record, wait, callback, cancel));
@@ -476,6 +602,8 @@ public final class KeyValues {
         isReady = false;
         List.copyOf(waitingForMap).forEach(Runnable::run);
         waitingForMap.clear();
+        List.copyOf(waitingToWrite).forEach(Runnable::run);
+        waitingToWrite.clear();
         List.copyOf(waiting).forEach(each -> each.stopped().accept(reason));
         waiting.clear();
         watchers.close();

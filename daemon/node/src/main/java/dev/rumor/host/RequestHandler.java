@@ -12,9 +12,11 @@ import dev.rumor.protocol.log.Run;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -44,6 +46,11 @@ public final class RequestHandler {
     private final Map<Long, Callback<Void>> membershipChanges = new LinkedHashMap<>();
     private final Map<Long, Callback<Optional<Receipts>>> statusRequests = new LinkedHashMap<>();
     private final Deque<PendingBroadcast> queue = new ArrayDeque<>();
+
+    /// The broadcasts whose quorum depends on the members, while the node does not know them.
+    private final Set<PendingBroadcast> held = new LinkedHashSet<>();
+
+    private boolean isSynchronised = true;
     private long queuedBytes;
     private long lastRequest;
 
@@ -157,6 +164,9 @@ public final class RequestHandler {
             if (timer != null) {
                 timer.cancel(false);
             }
+            if (held.remove(this)) {
+                queuedBytes -= draft.size();
+            }
             if (broadcasts.remove(request) != null && stored == null) {
                 unstored--;
             }
@@ -178,13 +188,53 @@ public final class RequestHandler {
         NodeException rejection = findRejection(draft, wait);
         if (rejection != null) {
             broadcast.fail(rejection);
-        } else if (isQueueing()) {
-            queue.add(broadcast);
+        } else if (isHeld(wait)) {
+            held.add(broadcast);
             queuedBytes += draft.size();
+            broadcast.timer = loop.schedule(
+                    () -> broadcast.fail(NodeException.notSynchronised()),
+                    wait.within().toNanos(),
+                    TimeUnit.NANOSECONDS);
+        } else {
+            queueOrSubmit(broadcast);
+        }
+        return broadcast;
+    }
+
+    private void queueOrSubmit(PendingBroadcast broadcast) {
+        if (isQueueing()) {
+            queue.add(broadcast);
+            queuedBytes += broadcast.draft.size();
         } else {
             submit(broadcast);
         }
-        return broadcast;
+    }
+
+    /// Whether the quorum is a share of the members.
+    public static boolean needsMembers(Wait wait) {
+        return wait.quorum() == Wait.Quorum.ALL || wait.quorum() == Wait.Quorum.MAJORITY;
+    }
+
+    private boolean isHeld(Wait wait) {
+        return needsMembers(wait) && (!isSynchronised || !held.isEmpty());
+    }
+
+    /// Until the node is synchronised, it can be the only member that it knows.
+    void setSynchronised(boolean synchronised) {
+        if (synchronised && !isSynchronised) {
+            loop.execute(this::releaseHeld);
+        }
+        isSynchronised = synchronised;
+    }
+
+    private void releaseHeld() {
+        while (!held.isEmpty()) {
+            PendingBroadcast next = held.iterator().next();
+            held.remove(next);
+            queuedBytes -= next.draft.size();
+            next.timer.cancel(false);
+            queueOrSubmit(next);
+        }
     }
 
     private boolean isQueueing() {
@@ -196,7 +246,7 @@ public final class RequestHandler {
         if (!closeReason.isEmpty()) {
             return stopped();
         }
-        if (isQueueing() && queuedBytes + draft.size() > MAX_QUEUED_BYTES) {
+        if ((isQueueing() || isHeld(wait)) && queuedBytes + draft.size() > MAX_QUEUED_BYTES) {
             return new NodeException(
                     ErrorCode.NOT_READY,
                     "the node is starting, and the records that wait for it have reached the limit of "
@@ -371,6 +421,7 @@ public final class RequestHandler {
         List.copyOf(membershipChanges.values())
                 .forEach(each -> each.failed(new NodeException(ErrorCode.OUTCOME_UNKNOWN, reason)));
         membershipChanges.clear();
+        List.copyOf(held).forEach(each -> each.fail(stopped()));
         queue.forEach(each -> each.fail(stopped()));
         queue.clear();
         queuedBytes = 0;

@@ -51,6 +51,8 @@ final class StateSaver {
     /// A request that waits for the current save.
     private Runnable afterSave = () -> {};
 
+    private Runnable afterCurrentSave = () -> {};
+
     /// The size of the records between the last save and the current one.
     private long savingBytes;
 
@@ -90,6 +92,20 @@ final class StateSaver {
     /// Saves the map if it contains changes that the node could not read from its log after a restart.
     void saveIfLogIsIncomplete() {
         if (!isSaving && !isPaused() && !isRestorable()) {
+            save();
+        }
+    }
+
+    /// Like [#saveIfLogIsIncomplete], but without a pause.
+    ///
+    /// @param done runs when the current content of the map is saved, or could not be saved
+    void saveNow(Runnable done) {
+        if (isRestorable()) {
+            done.run();
+        } else if (isSaving) {
+            afterCurrentSave = () -> saveNow(done);
+        } else {
+            afterCurrentSave = done;
             save();
         }
     }
@@ -171,6 +187,9 @@ final class StateSaver {
             saving = new TreeMap<>();
             Runnable next = afterSave;
             afterSave = () -> {};
+            next.run();
+            next = afterCurrentSave;
+            afterCurrentSave = () -> {};
             next.run();
         });
     }

@@ -169,7 +169,17 @@ public final class Config {
     KeyValues.Options keys() {
         return new KeyValues.Options(
                 new Limits(get(NodeSettings.MAX_KEYS), get(NodeSettings.MAX_KEYS_BYTES), maxPayload()),
-                get(NodeSettings.HIDE_AFTER));
+                get(NodeSettings.HIDE_AFTER),
+                mustJoin());
+    }
+
+    /// Whether the node needs another one to get the keys of its cluster.
+    boolean mustJoin() {
+        return !get(NodeSettings.FIRST) && !get(NodeSettings.SEEDS).isEmpty();
+    }
+
+    boolean leavesAtStop() {
+        return dataDir().isEmpty() || get(NodeSettings.TRANSIENT);
     }
 
     /// Checks that the node may listen on this address without encryption and authentication.

@@ -52,6 +52,11 @@ public final class NodeSettings {
                             + "addresses, and is resolved again before each attempt.")
             .withDefault(""));
 
+    public static final Setting<Boolean> FIRST = NETWORK.add(Setting.flag(
+            "first",
+            "Start a new cluster without waiting for the --seeds. Otherwise, a new node answers questions about keys"
+                    + " only after it has reached its cluster."));
+
     public static final Setting<Path> SECRET_FILE = NETWORK.add(Setting.of(
             "secret-file",
             "FILE",
@@ -103,6 +108,11 @@ public final class NodeSettings {
 
     public static final Setting<Boolean> EPHEMERAL =
             RECORDS.add(Setting.flag("ephemeral", "Keep records only in memory. They are lost when the node stops."));
+
+    public static final Setting<Boolean> TRANSIENT = RECORDS.add(Setting.flag(
+            "transient",
+            "For a host with a disk that autoscaling may destroy. The node leaves the cluster when it stops. If it"
+                    + " vanishes, a majority of the members removes it after three minutes."));
 
     public static final Setting<Long> MAX_PAYLOAD =
             RECORDS.add(Setting.size("max-payload", "1B", "8MiB", "1MiB", "Largest payload that this node accepts."));

@@ -251,15 +251,25 @@ public final class Rumor implements AutoCloseable {
                 .thenApply(Session.Written::acknowledgement));
     }
 
-    /// Returns the value of a key. This method only reads memory, and needs no lock. It returns the values of the
-    /// last start until the node is [#ready].
+    /// Returns the value of a key. This method only reads memory, and needs no lock. After the start, it waits
+    /// until the node has loaded its keys, or has received those of its cluster.
+    ///
+    /// @throws RumorException if the node has never reached its cluster, and has not written this key itself
     public Optional<KeyValue> get(String key) {
-        return session.getStored(requireNonNull(key, "key"));
+        try {
+            return session.getStored(requireNonNull(key, "key"));
+        } catch (NodeException failure) {
+            throw translate(failure);
+        }
     }
 
     /// Returns all keys that begin with this text, sorted. Like [#get], this method only reads memory.
     public List<KeyValue> list(String prefix) {
-        return session.listStored(requireNonNull(prefix, "prefix"));
+        try {
+            return session.listStored(requireNonNull(prefix, "prefix"));
+        } catch (NodeException failure) {
+            throw translate(failure);
+        }
     }
 
     /// Passes the current values of all keys with this prefix to the listener, and then all changes. The listener
@@ -314,15 +324,15 @@ public final class Rumor implements AutoCloseable {
 
     /// Stops the node. This takes at most ten seconds, even if other members or the disk are slow.
     ///
-    /// A node with a data directory remains a member of the cluster. An ephemeral node leaves the cluster,
-    /// because it cannot return.
+    /// A node with a data directory remains a member of the cluster. An ephemeral or transient node leaves the
+    /// cluster. If no other member has its records, it logs a warning, and [#ended] completes with the reason.
     @Override
     public void close() {
         stop().join();
     }
 
     CompletableFuture<Void> stop() {
-        return session.stop()
+        return session.stop(node.config().leavesAtStop())
                 .handle((done, failure) -> node.ended())
                 .thenCompose(ended -> ended)
                 .exceptionally(failure -> null);

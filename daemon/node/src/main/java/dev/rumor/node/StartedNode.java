@@ -8,6 +8,7 @@ import dev.rumor.host.ProtocolNode;
 import dev.rumor.host.RunningNode;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Settings;
+import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.security.NodeSecurity;
 import dev.rumor.storage.DataDirectory;
@@ -63,6 +64,9 @@ final class StartedNode {
             Config.warnIfReachable(address(), log);
         }
         warnIfHeapIsSmall();
+        if (config.get(NodeSettings.TRANSIENT)) {
+            host.setDetail(Details.TRANSIENT, "true");
+        }
         observer.started(new RunningNode(
                 config.name(),
                 config.get(NodeSettings.CLUSTER),

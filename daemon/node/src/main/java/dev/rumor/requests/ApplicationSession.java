@@ -3,6 +3,7 @@ package dev.rumor.requests;
 import dev.rumor.api.Batches;
 import dev.rumor.api.Callbacks;
 import dev.rumor.api.EmbeddedSession;
+import dev.rumor.api.NodeException;
 import dev.rumor.api.Principal;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.KeyChange;
@@ -14,12 +15,11 @@ import dev.rumor.client.protocol.RecordBatch;
 import dev.rumor.client.security.Rights;
 import dev.rumor.host.KeyMapper;
 import dev.rumor.host.LogReader;
-import dev.rumor.host.NodeState;
-import dev.rumor.protocol.Event;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -27,9 +27,6 @@ import java.util.function.Supplier;
 /// The session of the application that contains the node. Each write first ends the combined broadcast, so that it
 /// keeps its place between earlier and later records.
 final class ApplicationSession extends ClientSession implements EmbeddedSession {
-
-    /// How long the other members can take to store the last records of an ephemeral node when it stops.
-    private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(3);
 
     private static final Duration NO_LIMIT = Duration.ofDays(36_500);
 
@@ -61,12 +58,26 @@ final class ApplicationSession extends ClientSession implements EmbeddedSession 
 
     @Override
     public Optional<KeyValue> getStored(String key) {
+        if (!parts.keys().isOwnWrite(key)) {
+            awaitKeys();
+        }
         return keys.find(key);
     }
 
     @Override
     public List<KeyValue> listStored(String prefix) {
+        awaitKeys();
         return parts.keys().map().list(prefix).stream().map(KeyMapper::value).toList();
+    }
+
+    private void awaitKeys() {
+        if (!parts.keys().wasReadable()) {
+            try {
+                ready().join();
+            } catch (CompletionException failure) {
+                throw NodeException.of(failure);
+            }
+        }
     }
 
     @Override
@@ -140,24 +151,9 @@ final class ApplicationSession extends ClientSession implements EmbeddedSession 
         };
     }
 
-    /// If leaving takes too long, the others remove this member after a minute.
     @Override
-    public CompletableFuture<Void> stop() {
+    public CompletableFuture<Void> stop(boolean leaves) {
         broadcasts.endBatch();
-        return this.<Boolean>start(left -> left.runOnLoop(() -> leaveIfEphemeral(left)))
-                .handle((left, failure) -> parts.node().close())
-                .thenCompose(closed -> closed);
-    }
-
-    private void leaveIfEphemeral(Answer<Boolean> left) {
-        NodeState state = parts.node().stateNow();
-        if (state.settings().isEphemeral() && parts.node().hasPeers()) {
-            parts.handler()
-                    .changeMembership(
-                            number -> new Event.LeaveRequested(number, LEAVE_TIMEOUT, true),
-                            left.then(none -> left.succeeded(true)));
-        } else {
-            left.succeeded(false);
-        }
+        return leaves ? new FinalDeparture(parts).run() : parts.node().close();
     }
 }

@@ -21,6 +21,7 @@ import dev.rumor.state.Change;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -59,6 +60,21 @@ sealed class ClientSession implements Session permits ApplicationSession {
     @Override
     public boolean isValidKey(String key) {
         return Change.findProblem(key).isEmpty();
+    }
+
+    @Override
+    public CompletableFuture<Boolean> ready() {
+        return query(keys::ready, keyLimit);
+    }
+
+    @Override
+    public boolean isReady() {
+        return parts.keys().isReadable(Map.of());
+    }
+
+    @Override
+    public Optional<Duration> outOfContact() {
+        return parts.keys().outOfContact();
     }
 
     @Override

@@ -13,9 +13,11 @@ import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.client.security.Rights;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.host.ApiMapper;
+import dev.rumor.host.Callback;
 import dev.rumor.host.KeyMapper;
 import dev.rumor.host.KeyValues;
 import dev.rumor.host.KeyWatcher;
+import dev.rumor.host.RequestHandler;
 import dev.rumor.protocol.log.Origin;
 import java.time.Duration;
 import java.util.Iterator;
@@ -24,15 +26,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /// The requests of one client for keys. Reads use the event loop only if they have to wait.
 ///
 /// @param maxWait see [dev.rumor.api.NodeApi#open]
 record KeyRequests(NodeRequests parts, Principal client, Duration maxWait) {
 
+    private static final String NO_KEYS = "the node has not received the keys of its cluster";
+
     /// A watcher can come from a node that had more changes than this one, and must not receive them again. Its
     /// wait has a limit, because that node may have failed before it sent its last changes.
     private static final Duration MAX_CURSOR_WAIT = Duration.ofSeconds(5);
+
+    /// A node can be cut off from its seeds forever, so its clients get the reason before their own time limit.
+    private static final Duration MAX_CLUSTER_WAIT = Duration.ofSeconds(4);
 
     private KeyValues keys() {
         return parts.keys();
@@ -42,10 +50,19 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait) {
 
     void get(String key, String after, Answer<Optional<KeyValue>> answer) {
         checkGet(key);
+        if (keys().isOwnWrite(key)
+                && (after.isEmpty() || keys().watchers().snapshot().contains(position(after)))) {
+            answer.succeeded(find(key));
+            return;
+        }
         whenReadable(after, answer, () -> {
             checkRight(key); // the rights can change while the request waits
             answer.succeeded(find(key));
         });
+    }
+
+    void ready(Answer<Boolean> answer) {
+        whenReadable("", answer, () -> answer.succeeded(true));
     }
 
     Optional<KeyValue> find(String key) {
@@ -89,11 +106,24 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait) {
         if (keys().isReadable(position)) {
             action.run();
         } else {
-            String late = after.isEmpty()
-                    ? "the node has not received the keys of its cluster"
-                    : "the node has not received the changes up to " + after;
-            answer.runOnLoop(() -> await(position, maxWait, late, answer, action));
+            String late = after.isEmpty() ? NO_KEYS : "the node has not received the changes up to " + after;
+            answer.runOnLoop(() -> {
+                failWithoutCluster(MAX_CLUSTER_WAIT, answer);
+                await(position, maxWait, late, answer, action);
+            });
         }
+    }
+
+    /// Runs on the event loop.
+    private void failWithoutCluster(Duration limit, Answer<?> answer) {
+        Runnable check = () -> {
+            if (keys().isWaitingForCluster()) {
+                answer.failed(NodeException.notSynchronised());
+            }
+        };
+        Future<?> timer =
+                parts.node().loop().scheduleWithFixedDelay(check, limit.toMillis(), 1_000, TimeUnit.MILLISECONDS);
+        answer.whenComplete((result, failure) -> timer.cancel(false));
     }
 
     private Map<Origin, Long> position(String after) {
@@ -113,17 +143,29 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait) {
     ///
     /// @param late the problem if the time limit is exceeded
     private void await(Map<Origin, Long> position, Duration limit, String late, Answer<?> answer, Runnable action) {
+        await(callback -> keys().whenReadable(position, callback), limit, late, answer, action);
+    }
+
+    /// @param condition starts to wait, and returns a task that stops waiting
+    private void await(
+            Function<Callback<Void>, Runnable> condition,
+            Duration limit,
+            String late,
+            Answer<?> answer,
+            Runnable action) {
         Answer<Boolean> readable = new Answer<>(parts.node());
-        Runnable stopWaiting = keys().whenReadable(position, readable.then(none -> readable.succeeded(true)));
+        Runnable stopWaiting = condition.apply(readable.then(none -> readable.succeeded(true)));
         if (!readable.isDone()) {
-            Runnable expire = () ->
-                    readable.failed(new NodeException(ErrorCode.NOT_READY, late + " within " + Quantity.format(limit)));
+            Runnable expire = () -> readable.failed(
+                    keys().isWaitingForCluster()
+                            ? NodeException.notSynchronised()
+                            : new NodeException(ErrorCode.NOT_READY, late + " within " + Quantity.format(limit)));
             Future<?> timer = parts.node().loop().schedule(expire, limit.toMillis(), TimeUnit.MILLISECONDS);
             readable.whenComplete((done, failure) -> {
                 timer.cancel(false);
                 stopWaiting.run();
             });
-            answer.onCancel(() -> readable.cancel(false));
+            answer.whenComplete((result, failure) -> parts.node().tryPost(() -> readable.cancel(false)));
         }
         readable.whenComplete((done, failure) -> {
             if (failure == null) {
@@ -187,10 +229,30 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait) {
             Checks.allow(rights.changeDenial(changes.get(k)), k);
         }
         String first = changes.isEmpty() ? "" : changes.getFirst().key();
-        answer.runOnLoop(() -> whenReadable("", answer, () -> {
+        Runnable write = () -> {
             boolean existed = keys().map().get(first) != null || !rights.allows(Rights.Action.GET, first);
             answer.onCancel(
                     keys().write(changes, wait, answer.then(stored -> answer.succeeded(new Written(stored, existed)))));
-        }));
+        };
+        boolean needsCluster = RequestHandler.needsMembers(wait)
+                || changes.stream()
+                        .anyMatch(each ->
+                                each.expected().isPresent() || !each.ttl().isZero());
+        answer.runOnLoop(() -> {
+            if (needsCluster && !keys().isReadable(Map.of())) {
+                failWithoutCluster(wait.isLocal() ? MAX_CLUSTER_WAIT : wait.within(), answer);
+                await(Map.of(), maxWait, NO_KEYS, answer, () -> whenWritable(answer, write));
+            } else {
+                whenWritable(answer, write);
+            }
+        });
+    }
+
+    private void whenWritable(Answer<?> answer, Runnable write) {
+        if (keys().acceptsWrites()) {
+            write.run();
+        } else {
+            await(keys()::whenWritable, maxWait, NO_KEYS, answer, write);
+        }
     }
 }

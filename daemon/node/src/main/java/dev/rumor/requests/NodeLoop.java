@@ -33,4 +33,7 @@ public interface NodeLoop {
 
     /// Stops the node.
     CompletableFuture<Void> close();
+
+    /// @param reason a sentence for the user
+    CompletableFuture<Void> closeWithFailure(String reason);
 }

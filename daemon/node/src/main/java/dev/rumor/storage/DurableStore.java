@@ -8,6 +8,7 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.version.ClusterVersion;
+import dev.rumor.state.ClusterNotes;
 import dev.rumor.state.Snapshot;
 import dev.rumor.storage.LogWriter.WriteRequest;
 import dev.rumor.storage.LogWriter.WrittenGroup;
@@ -93,6 +94,7 @@ public final class DurableStore implements Store {
 
     private Consumer<String> fullListener = reason -> {};
     private final StateFile stateFile;
+    private final NotesFile notesFile;
     private final DirectoryFormat format;
 
     /// The thread that saves the keys; null if they were never saved.
@@ -131,6 +133,7 @@ public final class DurableStore implements Store {
         this.log = LoggerFactory.getLogger("rumor." + options.name());
         this.format = new DirectoryFormat(options.disk());
         this.stateFile = new StateFile(options.disk());
+        this.notesFile = new NotesFile(options.disk(), log);
         this.reader = new BackgroundReader(
                 options.name(), options.disk(), eventLoop, this::isWriting, observer, this::fail, log);
     }
@@ -462,7 +465,18 @@ public final class DurableStore implements Store {
         });
     }
 
+    @Override
+    public ClusterNotes savedNotes() {
+        return notesFile.load();
+    }
+
+    @Override
+    public void saveNotes(ClusterNotes notes, Runnable done) {
+        notesFile.save(notes, () -> eventLoop.execute(done));
+    }
+
     private void stopStateWriter() {
+        notesFile.close(options.closeTimeout());
         try {
             if (stateWriter != null && !stateWriter.join(SAVE_TIMEOUT_AT_CLOSE)) {
                 isSaveCancelled = true;

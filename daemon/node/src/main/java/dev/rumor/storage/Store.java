@@ -8,6 +8,7 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.version.ClusterVersion;
+import dev.rumor.state.ClusterNotes;
 import dev.rumor.state.Snapshot;
 import java.io.IOException;
 import java.util.List;
@@ -102,6 +103,16 @@ public interface Store extends AutoCloseable {
     /// @param callback is called on the event loop; its argument is false if the map could not be saved
     default void saveState(Snapshot state, Consumer<Boolean> callback) {
         callback.accept(true);
+    }
+
+    /// Reads a file, so do not call it on the event loop.
+    default ClusterNotes savedNotes() {
+        return ClusterNotes.NONE;
+    }
+
+    /// @param done is called on the event loop, also if the notes could not be saved
+    default void saveNotes(ClusterNotes notes, Runnable done) {
+        done.run();
     }
 
     /// Sets a listener that runs on the event loop. It receives a message for the user when the disk becomes

@@ -318,16 +318,35 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
         if (stream != null) {
             requestBatch.run();
         } else if (reads.peek() instanceof Request.Watch watch) {
-            open(
-                    watch.id(),
-                    session.watch(watch.prefix(), watch.after(), watch.follows()),
-                    batches -> requestKeys(watch.id(), batches));
+            openWatch(watch);
         } else if (reads.peek() instanceof Request.Read read) {
             open(
                     read.id(),
                     session.read(new ReadOptions(read.from(), read.topic(), read.limit()), read.follows()),
                     batches -> batches.next(batch -> post(() -> sendRecords(read.id(), batch))));
         }
+    }
+
+    /// Unlike a browser, this client can continue at another node if this one has not reached its cluster.
+    private void openWatch(Request.Watch watch) {
+        long id = watch.id();
+        Runnable open = () -> open(
+                id, session.watch(watch.prefix(), watch.after(), watch.follows()), batches -> requestKeys(id, batches));
+        if (session.isReady()) {
+            open.run();
+            return;
+        }
+        startHeartbeat(id);
+        await(
+                session.ready(),
+                ready -> {
+                    heartbeat.cancel(false);
+                    open.run();
+                },
+                failure -> {
+                    heartbeat.cancel(false);
+                    sendBatch(failed(id, failure), true);
+                });
     }
 
     private <T> void open(long id, CompletableFuture<Batches<T>> opened, Consumer<Batches<T>> next) {
@@ -342,13 +361,17 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
                 failure -> sendBatch(failed(id, failure), true));
     }
 
-    private void requestKeys(long id, Batches<KeyBatch> batches) {
+    private void startHeartbeat(long id) {
         Runnable sendHeartbeat = () -> {
             connection.markActive();
             reply(new Reply.Keys(id, new KeyBatch(List.of(), false)));
         };
         heartbeat = channel.eventLoop()
                 .scheduleWithFixedDelay(sendHeartbeat, HEARTBEAT_SECONDS, HEARTBEAT_SECONDS, TimeUnit.SECONDS);
+    }
+
+    private void requestKeys(long id, Batches<KeyBatch> batches) {
+        startHeartbeat(id);
         batches.next(batch -> {
             Reply reply = new Reply.Keys(id, batch);
             byte[] frame = ClientCodec.encode(reply);

@@ -114,9 +114,18 @@ final class PeerDialer {
 
     /// Whether every address of every seed has answered at least once.
     boolean hasReachedSeeds() {
-        seeds.forEach(each -> each.wasReached |=
-                !each.resolved.isEmpty() && membersByAddress.keySet().containsAll(each.resolved));
-        return seeds.stream().allMatch(each -> each.wasReached);
+        for (Target seed : seeds) {
+            if (seed.reachedNames.isEmpty() && membersByAddress.keySet().containsAll(seed.resolved)) {
+                seed.reachedNames =
+                        seed.resolved.stream().map(membersByAddress::get).toList();
+            }
+        }
+        return seeds.stream().noneMatch(each -> each.reachedNames.isEmpty());
+    }
+
+    /// The nodes that have answered at the addresses of the seeds, see [#hasReachedSeeds].
+    List<String> seedNames() {
+        return seeds.stream().flatMap(each -> each.reachedNames.stream()).toList();
     }
 
     /// Called when a connection to this member is closed.
@@ -248,7 +257,7 @@ final class PeerDialer {
         private List<InetSocketAddress> resolved = List.of();
         private boolean resolving;
         private boolean failureReported;
-        private boolean wasReached;
+        private List<String> reachedNames = List.of();
         private boolean removed;
 
         /// 0 while the target is connected.

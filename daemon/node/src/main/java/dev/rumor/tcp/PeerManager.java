@@ -105,7 +105,7 @@ final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
         dialer.identified(address, name);
         if (!hasReachedSeeds && dialer.hasReachedSeeds()) {
             hasReachedSeeds = true;
-            host.post(() -> host.handle(new Event.SeedsReached()));
+            host.post(() -> host.handle(new Event.SeedsReached(dialer.seedNames())));
         }
     }
 

@@ -39,7 +39,6 @@ import io.netty.util.concurrent.AbstractEventExecutor;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -292,8 +291,7 @@ public final class TcpHost implements NodeLoop {
         return loop;
     }
 
-    /// Completes when the node can store records, and has the keys of the cluster. Callbacks run on the event
-    /// loop.
+    /// Completes when the node can store records and keys. Callbacks run on the event loop.
     public CompletableFuture<Origin> ready() {
         return ready.copy();
     }
@@ -330,6 +328,17 @@ public final class TcpHost implements NodeLoop {
         return ended();
     }
 
+    @Override
+    public CompletableFuture<Void> closeWithFailure(String reason) {
+        post(() -> stop(RumorException.failed(reason)));
+        return ended();
+    }
+
+    /// See [Event.DetailChanged].
+    public void setDetail(String name, String value) {
+        post(() -> handle(new Event.DetailChanged(name, value)));
+    }
+
     /// Runs a task on the event loop after the current event. The future receives the result of the task.
     private <T> CompletableFuture<T> onLoop(Supplier<T> task) {
         CompletableFuture<T> result = new CompletableFuture<>();
@@ -354,6 +363,10 @@ public final class TcpHost implements NodeLoop {
         }
         if (hasInternalError || closed) {
             return;
+        }
+        Event preceding = keys.precedingEvent(event);
+        if (preceding != null) {
+            handle(preceding);
         }
         handling = true;
         try {
@@ -459,7 +472,7 @@ public final class TcpHost implements NodeLoop {
     }
 
     private void completeReadyWithKeys(Origin origin) {
-        keys.whenReadable(Map.of(), new Callback<>() {
+        keys.whenWritable(new Callback<>() {
             @Override
             public void succeeded(Void none) {
                 ready.complete(origin);

@@ -10,6 +10,7 @@ import dev.rumor.proto.peer.v2.PeerFrame;
 import dev.rumor.proto.peer.v2.Receipt;
 import dev.rumor.proto.peer.v2.Refusal;
 import dev.rumor.proto.peer.v2.Runs;
+import dev.rumor.proto.peer.v2.Skipped;
 import dev.rumor.proto.peer.v2.StatusAnswer;
 import dev.rumor.proto.peer.v2.StatusQuery;
 import dev.rumor.proto.peer.v2.Stored;
@@ -284,7 +285,15 @@ final class PeerDecoder {
                 upTo,
                 message.hasCommitted() ? position(message.getCommitted()) : upTo,
                 checkCount(message.getMembers()),
-                message.getActiveHash());
+                message.getActiveHash(),
+                message.hasConfirmed() ? position(message.getConfirmed()) : upTo,
+                skipped(message.getSkipped()),
+                checkNumber(message.getSkippedByAny()));
+    }
+
+    private static Message.Skipped skipped(Skipped message) throws MalformedException {
+        Message.Skipped range = new Message.Skipped(checkNumber(message.getAfter()), checkNumber(message.getUpTo()));
+        return range.isEmpty() ? Message.Skipped.NONE : range;
     }
 
     private Message history(History message) throws MalformedException {
@@ -313,7 +322,8 @@ final class PeerDecoder {
                 checkRange("a version", message.getVersion(), 0, Member.MAX_VERSION),
                 checkRange("the number of a receipt", message.getNumber(), 0, Long.MAX_VALUE),
                 isRepeated ? lastReceipt.origin() : origin(message.getOrigin()),
-                isRepeated ? lastReceipt.upTo() : position(message.getUpTo()));
+                isRepeated ? lastReceipt.upTo() : position(message.getUpTo()),
+                skipped(message.getSkipped()));
         return lastReceipt;
     }
 
@@ -323,7 +333,8 @@ final class PeerDecoder {
                 position(message.getUpTo()),
                 checkCount(message.getMembers()),
                 message.getActiveHash(),
-                message.getComplete());
+                message.getComplete(),
+                checkNumber(message.getSkippedByAny()));
     }
 
     private Message statusQuery(StatusQuery message) throws MalformedException {

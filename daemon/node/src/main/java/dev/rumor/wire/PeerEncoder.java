@@ -21,6 +21,7 @@ import dev.rumor.proto.peer.v2.Receipt;
 import dev.rumor.proto.peer.v2.Receipts;
 import dev.rumor.proto.peer.v2.Refusal;
 import dev.rumor.proto.peer.v2.Runs;
+import dev.rumor.proto.peer.v2.Skipped;
 import dev.rumor.proto.peer.v2.StateSync;
 import dev.rumor.proto.peer.v2.StatusAnswer;
 import dev.rumor.proto.peer.v2.StatusQuery;
@@ -289,8 +290,19 @@ final class PeerEncoder {
                 .setOrigin(index(message.origin()))
                 .setUpTo(position(message.upTo()))
                 .setMembers(message.members())
-                .setActiveHash(message.activeHash());
+                .setActiveHash(message.activeHash())
+                .setSkippedByAny(message.skippedByAny());
+        if (!message.confirmed().equals(message.upTo())) {
+            stored.setConfirmed(position(message.confirmed()));
+        }
+        if (!message.skipped().isEmpty()) {
+            stored.setSkipped(skipped(message.skipped()));
+        }
         return message.committed().equals(message.upTo()) ? stored : stored.setCommitted(position(message.committed()));
+    }
+
+    private static Skipped.Builder skipped(Message.Skipped range) {
+        return Skipped.newBuilder().setAfter(range.after()).setUpTo(range.upTo());
     }
 
     private History.Builder history(Message.History message) {
@@ -315,6 +327,9 @@ final class PeerEncoder {
                     || !each.origin().equals(last.origin())) {
                 receipt.setOrigin(index(each.origin())).setUpTo(position(each.upTo()));
             }
+            if (!each.skipped().isEmpty()) {
+                receipt.setSkipped(skipped(each.skipped()));
+            }
             last = each;
         }
         return receipts;
@@ -328,6 +343,7 @@ final class PeerEncoder {
                     .setUpTo(position(each.upTo()))
                     .setMembers(each.members())
                     .setActiveHash(each.activeHash())
+                    .setSkippedByAny(each.skippedByAny())
                     .setComplete(each.isComplete()));
         }
         return commits;

@@ -87,6 +87,11 @@ public final class SimulatedHost implements Endpoint {
         software = newSoftware;
     }
 
+    /// Without a release number, the cluster version would never rise.
+    void useCurrentRelease() {
+        software = software.equals(Simulation.SOFTWARE) ? ClusterVersion.V0_3 + ".0" : software;
+    }
+
     /// Whether the running or the last process is one of release 0.2.
     public boolean runsRelease02() {
         return settings != null && settings.software().equals(Release02.SOFTWARE);

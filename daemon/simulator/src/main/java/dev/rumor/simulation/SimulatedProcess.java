@@ -75,6 +75,7 @@ final class SimulatedProcess implements SimulatedStore.Listener {
     private final SimulatedReplica replica;
 
     private Origin origin;
+    private List<String> seedNames = List.of();
     private final Set<String> unreachedSeeds = new HashSet<>();
     private final Set<Long> leaveRequests = new HashSet<>();
     private boolean isStopping;
@@ -114,6 +115,10 @@ final class SimulatedProcess implements SimulatedStore.Listener {
             leaveRequests.add(leave.request());
         }
         if (replica != null) {
+            Event preceding = host.runsRelease02() ? null : replica.replica().precedingEvent(event);
+            if (preceding != null) {
+                handle(preceding);
+            }
             replica.eventOccurred(event);
         }
         List<Effect> effects = core.handle(event, now());
@@ -262,7 +267,7 @@ final class SimulatedProcess implements SimulatedStore.Listener {
             memberByLink.put(accept.link(), accept.name());
             dialer.linked(accept.name());
             if (unreachedSeeds.remove(accept.name()) && unreachedSeeds.isEmpty()) {
-                queue.scheduleAfter(0, () -> handle(new Event.SeedsReached()));
+                queue.scheduleAfter(0, () -> handle(new Event.SeedsReached(seedNames)));
             }
         }
     }
@@ -305,6 +310,7 @@ final class SimulatedProcess implements SimulatedStore.Listener {
     // --- lifecycle
 
     void start(Event.Started started, List<String> seeds) {
+        seedNames = List.copyOf(seeds);
         unreachedSeeds.addAll(seeds);
         handle(started);
         if (!hasEnded) {

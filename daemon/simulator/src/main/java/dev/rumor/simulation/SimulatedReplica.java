@@ -10,6 +10,7 @@ import dev.rumor.protocol.message.Message;
 import dev.rumor.simulation.disk.SimulatedDisk;
 import dev.rumor.simulation.time.EventQueue;
 import dev.rumor.state.Attributes;
+import dev.rumor.state.ClusterNotes;
 import dev.rumor.state.Draft;
 import dev.rumor.state.Limits;
 import dev.rumor.state.LoggedRecord;
@@ -64,7 +65,7 @@ public final class SimulatedReplica implements Replica.Host {
     ///
     /// @return the number of the request, which the answers repeat; -1 if the request is rejected
     long write(List<Draft> drafts, Attributes attributes) {
-        if (!replica.isReady()
+        if (!replica.acceptsWrites()
                 || !(replica.prepare(drafts, attributes) instanceof Preparation.Ready(StateRecord record))) {
             return SimulatedHost.NO_REQUEST;
         }
@@ -205,6 +206,30 @@ public final class SimulatedReplica implements Replica.Host {
     @Override
     public void warn(String text) {
         simulation.observers().faultInjected(host + ": " + text);
+    }
+
+    @Override
+    public boolean mustJoin() {
+        return host.settings().hasSeeds() && !host.runsRelease02();
+    }
+
+    @Override
+    public ClusterNotes savedNotes() {
+        return host.runsRelease02() ? ClusterNotes.NONE : disk.savedNotes();
+    }
+
+    @Override
+    public void saveNotes(ClusterNotes notes, Runnable done) {
+        if (!host.runsRelease02()) {
+            disk.saveNotes(notes);
+        }
+        done.run();
+    }
+
+    @Override
+    public void saveMap(Runnable done) {
+        disk.saveMap(replica.map().snapshot());
+        done.run();
     }
 
     @Override

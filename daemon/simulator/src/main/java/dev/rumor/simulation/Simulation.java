@@ -95,6 +95,7 @@ public final class Simulation {
     /// All processes that start from now on have a replicated map.
     public void useKeys() {
         hasKeys = true;
+        hosts.forEach(SimulatedHost::useCurrentRelease);
     }
 
     boolean hasKeys() {

@@ -39,20 +39,26 @@ final class HealthEndpoint {
         }
     }
 
-    /// A node that joins a cluster is ready when it has caught up. Until then, clients would miss records.
+    /// A node that joins a cluster is ready when it has caught up. Until then, clients would miss records. A node
+    /// that has been synchronised is also ready without its cluster.
     ApiResponse ready(ApiRequest request) {
         checkLive();
-        return ApiResponse.after(sessions.of(request, MAX_WAIT).overview(), this::readiness);
+        Session session = sessions.of(request, MAX_WAIT);
+        return ApiResponse.after(session.overview(), node -> readiness(node, session));
     }
 
-    private ApiResponse readiness(Session.Overview node) {
+    private ApiResponse readiness(Session.Overview node, Session session) {
         if (node.status().origin().isEmpty()) {
             throw new HttpError(ErrorCode.NOT_READY, "the node is starting");
         }
-        if (isJoining && node.members().size() == 1) {
+        boolean isAlone = session.outOfContact().isPresent();
+        if (!session.isReady() && isJoining && node.members().size() == 1) {
             throw new HttpError(ErrorCode.NOT_READY, "the node has not reached any of its --seeds yet");
         }
-        if (isJoining && !node.isCaughtUp()) {
+        if (!session.isReady()) {
+            throw new HttpError(ErrorCode.NOT_READY, "the node does not have the keys of its cluster yet");
+        }
+        if (isJoining && !isAlone && !node.isCaughtUp()) {
             throw new HttpError(ErrorCode.NOT_READY, "the node is still receiving records from the cluster");
         }
         return ApiResponse.text("ready");

@@ -53,11 +53,6 @@ public final class HttpSettings {
     public static final Setting<Boolean> METRICS_OPEN = GROUP.add(Setting.flag(
             "metrics-open", "Serve /metrics without a token and without HTTPS, even if the node uses security."));
 
-    public static final Setting<Boolean> FIRST = GROUP.add(Setting.flag(
-            "first",
-            "Report ready (GET /ready) at once, for the first node of a cluster. Without this option, a node that has "
-                    + "--seeds is ready when it has caught up with another node."));
-
     private HttpSettings() {}
 
     private static String parseHostName(String text) {

@@ -112,6 +112,11 @@ public final class LocalWrites {
         return ofRecord.findProblemWith(draft.attributes());
     }
 
+    /// Whether a record for this key was created, but not [finished][#finish].
+    boolean isWriting(String key) {
+        return unfinished.containsKey(key);
+    }
+
     /// Returns null if it is not known yet.
     private String currentId(String key, KeyEntry entry) {
         if (unfinished.containsKey(key)) {

@@ -8,6 +8,8 @@ import dev.rumor.protocol.log.Origin;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -31,7 +33,12 @@ final class Members {
     /// All members, and former members, that this node knows.
     private final TreeSet<Origin> known = new TreeSet<>();
 
-    Members(Replica.Host host, StateMap map, Duration hideAfter) {
+    /// The members whose values are hidden, with the version of their entry. A member that returns publishes a
+    /// newer one. A restarted node does not know yet that they are absent.
+    private TreeMap<Origin, Long> hidden;
+
+    Members(Replica.Host host, StateMap map, Duration hideAfter, SortedMap<Origin, Long> hiddenBefore) {
+        this.hidden = new TreeMap<>(hiddenBefore);
         this.host = host;
         this.map = map;
         this.hideNanos = hideAfter.toNanos() - ABSENT_NANOS;
@@ -41,17 +48,37 @@ final class Members {
         known.add(origin);
     }
 
-    List<StateEvent> update(Status status) {
+    SortedMap<Origin, Long> hidden() {
+        return hidden;
+    }
+
+    private boolean isHidden(MemberStatus status) {
+        Origin origin = status.member().origin();
+        boolean wasHidden = hidden.getOrDefault(origin, 0L) == status.member().version();
+        return switch (status.reachability()) {
+            case SELF, CONNECTED -> false;
+            case INDIRECT -> wasHidden;
+            case ABSENT -> missingNanos(origin) >= hideNanos || hidden.containsKey(origin);
+        };
+    }
+
+    /// @param kept former members whose values are not deleted yet
+    List<StateEvent> update(Status status, Set<Origin> kept) {
+        TreeMap<Origin, Long> hiddenNow = new TreeMap<>();
         map.setClusterVersion(status.clusterVersion());
         TreeMap<Origin, WriterState> presences = new TreeMap<>();
         for (MemberStatus each : status.members()) {
-            boolean isHidden = each.reachability() == Reachability.ABSENT
-                    && missingNanos(each.member().origin()) >= hideNanos;
+            boolean isHidden = isHidden(each);
+            if (isHidden) {
+                hiddenNow.put(each.member().origin(), each.member().version());
+            }
             presences.put(each.member().origin(), isHidden ? WriterState.UNREACHABLE : WriterState.REACHABLE);
             if (each.reachability() != Reachability.ABSENT) {
                 missingSince.remove(each.member().origin());
             }
         }
+        hidden = hiddenNow;
+        kept.forEach(origin -> presences.putIfAbsent(origin, WriterState.REACHABLE));
         TreeMap<Origin, LogStatus> logs = new TreeMap<>();
         status.logs().forEach(log -> logs.put(log.origin(), log));
         for (Origin origin : map.versionVector().keySet()) {

@@ -4,6 +4,7 @@ import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.cluster.Branch;
+import dev.rumor.protocol.cluster.Entry;
 import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Hash;
 import dev.rumor.protocol.log.Origin;
@@ -11,6 +12,7 @@ import dev.rumor.protocol.log.Position;
 import dev.rumor.state.SyncMessage.ProgressMode;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -65,6 +67,27 @@ public final class Replica {
             warn(text);
         }
 
+        /// Whether the node has seeds and is not declared the first of its cluster, see [Synchronisation].
+        default boolean mustJoin() {
+            return false;
+        }
+
+        default ClusterNotes savedNotes() {
+            return ClusterNotes.NONE;
+        }
+
+        /// @param done runs during the call or later, also if the notes could not be saved
+        default void saveNotes(ClusterNotes notes, Runnable done) {
+            done.run();
+        }
+
+        /// Save the map unless the log contains all its changes.
+        ///
+        /// @param done runs during the call or later, also if the map could not be saved
+        default void saveMap(Runnable done) {
+            done.run();
+        }
+
         Status status();
 
         /// Monotonic nanoseconds.
@@ -98,6 +121,10 @@ public final class Replica {
     private final Copier copier;
     private final CopyVerifier verifier;
     private final Members members;
+    private final Contact contact;
+    private final ClusterClock clock;
+    private final PendingChanges pending;
+    private final ReturningValues returning;
 
     /// The records of this node that the map has not applied yet, by timestamp.
     private final TreeMap<Long, StateRecord> unapplied = new TreeMap<>();
@@ -121,6 +148,9 @@ public final class Replica {
 
     /// Whether the cluster can have values that are neither in this map nor in the log.
     private boolean isIncomplete;
+
+    /// Whether the node has replaced its origin. It can be active at once, although it has missed changes.
+    private boolean isRejoining;
 
     private long nextUpdate;
     private long nextCopy;
@@ -146,28 +176,70 @@ public final class Replica {
         this.follower = new LogFollower(host, map);
         this.verifier = new CopyVerifier(host, map, follower);
         this.copier = new Copier(host, map, verifier, limits);
-        this.members = new Members(host, map, hideAfter);
+        ClusterNotes notes = host.savedNotes();
+        this.members = new Members(host, map, hideAfter, notes.hidden());
+        this.clock = new ClusterClock(host, notes.clockCorrectionMillis());
+        this.contact = new Contact(host, notes, clock, members);
+        this.pending = new PendingChanges(host, map, follower);
+        this.returning = new ReturningValues(map);
     }
 
     public StateMap map() {
         return map;
     }
 
-    /// Whether the map contains the values of the cluster, so that clients can read and write them.
+    /// Whether the map has or had the values of the cluster, so that clients can rely on reads, conditions and
+    /// lifetimes.
     public boolean isReady() {
-        return isLoaded && !isIncomplete;
+        return isLoaded && contact.isSynchronised();
+    }
+
+    /// Whether clients can write values. A node that is copying the map waits, so that its writes win.
+    public boolean acceptsWrites() {
+        return isLoaded && (!isIncomplete || contact.isSynchronised() && !copier.hasLinks());
+    }
+
+    /// Whether this node has finished a copy that it needed.
+    private boolean isComplete() {
+        return isLoaded && !lacksValues();
+    }
+
+    private boolean lacksValues() {
+        return isIncomplete || contact.isWaiting();
+    }
+
+    public Contact contact() {
+        return contact;
+    }
+
+    /// The time for the lifetimes of values, in milliseconds since 1970.
+    public long clusterMillis() {
+        return clock.millis();
+    }
+
+    /// Returns why a value would not have this lifetime on all members, or an empty string.
+    public String findProblemOfLifetime(long millis) {
+        return clock.findProblem(millis);
     }
 
     // --- the node
 
     /// Call this for each event of the node, before the node handles it.
     public void eventOccurred(Event event) {
+        contact.eventOccurred(event);
         if (event instanceof Event.Started started) {
             start(started);
         } else if (event instanceof Event.Disconnected disconnected) {
             copier.unlinked(disconnected.link());
             proceed();
+        } else if (event instanceof Event.SeedsReached) {
+            proceed();
         }
+    }
+
+    /// Returns an event that the node must handle before this one, or null.
+    public Event precedingEvent(Event event) {
+        return event instanceof Event.Stored stored ? pending.before(stored) : null;
     }
 
     /// Call this for each effect of the node, after it was performed.
@@ -177,13 +249,17 @@ public final class Replica {
         switch (effect) {
             case Effect.Ready ready -> open(ready.origin());
             case Effect.Accept accept -> {
+                contact.linked(accept.link(), accept.name());
                 copier.linked(accept.link(), accept.name());
                 proceed();
             }
             case Effect.Deliver deliver -> extendLog(deliver.origin(), deliver.upTo());
             case Effect.Skip skip -> extendLog(skip.origin(), skip.gap().upTo().number());
             case Effect.MoveRecords move -> moveLog(move.from(), move.after().number(), move.to());
-            case Effect.Forget forget -> follower.forgotten(forget.origin());
+            case Effect.Forget forget -> {
+                follower.forgotten(forget.origin());
+                pending.forgotten(forget.origin());
+            }
             case Effect.SaveEntry save -> changeMembers(save.entry());
             case Effect.ReceiveState receive ->
                 receive(receive.link(), receive.message().content());
@@ -198,12 +274,20 @@ public final class Replica {
     ///
     /// @return false if the replica waits for other records, so that the host has to call [#effectPerformed]
     public boolean skip(Effect.Deliver deliver) {
-        return isReady() && !verifier.isWaiting() && follower.skip(deliver.origin(), deliver.after(), deliver.upTo());
+        return isComplete()
+                && !verifier.isWaiting()
+                && follower.skip(deliver.origin(), deliver.after(), deliver.upTo());
     }
 
     private void start(Event.Started started) {
         previous = started.origin().orElse(null);
-        started.entries().forEach(this::changeMembers);
+        started.origin().ifPresent(returning::add);
+        for (Entry entry : started.entries()) {
+            changeMembers(entry);
+            if (entry instanceof Removal removal && removal.reason() == Removal.Reason.LEFT) {
+                returning.remove(removal.origin());
+            }
+        }
         for (Event.StoredLog log : started.logs()) {
             Position end = log.runEnds().isEmpty() ? log.begin() : log.runEnds().getLast();
             follower.extended(log.origin(), end.number());
@@ -212,11 +296,13 @@ public final class Replica {
 
     private void open(Origin origin) {
         own = origin;
+        returning.add(origin);
         unapplied.values().forEach(writes::finish); // they belong to the previous origin
         unapplied.clear();
         Status status = host.status();
-        isIncomplete = !isActive(status);
-        if (previous != null && !previous.equals(origin)) {
+        isRejoining = previous != null && !previous.equals(origin);
+        isIncomplete = !isActive(status) || isRejoining;
+        if (isRejoining) {
             Origin former = previous;
             returned = status.logs().stream()
                     .filter(log -> log.origin().equals(former))
@@ -237,7 +323,8 @@ public final class Replica {
         }
     }
 
-    private void changeMembers(dev.rumor.protocol.cluster.Entry entry) {
+    private void changeMembers(Entry entry) {
+        nextCopy = contact.isWaiting() ? Math.min(nextCopy, host.nanos()) : nextCopy;
         if (entry instanceof Removal) {
             members.removed(entry.origin());
         } else if (entry instanceof Branch branch) {
@@ -264,6 +351,7 @@ public final class Replica {
     private void moveLog(Origin from, long after, Origin to) {
         publish(map.moveRecords(from, after, to));
         verifier.reset();
+        pending.moved(from, after, to);
         follower.moved(from, after, to);
         proceed();
     }
@@ -275,6 +363,7 @@ public final class Replica {
         if (returned != null && read == returned.read()) {
             returned.received(upTo, records);
         } else {
+            expire();
             follower.received(read, upTo, records, this::publish);
         }
         proceed();
@@ -307,8 +396,14 @@ public final class Replica {
         applied.values().forEach(writes::finish);
         applied.clear();
         if (!events.isEmpty()) {
+            returning.changed(events);
             host.changed(events);
         }
+    }
+
+    /// Precedes each change of the map, so that a value that has already expired never becomes visible.
+    private void expire() {
+        publish(map.expire(clock.millis()));
     }
 
     // --- clients
@@ -340,17 +435,22 @@ public final class Replica {
     private void receive(long link, byte[] message) {
         List<StateEvent> events = new ArrayList<>();
         boolean isCopied = false;
+        expire();
         try {
             switch (SyncMessage.decode(message)) {
                 case SyncMessage.Request request -> {
                     // Two members that have restarted can each need the confirmation of the other one for a gap.
-                    boolean canAnswer = isReady() || host.verifiesCopies() && own != null && !isIncomplete;
+                    boolean canAnswer = isComplete() || host.verifiesCopies() && own != null && !lacksValues();
                     SyncMessage answer =
                             canAnswer ? MapSync.answer(request, map) : new SyncMessage.NotReady(request.number());
                     host.send(link, answer.encode());
                 }
                 case SyncMessage.Answer answer -> isCopied = copier.received(link, answer, events);
-                case SyncMessage.NotReady refusal -> copier.received(link, refusal);
+                case SyncMessage.NotReady refusal -> {
+                    contact.received(link, refusal);
+                    copier.received(link, refusal);
+                }
+                case SyncMessage.Time time -> clock.received(link, time);
             }
         } catch (InvalidStateException e) {
             host.undecodable("cannot compare the keys with " + copier.member(link) + ": " + e.getMessage());
@@ -358,10 +458,11 @@ public final class Replica {
         }
         publish(events);
         if (isCopied) {
+            contact.copiedFrom(link);
             copied();
         }
         List<Draft> lost = verifier.takeLostWrites();
-        if (isReady() && !lost.isEmpty()) {
+        if (isComplete() && !lost.isEmpty()) {
             host.warn("repeating " + lost.size()
                     + " changes of keys, because their records are lost and other members lack them");
             repeat(lost);
@@ -387,16 +488,14 @@ public final class Replica {
         } else if (needsCopy()) {
             next = Math.min(next, nextCopy);
         }
-        long untilExpiry = Math.max(0, map.nextExpiry() - host.wallMillis());
+        long untilExpiry = Math.max(0, map.nextExpiry() - clock.millis());
         return untilExpiry < UPDATE_NANOS / 1_000_000 ? Math.min(next, host.nanos() + untilExpiry * 1_000_000) : next;
     }
 
     /// Does nothing if the alarm is not due.
     public void wake() {
         copier.expire();
-        if (map.nextExpiry() <= host.wallMillis()) {
-            publish(map.expire(host.wallMillis()));
-        }
+        expire();
         if (host.nanos() >= nextUpdate) {
             update();
         }
@@ -408,10 +507,13 @@ public final class Replica {
         nextUpdate = host.nanos() + UPDATE_NANOS - Math.floorMod(host.nanos(), UPDATE_NANOS);
         if (own != null) {
             Status status = host.status();
-            publish(members.update(status));
+            expire();
+            // The map must first apply the values that return, so that they are not deleted unnoticed.
+            publish(members.update(status, isLoaded ? Collections.emptySet() : returning.origins()));
+            contact.update(status);
             follower.readNext();
             follower.reportStoppedLogs();
-            if (isReady() && !keepsTombstones(status)) {
+            if (isComplete() && !keepsTombstones(status)) {
                 announce();
                 map.removeTombstones(host.nanos(), usesLessThan(2) ? RESUME_NANOS : 0);
             }
@@ -447,7 +549,7 @@ public final class Replica {
     // --- progress
 
     private boolean needsCopy() {
-        return own != null && (isIncomplete || follower.hasGaps());
+        return own != null && (lacksValues() || follower.hasGaps());
     }
 
     private void proceed() {
@@ -455,10 +557,19 @@ public final class Replica {
             return;
         }
         if (verifier.tryAdvance()) {
-            isLoaded &= !isIncomplete; // the newest values can still be in the log
+            isLoaded &= !lacksValues(); // the newest values can still be in the log
+            contact.copiedFromSeveral();
             copied();
         }
-        isLoaded = isLoaded || follower.isCaughtUp();
+        if (!isLoaded && follower.isCaughtUp()) {
+            isLoaded = true;
+            publish(members.update(host.status(), Collections.emptySet()));
+        }
+        contact.checkForNewCluster(own.name());
+        pending.reportProgress();
+        if (isComplete() && !returning.isEmpty()) {
+            restoreValues();
+        }
         if (copier.isCopying() || verifier.isWaiting() || host.nanos() < nextCopy) {
             return;
         }
@@ -467,7 +578,7 @@ public final class Replica {
             return;
         }
         unconfirmedSince = Long.MAX_VALUE;
-        if (returned != null && isReady()) {
+        if (returned != null && isComplete()) {
             repeatReturned();
         } else if (host.nanos() >= nextComparison) {
             nextComparison = host.nanos() + COMPARE_NANOS - jitter();
@@ -485,13 +596,21 @@ public final class Replica {
     }
 
     private void copyMissing() {
-        gapSince = host.nanos() >= gapSeen + GIVE_UP_NANOS ? host.nanos() : gapSince;
-        unconfirmedSince = Math.min(unconfirmedSince, host.nanos());
-        gapSeen = host.nanos();
+        if (isIncomplete || follower.hasGaps()) {
+            gapSince = host.nanos() >= gapSeen + GIVE_UP_NANOS ? host.nanos() : gapSince;
+            gapSeen = host.nanos();
+        }
+        if (!contact.prepareCopy()) {
+            nextCopy = host.nanos() + RETRY_NANOS;
+            return;
+        }
+        unconfirmedSince = copier.hasLinks() || isIncomplete || follower.hasGaps()
+                ? Math.min(unconfirmedSince, host.nanos())
+                : Long.MAX_VALUE;
         if (copier.start(ProgressMode.ALWAYS)) {
             return;
         }
-        if (isIncomplete && verifier.answers() > 0 || verifier.hasSources()) {
+        if (lacksValues() && verifier.answers() > 0 || verifier.hasSources()) {
             endUnconfirmedRound();
             return;
         }
@@ -499,7 +618,7 @@ public final class Replica {
         // No other member has more than this node.
         Status status = host.status();
         boolean isAlone = status.members().size() < 2;
-        isIncomplete &= !isActive(status);
+        isIncomplete &= !isActive(status) || isRejoining && !isAlone && !copier.hasLinks();
         if (isAlone || copier.hasLinks() && host.nanos() >= gapSince + GIVE_UP_NANOS) {
             follower.skipGaps();
         }
@@ -511,7 +630,7 @@ public final class Replica {
     private void endUnconfirmedRound() {
         long waited = host.nanos() - unconfirmedSince;
         boolean hasAskedAll = copier.linkedMembers() >= host.status().members().size() - 1;
-        if (isIncomplete && verifier.answers() == 1 && (hasAskedAll || waited >= CONFIRM_NEW_NANOS)) {
+        if (lacksValues() && verifier.answers() == 1 && (hasAskedAll || waited >= CONFIRM_NEW_NANOS)) {
             publish(verifier.trustLastMap());
         }
         verifier.endRound(waited >= CONFIRM_GAP_NANOS);
@@ -522,11 +641,25 @@ public final class Replica {
 
     private void repeatReturned() {
         if (returned.isComplete()) {
-            List<Draft> drafts = writes.repeat(returned.records());
+            List<Draft> drafts = new ArrayList<>(writes.repeat(returned.records()));
+            drafts.removeIf(each -> writes.isWriting(each.key())); // a newer write of this node decides
             returned = null;
             repeat(drafts);
         } else {
             returned.readNext();
+        }
+    }
+
+    private void restoreValues() {
+        for (Draft draft : returning.take(own, clock.millis())) {
+            if (!writes.isWriting(draft.key())) {
+                Preparation result = prepare(List.of(draft));
+                if (result instanceof Preparation.Ready(StateRecord record)) {
+                    host.append(record);
+                } else if (result instanceof Preparation.Rejected rejected) {
+                    host.warn("cannot set '" + draft.key() + "' again after rejoining: " + rejected.reason());
+                }
+            }
         }
     }
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// The messages of a [MapSync].
+/// The messages of a [MapSync], and of the [ClusterClock].
 sealed interface SyncMessage {
 
     /// The sender asks for the differences in these ranges.
@@ -30,6 +30,12 @@ sealed interface SyncMessage {
 
     /// The sender still copies the map of another member.
     record NotReady(long number) implements SyncMessage {}
+
+    /// The clock of the sender. Release 0.2 does not know this message.
+    ///
+    /// @param number the monotonic clock of the member that asks, which the answer repeats
+    /// @param correctionMillis see [ClusterClock]
+    record Time(long number, boolean isAnswer, long wallMillis, long correctionMillis) implements SyncMessage {}
 
     /// All entries between two keys, see [KeyRange].
     record Content(String from, String to, List<KeyEntry> entries) {}
@@ -58,6 +64,11 @@ sealed interface SyncMessage {
                 encode(encoder, differing);
             }
             case NotReady(long number) -> encoder.number(3).number(number);
+            case Time(long number, boolean isAnswer, long wallMillis, long correctionMillis) ->
+                encoder.number(isAnswer ? 5 : 4)
+                        .number(number)
+                        .fixed(wallMillis)
+                        .fixed(correctionMillis);
         }
         return encoder.attributes(Attributes.NONE).toBytes();
     }
@@ -97,8 +108,14 @@ sealed interface SyncMessage {
                         decodeContents(decoder),
                         decodeRanges(decoder));
             case 3 -> new NotReady(number);
+            case 4, 5 -> new Time(number, kind == 5, decodeMillis(decoder), decodeMillis(decoder));
             default -> throw new InvalidStateException("a message has the unknown kind " + kind);
         };
+    }
+
+    /// The limit prevents an overflow in sums of times.
+    private static long decodeMillis(Decoder decoder) throws InvalidStateException {
+        return Math.clamp(decoder.fixed(), -(1L << 50), 1L << 50);
     }
 
     private static List<KeyRange> decodeRanges(Decoder decoder) throws InvalidStateException {

@@ -189,9 +189,9 @@ class CopyVerifierTest {
         isNew = true;
         connect(honest);
         runSeconds(2);
-        assertThat(replica.isReady()).isFalse();
+        assertThat(replica.acceptsWrites()).isFalse();
         runSeconds(3);
-        assertThat(replica.isReady()).isTrue();
+        assertThat(replica.acceptsWrites()).isTrue();
         assertThat(victim.values()).containsExactly("key=true");
     }
 

@@ -151,7 +151,7 @@ class MapSyncTest {
     @Test
     void invalid_messages_are_rejected_with_the_reason() {
         assertInvalid("0104", "the data ends too early, after 2 bytes");
-        assertInvalid("010400", "a message has the unknown kind 4");
+        assertInvalid("010600", "a message has the unknown kind 6");
         assertInvalid("01010003", "the mode is 3, the limit is 2");
     }
 
@@ -181,7 +181,7 @@ class MapSyncTest {
                     case SyncMessage.Request changed -> MapSync.answer(changed, a.map);
                     case SyncMessage.Answer changed ->
                         new MapSync(new StateMap(), 1).received(changed, new ArrayList<>());
-                    case SyncMessage.NotReady _ -> {}
+                    case SyncMessage.NotReady _, SyncMessage.Time _ -> {}
                 }
             } catch (InvalidStateException e) {
                 assertThat(e).hasMessageNotContaining("null");

@@ -149,7 +149,50 @@ public sealed interface Message {
     /// @param committed all active members have stored the records up to this position
     /// @param members number of active members when this was determined
     /// @param activeHash a hash of these members
-    record Stored(Origin origin, Position upTo, Position committed, int members, int activeHash) {}
+    /// @param confirmed the position that counts as a receipt; the map of the sender lacks the later changes
+    /// @param skipped the records that the sender lacks although it has later ones
+    /// @param skippedByAny see [Commit#skippedByAny]
+    record Stored(
+            Origin origin,
+            Position upTo,
+            Position committed,
+            int members,
+            int activeHash,
+            Position confirmed,
+            Skipped skipped,
+            long skippedByAny) {
+
+        public Stored(Origin origin, Position upTo, Position committed, int members, int activeHash) {
+            this(origin, upTo, committed, members, activeHash, upTo, Skipped.NONE, 0);
+        }
+
+        /// Only the statements of the sender about itself.
+        public Stored withoutCommit() {
+            return new Stored(origin, upTo, Position.START, 0, 0, confirmed, skipped, 0);
+        }
+    }
+
+    /// A range of record numbers that contains all gaps of a member in one log.
+    record Skipped(long after, long upTo) {
+
+        public static final Skipped NONE = new Skipped(0, 0);
+
+        public boolean contains(long number) {
+            return after < number && number <= upTo;
+        }
+
+        public boolean isEmpty() {
+            return upTo <= after;
+        }
+
+        /// The smallest range that contains both.
+        public Skipped with(Skipped other) {
+            if (isEmpty() || other.isEmpty()) {
+                return isEmpty() ? other : this;
+            }
+            return new Skipped(Math.min(after, other.after), Math.max(upTo, other.upTo));
+        }
+    }
 
     /// The known positions in the log of an origin, to find out where two logs have diverged.
     ///
@@ -164,7 +207,13 @@ public sealed interface Message {
     ///
     /// @param version the version of the member's entry in the member list, which increases with each start
     /// @param number increases with each receipt, so that the newest one is known
-    record Receipt(Origin member, long version, long number, Origin origin, Position upTo) {}
+    /// @param skipped the records that the member lacks although it has later ones
+    record Receipt(Origin member, long version, long number, Origin origin, Position upTo, Skipped skipped) {
+
+        public Receipt(Origin member, long version, long number, Origin origin, Position upTo) {
+            this(member, version, number, origin, upTo, Skipped.NONE);
+        }
+    }
 
     record Commits(List<Commit> commits) implements Message {}
 
@@ -173,7 +222,14 @@ public sealed interface Message {
     /// @param members number of these members
     /// @param activeHash a hash of these members; 0 if they are a majority
     /// @param isComplete whether these are all active members; otherwise, they are a majority
-    record Commit(Origin origin, Position upTo, int members, int activeHash, boolean isComplete) {}
+    /// @param skippedByAny some member may have got a gap in place of the records up to this number. They count as
+    ///     committed, because nobody has to keep them for this member, but not as stored by it
+    record Commit(Origin origin, Position upTo, int members, int activeHash, boolean isComplete, long skippedByAny) {
+
+        public Commit(Origin origin, Position upTo, int members, int activeHash, boolean isComplete) {
+            this(origin, upTo, members, activeHash, isComplete, 0);
+        }
+    }
 
     /// Asks which members have stored a record. The receiver answers, or forwards the question.
     ///
@@ -182,7 +238,7 @@ public sealed interface Message {
 
     /// @param isKnown whether the receipts for this record are known
     /// @param stored number of active members that have stored the record
-    /// @param missing the first active members that have not stored it
+    /// @param missing the first members that have not stored it, including those that are joining
     record StatusAnswer(long number, boolean isKnown, int stored, List<String> missing) implements Message {}
 
     // --- replicated state

@@ -8,6 +8,7 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.version.ClusterVersion;
+import dev.rumor.state.ClusterNotes;
 import dev.rumor.state.Snapshot;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -66,6 +67,8 @@ public final class SimulatedDisk {
 
     /// The replicated map, or null if it was not saved.
     private Snapshot savedMap;
+
+    private ClusterNotes savedNotes = ClusterNotes.NONE;
 
     /// Creates an empty disk.
     ///
@@ -373,6 +376,14 @@ public final class SimulatedDisk {
     /// Saves the replicated map. A [#copy] does not contain it, as if it was damaged.
     public void saveMap(Snapshot map) {
         savedMap = map;
+    }
+
+    public void saveNotes(ClusterNotes notes) {
+        savedNotes = notes;
+    }
+
+    public ClusterNotes savedNotes() {
+        return savedNotes;
     }
 
     /// Null if the map was not saved.

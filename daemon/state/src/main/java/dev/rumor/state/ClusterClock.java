@@ -1,0 +1,193 @@
+package dev.rumor.state;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.NullMarked;
+
+/// The time at which values expire: the median of the clocks of this node and of the connected members. A wrong
+/// clock therefore neither shortens nor extends a lifetime. Of two clocks, the later one counts.
+///
+/// A node measures each clock with a request and its answer (Cristian, "Probabilistic Clock Synchronization",
+/// 1989).
+@NullMarked
+final class ClusterClock {
+
+    /// Smaller differences are ignored, because the delay of the messages can cause them.
+    private static final long TOLERANCE_MILLIS = 1_000;
+
+    private static final long WARN_MILLIS = 5_000;
+
+    /// Clocks drift slowly, and a node reports a step of its own clock at once.
+    private static final long REFRESH_MILLIS = Duration.ofSeconds(30).toMillis();
+
+    private static final class Peer {
+        private final String name;
+        private boolean hasSample;
+
+        /// Whether an answer has confirmed the sample.
+        private boolean isMeasured;
+
+        /// The wall clock of the member minus the monotonic clock of this node.
+        private long base;
+
+        private long correction;
+
+        private Peer(String name) {
+            this.name = name;
+        }
+    }
+
+    private final Replica.Host host;
+    private final TreeMap<Long, Peer> peers = new TreeMap<>();
+
+    /// The wall clock of this node minus its monotonic clock.
+    private long ownBase;
+
+    /// The time of the cluster minus the wall clock of this node. It remains while no member is connected.
+    private long correction;
+
+    private boolean hasChanged;
+    private long nextRefresh;
+    private long lastRefreshed;
+
+    ClusterClock(Replica.Host host, long savedCorrection) {
+        this.host = host;
+        this.correction = savedCorrection;
+        this.ownBase = host.wallMillis() - monotonic();
+    }
+
+    private long monotonic() {
+        return host.nanos() / 1_000_000;
+    }
+
+    /// Milliseconds since 1970.
+    long millis() {
+        long wall = host.wallMillis();
+        if (Math.abs(wall - monotonic() - ownBase) > TOLERANCE_MILLIS) {
+            hasChanged = true;
+            recompute();
+        }
+        return wall + correction;
+    }
+
+    long correction() {
+        return correction;
+    }
+
+    private void recompute() {
+        ownBase = host.wallMillis() - monotonic();
+        List<Long> offsets = new ArrayList<>(offsets().values());
+        if (!offsets.isEmpty()) {
+            offsets.add(0L);
+            offsets.sort(null);
+            long median = offsets.get(offsets.size() / 2);
+            median = Math.abs(median) < TOLERANCE_MILLIS ? 0 : median;
+            if (median == 0 && correction != 0 || Math.abs(median - correction) >= TOLERANCE_MILLIS / 2) {
+                correction = median;
+                hasChanged = true;
+            }
+        }
+    }
+
+    /// How far the clock of each connected member is ahead of the clock of this node, in milliseconds.
+    SortedMap<String, Long> offsets() {
+        long own = host.wallMillis() - monotonic();
+        SortedMap<String, Long> offsets = new TreeMap<>();
+        for (Peer peer : peers.values()) {
+            if (peer.hasSample) {
+                offsets.put(peer.name, peer.base - own);
+            }
+        }
+        return offsets;
+    }
+
+    /// Returns why a value would not have this lifetime on all members, or an empty string. Members that are not
+    /// connected to the same others can find different medians.
+    String findProblem(long ttlMillis) {
+        long own = millis() - monotonic();
+        for (Peer peer : peers.values()) {
+            long difference = Math.abs(peer.base + peer.correction - own);
+            if (peer.isMeasured && difference > Math.max(2 * TOLERANCE_MILLIS, ttlMillis / 10)) {
+                return "this node and '" + peer.name + "' disagree about the time by " + difference / 1_000
+                        + " s, so the value would not last as long as requested; synchronise the clocks";
+            }
+        }
+        return "";
+    }
+
+    // --- measurements
+
+    /// Call this only for a member that knows the messages of this class.
+    void linked(long link, String member) {
+        peers.put(link, new Peer(member));
+        send(link, monotonic(), false);
+    }
+
+    /// The correction remains until the next sample, so that a stopping cluster does not change it.
+    void unlinked(long link) {
+        peers.remove(link);
+    }
+
+    private void send(long link, long number, boolean isAnswer) {
+        host.send(link, new SyncMessage.Time(number, isAnswer, host.wallMillis(), correction).encode());
+    }
+
+    void received(long link, SyncMessage.Time time) {
+        Peer peer = peers.get(link);
+        if (peer == null) {
+            return;
+        }
+        long base = time.wallMillis() - monotonic();
+        long roundTrip = monotonic() - time.number();
+        if (!time.isAnswer()) {
+            // The first request arrives before any record, so a new member never applies one with its own clock.
+            peer.base = peer.hasSample ? peer.base : base;
+            peer.hasSample = true;
+            send(link, time.number(), true);
+            if (peer.isMeasured && Math.abs(base - peer.base) > TOLERANCE_MILLIS) {
+                peer.isMeasured = false;
+                send(link, monotonic(), false);
+            }
+        } else if (roundTrip >= 0 && roundTrip <= TOLERANCE_MILLIS) {
+            peer.base = base + roundTrip / 2;
+            peer.hasSample = true;
+            peer.isMeasured = true;
+        }
+        peer.correction = time.correctionMillis();
+        recompute();
+        announceChange();
+    }
+
+    private void announceChange() {
+        if (hasChanged) {
+            hasChanged = false;
+            List.copyOf(peers.keySet()).forEach(link -> send(link, monotonic(), false));
+        }
+    }
+
+    /// Repeats measurements and warns about wrong clocks. Call this every few seconds.
+    void update() {
+        millis();
+        announceChange();
+        if (monotonic() >= nextRefresh && !peers.isEmpty()) {
+            nextRefresh = monotonic() + REFRESH_MILLIS;
+            lastRefreshed = Objects.requireNonNullElse(peers.higherKey(lastRefreshed), peers.firstKey());
+            send(lastRefreshed, monotonic(), false);
+        }
+        for (Map.Entry<Long, Peer> each : peers.entrySet()) {
+            Peer peer = each.getValue();
+            long offset = peer.base - ownBase;
+            if (!peer.isMeasured) {
+                send(each.getKey(), monotonic(), false);
+            } else if (Math.abs(offset) >= WARN_MILLIS) {
+                host.warn("the clock of '" + peer.name + "' is " + Math.round(Math.abs(offset) / 1e3) + " s "
+                        + (offset > 0 ? "ahead of" : "behind") + " the clock of this node; synchronise the clocks");
+            }
+        }
+    }
+}

@@ -1,0 +1,50 @@
+package dev.rumor.state;
+
+import dev.rumor.protocol.log.Origin;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.NullMarked;
+
+/// What a node must remember about its cluster after a restart, apart from the members and the keys.
+///
+/// @param contactMillis when the node was last connected to a member, in milliseconds since 1970; 0 if unknown
+/// @param clockCorrectionMillis see [ClusterClock]
+/// @param hidden the members whose values are hidden, with the version of their entry in the member list
+@NullMarked
+public record ClusterNotes(
+        Synchronised synchronised, long contactMillis, long clockCorrectionMillis, SortedMap<Origin, Long> hidden) {
+
+    /// The notes of a new directory, and of one from release 0.2.
+    public static final ClusterNotes NONE = new ClusterNotes(Synchronised.UNKNOWN, 0, 0, new TreeMap<>());
+
+    /// See [Synchronisation].
+    public enum Synchronised {
+        UNKNOWN,
+        NO,
+        YES
+    }
+
+    public byte[] encode() {
+        Encoder encoder = Encoder.begin(Format.TAGGED)
+                .number(synchronised.ordinal())
+                .fixed(contactMillis)
+                .fixed(clockCorrectionMillis)
+                .number(hidden.size());
+        hidden.forEach((origin, version) -> encoder.origin(origin).number(version));
+        return encoder.attributes(Attributes.NONE).toBytes();
+    }
+
+    public static ClusterNotes decode(byte[] bytes) throws InvalidStateException {
+        Decoder decoder = Decoder.begin(bytes);
+        ClusterNotes notes = new ClusterNotes(
+                Synchronised.values()[(int) decoder.number("state", Synchronised.YES.ordinal())],
+                decoder.fixed(),
+                decoder.fixed(),
+                new TreeMap<>());
+        for (long count = decoder.number(); count > 0; count--) {
+            notes.hidden.put(decoder.origin(), decoder.number());
+        }
+        decoder.attributes();
+        return notes;
+    }
+}

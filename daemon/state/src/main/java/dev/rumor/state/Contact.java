@@ -1,0 +1,202 @@
+package dev.rumor.state;
+
+import dev.rumor.protocol.Event;
+import dev.rumor.protocol.Status;
+import dev.rumor.protocol.message.Message;
+import dev.rumor.protocol.version.ClusterVersion;
+import dev.rumor.state.ClusterNotes.Synchronised;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.NullMarked;
+
+/// The connections of a replica to its cluster: whether it is synchronised, and since when it is out of contact.
+/// Saves the [ClusterNotes].
+@NullMarked
+public final class Contact {
+
+    /// After a crash, the time out of contact can be too long by this much.
+    private static final long SAVE_MILLIS = Duration.ofMinutes(1).toMillis();
+
+    private final Replica.Host host;
+    private final ClusterClock clock;
+    private final Members members;
+    private final Synchronisation synchronisation;
+
+    /// The name of the member at each link.
+    private final Map<Long, String> links = new TreeMap<>();
+
+    /// The links to newer releases than 0.2.
+    private final Set<Long> newer = new TreeSet<>();
+
+    /// The members that this node knew when it requested the current copy.
+    private final Set<String> knownAtRequest = new TreeSet<>();
+
+    private ClusterNotes saved;
+    private boolean hasOtherMembers;
+
+    /// When the last link has ended, in milliseconds since 1970.
+    private long contactMillis;
+
+    Contact(Replica.Host host, ClusterNotes saved, ClusterClock clock, Members members) {
+        this.host = host;
+        this.synchronisation = new Synchronisation(host.mustJoin());
+        this.saved = saved;
+        this.clock = clock;
+        this.members = members;
+        this.contactMillis = saved.contactMillis() > 0 ? saved.contactMillis() : host.wallMillis();
+    }
+
+    /// See [Synchronisation].
+    public boolean isSynchronised() {
+        return synchronisation.isSynchronised();
+    }
+
+    /// Whether the node still needs the keys of its cluster.
+    public boolean isWaiting() {
+        return synchronisation.isWaiting();
+    }
+
+    /// Since when no member is connected, in milliseconds since 1970; 0 if one is, or if the node is a cluster of
+    /// its own.
+    public long outOfContactSince() {
+        return links.isEmpty() && (hasOtherMembers || !isSynchronised()) ? contactMillis : 0;
+    }
+
+    /// How far the clock of each connected member is ahead of the clock of this node, in milliseconds.
+    public SortedMap<String, Long> clockOffsets() {
+        return clock.offsets();
+    }
+
+    // --- links
+
+    void eventOccurred(Event event) {
+        switch (event) {
+            case Event.Received(long link, Message.Hello hello) -> {
+                if (ClusterVersion.V0_2.isBefore(ClusterVersion.supportedBy(hello.software()))) {
+                    newer.add(link);
+                }
+            }
+            case Event.Received(long _, Message.Refusal refusal) -> synchronisation.refused(refusal);
+            case Event.SeedsReached(var names) -> synchronisation.seedsReached(names);
+            case Event.Disconnected(long link) -> unlinked(link);
+            case Event.Started started -> {
+                synchronisation.start(started, saved.synchronised());
+                if (isWaiting()) {
+                    save(() -> {});
+                }
+            }
+            default -> {}
+        }
+    }
+
+    void linked(long link, String member) {
+        links.put(link, member);
+        if (newer.contains(link)) {
+            clock.linked(link, member);
+        }
+        if (isWaiting()) {
+            host.send(link, Synchronisation.UNSYNCHRONISED.encode());
+        }
+    }
+
+    private void unlinked(long link) {
+        newer.remove(link);
+        clock.unlinked(link);
+        String member = links.remove(link);
+        if (member != null) {
+            contactMillis = host.wallMillis();
+            if (!links.containsValue(member)) {
+                synchronisation.unlinked(member);
+            }
+        }
+    }
+
+    // --- the first synchronisation
+
+    void received(long link, SyncMessage.NotReady refusal) {
+        String member = links.get(link);
+        if (member != null && refusal.equals(Synchronisation.UNSYNCHRONISED)) {
+            synchronisation.addUnsynchronised(member);
+        }
+    }
+
+    /// Returns whether to request a copy now. A member sends the member list before the answer to such a request if
+    /// its own entry has arrived before the request, so the synchronised node knows for which members to wait.
+    boolean prepareCopy() {
+        if (!isWaiting() || links.isEmpty()) {
+            return true;
+        }
+        knownAtRequest.clear();
+        host.status().members().forEach(each -> knownAtRequest.add(each.member().name()));
+        return links.values().stream().anyMatch(knownAtRequest::contains);
+    }
+
+    /// Only a synchronised member answers. Release 0.2 also answers if it has never reached its seeds, so it counts
+    /// only if it knows a third member.
+    void copiedFrom(long link) {
+        String member = links.get(link);
+        if (member != null && knownAtRequest.contains(member)) {
+            if (!newer.contains(link) && knownAtRequest.size() < 3) {
+                synchronisation.addUnsynchronised(member);
+            } else {
+                synchronise();
+            }
+        }
+    }
+
+    /// The [CopyVerifier] has accepted the maps of other members.
+    void copiedFromSeveral() {
+        synchronise();
+    }
+
+    void checkForNewCluster(String own) {
+        if (isWaiting() && synchronisation.hasReachedSeeds() && synchronisation.isNewCluster(own, host.status())) {
+            synchronise();
+        }
+    }
+
+    /// Otherwise, a crash could leave a synchronised directory without the keys.
+    private void synchronise() {
+        if (isWaiting()) {
+            synchronisation.saving();
+            host.saveMap(() -> {
+                synchronisation.mapSaved();
+                save(synchronisation::saved);
+            });
+        }
+    }
+
+    // --- the notes
+
+    /// Call this every few seconds, and after the member list has changed.
+    void update(Status status) {
+        clock.update();
+        hasOtherMembers = status.members().size() > 1;
+        contactMillis = links.isEmpty() ? contactMillis : host.wallMillis();
+        ClusterNotes notes = notes();
+        boolean hasChanged = notes.synchronised() != saved.synchronised()
+                || notes.clockCorrectionMillis() != saved.clockCorrectionMillis()
+                || !notes.hidden().equals(saved.hidden())
+                || Math.abs(notes.contactMillis() - saved.contactMillis()) >= (links.isEmpty() ? 1 : SAVE_MILLIS);
+        if (hasOtherMembers && hasChanged) {
+            save(() -> {});
+        }
+    }
+
+    private ClusterNotes notes() {
+        return new ClusterNotes(
+                synchronisation.hasSavedMap() ? Synchronised.YES : Synchronised.NO,
+                links.isEmpty() ? contactMillis : host.wallMillis(),
+                clock.correction(),
+                members.hidden());
+    }
+
+    private void save(Runnable done) {
+        saved = notes();
+        host.saveNotes(saved, done);
+    }
+}
