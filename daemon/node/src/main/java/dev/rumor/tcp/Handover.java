@@ -43,7 +43,9 @@ final class Handover extends ChannelInboundHandlerAdapter {
             return;
         }
         channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, false);
-        channel.config().setAutoRead(true);
+        // Netty closes a connection that reads after the end of its input.
+        boolean hasEnded = ((DuplexChannel) channel).isInputShutdown();
+        channel.config().setAutoRead(!hasEnded);
         receiver.accept(channel);
         while (!received.isEmpty()) {
             context.fireChannelRead(received.remove());
@@ -52,7 +54,7 @@ final class Handover extends ChannelInboundHandlerAdapter {
         if (!context.isRemoved()) {
             channel.pipeline().remove(this);
         }
-        if (((DuplexChannel) channel).isInputShutdown()) {
+        if (hasEnded) {
             channel.close();
         }
     }

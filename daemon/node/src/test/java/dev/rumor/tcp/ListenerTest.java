@@ -5,17 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rumor.client.Address;
 import dev.rumor.host.DropCounter;
 import dev.rumor.net.RateLimitedLog;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.EventLoop;
+import io.netty.channel.SimpleChannelInboundHandler;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -54,6 +60,31 @@ class ListenerTest {
         });
         all.join();
         assertThat(pending).containsExactly(0, CONNECTIONS);
+    }
+
+    @Test
+    void theDataOfAPeerThatHasClosedItsConnectionReachesTheOtherEventLoop() throws Exception {
+        Channels other = new Channels(loops.forClients(), loops.transport, channels.drops(), null);
+        CompletableFuture<String> received = new CompletableFuture<>();
+        Consumer<Channel> receiver = channel -> {
+            if (!channel.isActive()) {
+                received.complete("closed too early");
+            }
+            channel.pipeline().addLast(new SimpleChannelInboundHandler<ByteBuf>() {
+                @Override
+                protected void channelRead0(ChannelHandlerContext context, ByteBuf data) {
+                    String text = data.toString(StandardCharsets.US_ASCII);
+                    channel.closeFuture().addListener(closed -> received.complete(text));
+                }
+            });
+        };
+        InetSocketAddress address = listener.bind(
+                new Address("127.0.0.1", 0), peer -> Handover.move(peer, channels, other, receiver), client -> {});
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), address.getPort())) {
+            socket.getOutputStream().write("RUMPlast words".getBytes(StandardCharsets.US_ASCII));
+        }
+        listener.startAccepting();
+        assertThat(received.get()).isEqualTo("last words");
     }
 
     private void countInEachIteration(Set<Integer> pending, CompletableFuture<Void> all) {
