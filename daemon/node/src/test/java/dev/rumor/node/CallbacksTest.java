@@ -113,7 +113,7 @@ class CallbacksTest {
     /// Starts a node with an unreachable seed. It needs some time to become ready, so the tests can add
     /// functions to its futures before they complete.
     private Rumor startSlowly() throws IOException {
-        return nodes.start("n1", Map.of("seeds", "127.0.0.1:1"));
+        return nodes.start("n1", Map.of("seeds", "127.0.0.1:1", "first", "true"));
     }
 
     private static void waitFor(CountDownLatch latch) {

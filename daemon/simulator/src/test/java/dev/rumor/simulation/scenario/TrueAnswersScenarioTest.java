@@ -13,7 +13,6 @@ import dev.rumor.protocol.message.Message;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.SimulationObserver;
 import dev.rumor.simulation.SimulationOptions;
-import dev.rumor.simulation.time.Delay;
 import dev.rumor.state.Draft;
 import dev.rumor.state.KeyEntry;
 import dev.rumor.state.Lifetime;
@@ -180,13 +179,12 @@ class TrueAnswersScenarioTest {
         host(0).start();
         host(1).start();
         cluster.run(10);
-        cluster.broadcastEach(host(0), 20, Quorum.ONE);
-        host(2).setSyncDelay(Delay.constant(Duration.ofMinutes(1)));
+        cluster.broadcastEach(host(0), 2_000, Quorum.ONE);
+        cluster.simulation.limitBandwidth(host(0), host(2), 2_000);
+        cluster.simulation.limitBandwidth(host(1), host(2), 2_000);
         host(2).start();
-        for (int k = 0; k < 300 && TestCluster.members(host(0)).size() < 3; k++) {
-            cluster.run(1);
-        }
-        assertThat(host(0).status().members().getLast().member().isActive()).isFalse();
+        cluster.run(3);
+        assertThat(host(0).status().members().get(2).member().isActive()).isFalse();
         long majority = cluster.broadcastEach(host(0), 1, Quorum.MAJORITY);
         long all = cluster.broadcastEach(host(0), 1, Quorum.ALL);
         cluster.run(3);
@@ -198,10 +196,11 @@ class TrueAnswersScenarioTest {
 
         if (isTooSmall) {
             host(2).handle(new Event.DetailChanged(Details.TOO_SMALL, "true"));
+            cluster.run(1);
         } else {
             host(2).kill();
+            cluster.run(30);
         }
-        cluster.run(30);
         assertThat(cluster.confirmedAfter(all)).isNotNull();
     }
 
