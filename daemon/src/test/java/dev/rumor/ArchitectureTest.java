@@ -83,7 +83,7 @@ class ArchitectureTest {
         requests   | requests api security host wire state protocol client
         net        | net client
         maelstrom  | maelstrom host wire storage state protocol client
-        metrics    | metrics host wire protocol compat.node
+        metrics    | metrics host wire protocol client compat.node
         settings   | settings client compat.node
         node       | node requests api security settings tcp host wire storage state protocol client
         http       | http api net settings client compat.program

@@ -170,9 +170,9 @@ public final class KeyValues {
         return wasReady;
     }
 
-    /// Whether the node has started, and lacks only the keys of its cluster. Any thread can call this method.
-    public boolean isWaitingForCluster() {
-        return isWaitingForCluster;
+    /// Empty unless the map can remain unreadable for a long time. Any thread can call this method.
+    public Optional<NodeException> whyNotReady() {
+        return isWaitingForCluster ? Optional.of(NodeException.notSynchronised()) : Optional.empty();
     }
 
     /// A node that waits for its cluster still knows the keys that it has written. Any thread can call this method.

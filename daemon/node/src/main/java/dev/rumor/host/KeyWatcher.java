@@ -1,5 +1,6 @@
 package dev.rumor.host;
 
+import dev.rumor.api.NodeException;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.protocol.KeyBatch;
@@ -112,6 +113,7 @@ public final class KeyWatcher implements AutoCloseable {
             snapshot = map.stream(prefix).iterator();
             needsReset = position != null;
         }
+        snapshot = watchers.oldSnapshots().limit(snapshot);
         position = new Position(map.cursor());
         afterChanges = position;
         needsSnapshot = false;
@@ -151,7 +153,7 @@ public final class KeyWatcher implements AutoCloseable {
 
     void conflicted(KeyEvent.Conflict conflict, Position after) {
         if (isStarted) {
-            KeyWatchers.addBounded(conflicts, conflict);
+            KeyWatchers.addBounded(conflicts, conflict, each -> size(each.lost()) + size(each.winner()));
             advance(after);
         }
     }
@@ -181,15 +183,34 @@ public final class KeyWatcher implements AutoCloseable {
             execute(() -> {
                 isScheduled = false;
                 if (callback != null && needsCursor && !isClosed) {
-                    sendChanges();
+                    sendUnlessReleased();
                 }
             });
+        }
+    }
+
+    /// A client that reads too slowly loses its snapshot, see [OldSnapshots].
+    private void sendUnlessReleased() {
+        try {
+            sendChanges();
+        } catch (NodeException released) {
+            if (follows) {
+                reset();
+            } else {
+                end();
+            }
         }
     }
 
     private void sendChanges() {
         if (needsSnapshot && !snapshot.hasNext()) {
             takeSnapshot();
+        }
+        if (follows && watchers.isSuspended()) {
+            snapshot = Collections.emptyIterator();
+            needsSnapshot = true;
+            needsReset = true;
+            return;
         }
         List<KeyEvent> events = new ArrayList<>();
         if (needsReset) {

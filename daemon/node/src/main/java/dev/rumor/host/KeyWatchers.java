@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,9 @@ public final class KeyWatchers {
 
     /// The number of conflicts that wait for the executor, and for each slow client. Older ones are dropped.
     static final int MAX_CONFLICTS = 1_000;
+
+    /// The size of their values, which only the conflicts keep in memory.
+    static final long MAX_CONFLICT_BYTES = 4 << 20;
 
     /// The number of changed keys that all watchers together remember. Each needs about 50 bytes.
     static final int MAX_REMEMBERED = 200_000;
@@ -52,6 +56,7 @@ public final class KeyWatchers {
     }
 
     private final CursorCodec cursorCodec;
+    private final OldSnapshots oldSnapshots = new OldSnapshots();
     private final SerialExecutor executor = new SerialExecutor("rumor-watchers");
 
     /// Only the executor changes the index, and holds the lock while it does so.
@@ -63,6 +68,7 @@ public final class KeyWatchers {
     private Map<String, KeyEntry> changed = new LinkedHashMap<>();
     private Deque<StateEvent.Conflict> conflicts = new ArrayDeque<>();
     private boolean needsReset;
+    private volatile boolean isSuspended;
     private boolean isScheduled;
 
     /// The watchers that were created and have not ended.
@@ -91,13 +97,16 @@ public final class KeyWatchers {
     /// @param events all changes since the last call
     synchronized void publish(Snapshot current, List<StateEvent> events) {
         snapshot = current;
-        for (StateEvent event : events) {
+        for (StateEvent event : isSuspended ? List.<StateEvent>of() : events) {
             if (event instanceof StateEvent.Changed(KeyEntry _, KeyEntry after) && isWatched(after.key())) {
                 changed.remove(after.key()); // the new entry is the last one
                 changed.put(after.key(), after);
             } else if (event instanceof StateEvent.Conflict conflict
                     && isWatched(conflict.lost().key())) {
-                addBounded(conflicts, conflict);
+                addBounded(
+                        conflicts,
+                        conflict,
+                        each -> each.lost().memory() + each.winner().memory());
             } else if (event instanceof StateEvent.Reset) {
                 needsReset = true;
             }
@@ -108,6 +117,25 @@ public final class KeyWatchers {
         }
     }
 
+    /// While the map lacks keys of the cluster, the watchers keep no snapshot and send nothing. Afterwards they
+    /// send a reset.
+    synchronized void setSuspended(boolean suspended, Snapshot current) {
+        if (isSuspended != suspended) {
+            isSuspended = suspended;
+            needsReset = true;
+            publish(current, List.of());
+        }
+    }
+
+    boolean isSuspended() {
+        return isSuspended;
+    }
+
+    /// Any thread can call this method.
+    public OldSnapshots oldSnapshots() {
+        return oldSnapshots;
+    }
+
     private boolean hasEvents() {
         return needsReset || !changed.isEmpty() || !conflicts.isEmpty();
     }
@@ -116,10 +144,16 @@ public final class KeyWatchers {
         return index.hasMatch(key) && !SystemKeys.contains(key);
     }
 
-    static <T> void addBounded(Deque<T> conflicts, T conflict) {
+    static <T> void addBounded(Deque<T> conflicts, T conflict, ToLongFunction<T> size) {
         conflicts.add(conflict);
         if (conflicts.size() > MAX_CONFLICTS) {
             conflicts.remove();
+        }
+        if (size.applyAsLong(conflict) > MAX_CONFLICT_BYTES / MAX_CONFLICTS) {
+            long bytes = conflicts.stream().mapToLong(size).sum();
+            while (bytes > MAX_CONFLICT_BYTES && conflicts.size() > 1) {
+                bytes -= size.applyAsLong(conflicts.remove());
+            }
         }
     }
 

@@ -102,8 +102,19 @@ final class StateSaver {
     void saveNow(Runnable done) {
         if (isRestorable()) {
             done.run();
-        } else if (isSaving) {
-            afterCurrentSave = () -> saveNow(done);
+        } else {
+            saveAgain(done);
+        }
+    }
+
+    /// Like [#saveNow], but also if the log has all changes.
+    void saveAgain(Runnable done) {
+        if (isSaving) {
+            Runnable earlier = afterCurrentSave;
+            afterCurrentSave = () -> {
+                earlier.run();
+                saveAgain(done);
+            };
         } else {
             afterCurrentSave = done;
             save();

@@ -94,10 +94,12 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait) {
         whenReadable(
                 "",
                 answer,
-                () -> answer.succeeded(keys().map().stream(prefix)
-                        .filter(entry -> client.rights().allows(Rights.Action.GET, entry.key()))
-                        .map(KeyMapper::value)
-                        .iterator()));
+                () -> answer.succeeded(keys().watchers()
+                        .oldSnapshots()
+                        .limit(keys().map().stream(prefix)
+                                .filter(entry -> client.rights().allows(Rights.Action.GET, entry.key()))
+                                .map(KeyMapper::value)
+                                .iterator())));
     }
 
     /// Runs the action at once, on the calling thread, if it need not wait.
@@ -116,11 +118,7 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait) {
 
     /// Runs on the event loop.
     private void failWithoutCluster(Duration limit, Answer<?> answer) {
-        Runnable check = () -> {
-            if (keys().isWaitingForCluster()) {
-                answer.failed(NodeException.notSynchronised());
-            }
-        };
+        Runnable check = () -> keys().whyNotReady().ifPresent(answer::failed);
         Future<?> timer =
                 parts.node().loop().scheduleWithFixedDelay(check, limit.toMillis(), 1_000, TimeUnit.MILLISECONDS);
         answer.whenComplete((result, failure) -> timer.cancel(false));
@@ -156,10 +154,8 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait) {
         Answer<Boolean> readable = new Answer<>(parts.node());
         Runnable stopWaiting = condition.apply(readable.then(none -> readable.succeeded(true)));
         if (!readable.isDone()) {
-            Runnable expire = () -> readable.failed(
-                    keys().isWaitingForCluster()
-                            ? NodeException.notSynchronised()
-                            : new NodeException(ErrorCode.NOT_READY, late + " within " + Quantity.format(limit)));
+            Runnable expire = () -> readable.failed(keys().whyNotReady()
+                    .orElse(new NodeException(ErrorCode.NOT_READY, late + " within " + Quantity.format(limit))));
             Future<?> timer = parts.node().loop().schedule(expire, limit.toMillis(), TimeUnit.MILLISECONDS);
             readable.whenComplete((done, failure) -> {
                 timer.cancel(false);
@@ -252,6 +248,7 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait) {
         if (keys().acceptsWrites()) {
             write.run();
         } else {
+            failWithoutCluster(MAX_CLUSTER_WAIT, answer);
             await(keys()::whenWritable, maxWait, NO_KEYS, answer, write);
         }
     }

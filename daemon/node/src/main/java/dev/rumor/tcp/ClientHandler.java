@@ -53,6 +53,9 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
     /// node would refuse requests if too many of them waited for room in its log.
     private static final long MAX_TOTAL_UNANSWERED_BYTES = 8 << 20;
 
+    private static final String INCOMPLETE_LIST = "the list is incomplete, because the keys have changed faster than"
+            + " this client has read them, or the node is stopping; try again";
+
     /// Memory that an unanswered record uses in addition to its bytes.
     private static final int RECORD_OVERHEAD_BYTES = 64;
 
@@ -331,7 +334,9 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
     private void openWatch(Request.Watch watch) {
         long id = watch.id();
         Runnable open = () -> open(
-                id, session.watch(watch.prefix(), watch.after(), watch.follows()), batches -> requestKeys(id, batches));
+                id,
+                session.watch(watch.prefix(), watch.after(), watch.follows()),
+                batches -> requestKeys(id, watch.follows(), batches));
         if (session.isReady()) {
             open.run();
             return;
@@ -370,10 +375,14 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
                 .scheduleWithFixedDelay(sendHeartbeat, HEARTBEAT_SECONDS, HEARTBEAT_SECONDS, TimeUnit.SECONDS);
     }
 
-    private void requestKeys(long id, Batches<KeyBatch> batches) {
+    private void requestKeys(long id, boolean follows, Batches<KeyBatch> batches) {
         startHeartbeat(id);
         batches.next(batch -> {
-            Reply reply = new Reply.Keys(id, batch);
+            // A complete list ends with a cursor. The client would take any other end for the last key.
+            boolean isIncomplete = !follows && batch.events().isEmpty() && batch.isLast();
+            Reply reply = isIncomplete
+                    ? failed(id, new NodeException(ErrorCode.OVERLOADED, INCOMPLETE_LIST))
+                    : new Reply.Keys(id, batch);
             byte[] frame = ClientCodec.encode(reply);
             post(() -> {
                 heartbeat.cancel(false);

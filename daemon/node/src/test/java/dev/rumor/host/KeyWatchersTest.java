@@ -85,6 +85,43 @@ class KeyWatchersTest {
     }
 
     @Test
+    void aSuspendedWatcherNeverSeesThePartialMap() {
+        write("a", "1");
+        Client client = new Client("");
+        client.assertCatchesUp();
+        watchers.setSuspended(true, new StateMap().snapshot());
+        CompletableFuture<KeyBatch> next = new CompletableFuture<>();
+        client.watcher.next(next::complete);
+        awaitExecutor();
+        assertThat(next).isNotDone();
+
+        watchers.setSuspended(false, map.snapshot());
+        assertThat(next.join().events())
+                .hasExactlyElementsOfTypes(
+                        KeyEvent.Reset.class, KeyEvent.Changed.class, KeyEvent.Changed.class, KeyEvent.Live.class);
+    }
+
+    /// A task can add further ones.
+    private void awaitExecutor() {
+        for (int k = 0; k < 4; k++) {
+            CompletableFuture<Void> reached = new CompletableFuture<>();
+            watchers.execute(() -> reached.complete(null));
+            reached.join();
+        }
+    }
+
+    @Test
+    void aWatcherThatHasLostItsSnapshotStartsAgain() {
+        write("a", "1");
+        watchers.oldSnapshots().start(1_000, 1_000);
+        Client client = new Client("");
+        awaitExecutor();
+        watchers.oldSnapshots().changed(List.of(new StateEvent.Changed(map.get("a"), map.get("a"))), 1_000);
+        assertThat(client.receive().events()).first().isEqualTo(new KeyEvent.Reset());
+        client.assertCatchesUp();
+    }
+
+    @Test
     void watchersThatStartDuringWritesEndWithTheValuesOfTheirPrefix() {
         Random random = new Random(1);
         List<String> prefixes = List.of("", "a", "a/", "a/1", "b/");

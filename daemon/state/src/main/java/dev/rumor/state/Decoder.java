@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.TreeMap;
 
 /// Reads the values of an [Encoder]. Never allocates more memory than the input has.
 final class Decoder {
@@ -13,6 +14,9 @@ final class Decoder {
     private final byte[] bytes;
     private int position;
     private Format format = Format.POSITIONAL;
+
+    /// Entries share their origins, because an origin needs more memory than a small value.
+    private final TreeMap<Origin, Origin> origins = new TreeMap<>();
 
     Decoder(byte[] bytes) {
         this.bytes = bytes;
@@ -107,7 +111,8 @@ final class Decoder {
         if (!Origin.isName(name)) {
             throw new InvalidStateException("the name of an origin is invalid");
         }
-        return new Origin(name, (int) number("tag of an origin", Origin.MAX_TAG));
+        Origin origin = new Origin(name, (int) number("tag of an origin", Origin.MAX_TAG));
+        return origins.computeIfAbsent(origin, same -> origin);
     }
 
     StateRecordId id() throws InvalidStateException {

@@ -49,12 +49,20 @@ final class ReturnedWrites {
         position = readUpTo > position ? readUpTo : upTo; // the rest cannot be read
         for (LoggedRecord each : received) {
             try {
-                records.put(new StateRecordId(origin, each.number()), each.decode());
+                records.put(new StateRecordId(origin, each.number()), withoutValues(each.decode()));
             } catch (InvalidStateException e) {
                 host.undecodable(
                         "cannot repeat the changes of " + origin.recordId(each.number()) + ": " + e.getMessage());
             }
         }
+    }
+
+    /// The map has the values. Those of all records can be larger than the heap.
+    private static StateRecord withoutValues(StateRecord record) {
+        List<Change> changes = record.changes().stream()
+                .map(each -> new Change(each.key(), null, Lifetime.PERMANENT, new Writes(0, List.of())))
+                .toList();
+        return new StateRecord(record.timestamp(), changes);
     }
 
     TreeMap<StateRecordId, StateRecord> records() {

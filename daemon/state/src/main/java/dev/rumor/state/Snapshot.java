@@ -193,7 +193,27 @@ public final class Snapshot {
 
         private final TreeMap<Origin, OriginProgress> progress = new TreeMap<>();
         private final List<KeyEntry> entries = new ArrayList<>();
+        private final long maxMemory;
+        private long memory;
         private boolean isComplete;
+
+        public Reader() {
+            this(Long.MAX_VALUE);
+        }
+
+        /// @param maxMemory if the entries need more, the reader only counts them, and never returns a snapshot
+        public Reader(long maxMemory) {
+            this.maxMemory = maxMemory;
+        }
+
+        /// The heap that the entries need, including those that were only counted.
+        public long memory() {
+            return memory;
+        }
+
+        public boolean isComplete() {
+            return isComplete;
+        }
 
         /// Returns the snapshot after its last chunk, and null before that.
         public Snapshot read(byte[] chunk) throws InvalidStateException {
@@ -219,10 +239,15 @@ public final class Snapshot {
                     throw new InvalidStateException("an item has the unknown kind " + kind);
                 }
             }
-            return snapshot;
+            return memory > maxMemory ? null : snapshot;
         }
 
         private void add(KeyEntry entry) throws InvalidStateException {
+            memory += entry.memory();
+            if (memory > maxMemory) {
+                entries.clear();
+                return;
+            }
             if (!entries.isEmpty() && entry.key().compareTo(entries.getLast().key()) <= 0) {
                 throw new InvalidStateException("the keys are not sorted");
             }

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 public final class StateMap {
 
     private final AtomicReference<Entries> entries = new AtomicReference<>(Entries.EMPTY);
-    private final EntryIndex index = new EntryIndex();
+    private EntryIndex index = new EntryIndex();
     private final Map<Origin, OriginProgress> progress = new LinkedHashMap<>();
     private final TreeMap<Origin, WriterState> presences = new TreeMap<>();
 
@@ -439,6 +439,16 @@ public final class StateMap {
         boolean isAffected = unlogged.add(branch)
                 && applied(branch.origin()) >= branch.first().number();
         return isAffected ? List.of(new StateEvent.Reset()) : List.of();
+    }
+
+    /// Forgets all entries and all applied records, so that another map can be copied into the free memory. The
+    /// timestamps remain, because later writes need higher ones.
+    void clear() {
+        entries.set(Entries.EMPTY);
+        index = new EntryIndex();
+        progress.clear();
+        lastChange = null;
+        unlogged.cleared(latestTimestamp());
     }
 
     /// The log of an origin had two continuations, and one of them now belongs to another origin.

@@ -150,6 +150,12 @@ final class UnloggedChanges {
         ahead.clear();
     }
 
+    /// The map is empty, so no earlier cursor describes it.
+    void cleared(long timestamp) {
+        recordsMoved(timestamp);
+        repaired = Entries.EMPTY;
+    }
+
     // --- watchers
 
     /// Whether the map still knows all such changes that the watcher can lack.
