@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -37,7 +38,7 @@ final class NotesFile {
             return disk.fileNames().contains(NAME) ? read() : ClusterNotes.NONE;
         } catch (IOException | InvalidStateException e) {
             log.warn("the file '{}' is damaged ({}); this node synchronises again", NAME, e.getMessage());
-            return new ClusterNotes(ClusterNotes.Synchronised.NO, 0, 0, new TreeMap<>());
+            return new ClusterNotes(ClusterNotes.Synchronised.NO, 0, 0, new TreeMap<>(), new TreeSet<>());
         }
     }
 

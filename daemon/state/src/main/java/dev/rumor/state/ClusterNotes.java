@@ -2,7 +2,9 @@ package dev.rumor.state;
 
 import dev.rumor.protocol.log.Origin;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.NullMarked;
 
 /// What a node must remember about its cluster after a restart, apart from the members and the keys.
@@ -10,12 +12,18 @@ import org.jspecify.annotations.NullMarked;
 /// @param contactMillis when the node was last connected to a member, in milliseconds since 1970; 0 if unknown
 /// @param clockCorrectionMillis see [ClusterClock]
 /// @param hidden the members whose values are hidden, with the version of their entry in the member list
+/// @param origins see [ReturningValues]
 @NullMarked
 public record ClusterNotes(
-        Synchronised synchronised, long contactMillis, long clockCorrectionMillis, SortedMap<Origin, Long> hidden) {
+        Synchronised synchronised,
+        long contactMillis,
+        long clockCorrectionMillis,
+        SortedMap<Origin, Long> hidden,
+        SortedSet<Origin> origins) {
 
     /// The notes of a new directory, and of one from release 0.2.
-    public static final ClusterNotes NONE = new ClusterNotes(Synchronised.UNKNOWN, 0, 0, new TreeMap<>());
+    public static final ClusterNotes NONE =
+            new ClusterNotes(Synchronised.UNKNOWN, 0, 0, new TreeMap<>(), new TreeSet<>());
 
     /// See [Synchronisation].
     public enum Synchronised {
@@ -31,6 +39,8 @@ public record ClusterNotes(
                 .fixed(clockCorrectionMillis)
                 .number(hidden.size());
         hidden.forEach((origin, version) -> encoder.origin(origin).number(version));
+        encoder.number(origins.size());
+        origins.forEach(encoder::origin);
         return encoder.attributes(Attributes.NONE).toBytes();
     }
 
@@ -40,9 +50,13 @@ public record ClusterNotes(
                 Synchronised.values()[(int) decoder.number("state", Synchronised.YES.ordinal())],
                 decoder.fixed(),
                 decoder.fixed(),
-                new TreeMap<>());
+                new TreeMap<>(),
+                new TreeSet<>());
         for (long count = decoder.number(); count > 0; count--) {
             notes.hidden.put(decoder.origin(), decoder.number());
+        }
+        for (long count = decoder.number(); count > 0; count--) {
+            notes.origins.add(decoder.origin());
         }
         decoder.attributes();
         return notes;

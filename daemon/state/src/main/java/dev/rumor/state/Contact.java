@@ -24,6 +24,7 @@ public final class Contact {
     private final Replica.Host host;
     private final ClusterClock clock;
     private final Members members;
+    private final ReturningValues returning;
     private final Synchronisation synchronisation;
 
     /// The name of the member at each link.
@@ -41,7 +42,8 @@ public final class Contact {
     /// When the last link has ended, in milliseconds since 1970.
     private long contactMillis;
 
-    Contact(Replica.Host host, ClusterNotes saved, ClusterClock clock, Members members) {
+    Contact(Replica.Host host, ClusterNotes saved, ClusterClock clock, Members members, ReturningValues returning) {
+        this.returning = returning;
         this.host = host;
         this.synchronisation = new Synchronisation(host.mustJoin());
         this.saved = saved;
@@ -180,6 +182,7 @@ public final class Contact {
         ClusterNotes notes = notes();
         boolean hasChanged = notes.synchronised() != saved.synchronised()
                 || notes.clockCorrectionMillis() != saved.clockCorrectionMillis()
+                || !notes.origins().equals(saved.origins())
                 || !notes.hidden().equals(saved.hidden())
                 || Math.abs(notes.contactMillis() - saved.contactMillis()) >= (links.isEmpty() ? 1 : SAVE_MILLIS);
         if (hasOtherMembers && hasChanged) {
@@ -192,7 +195,8 @@ public final class Contact {
                 synchronisation.hasSavedMap() ? Synchronised.YES : Synchronised.NO,
                 links.isEmpty() ? contactMillis : host.wallMillis(),
                 clock.correction(),
-                members.hidden());
+                members.hidden(),
+                returning.origins());
     }
 
     private void save(Runnable done) {

@@ -119,6 +119,11 @@ public record KeyEntry(
         return order >= 0 && merged.equals(winner.writes) ? winner : winner.with(merged);
     }
 
+    /// Like [#merge] for two entries of the same write, but a value wins over its tombstone.
+    KeyEntry mergeKeepingValue(KeyEntry other) {
+        return (isTombstone() ? other : this).with(writes.merge(other.writes));
+    }
+
     private KeyEntry with(Writes newWrites) {
         return new KeyEntry(key, version, wallMillis, value, lifetime, isHidden, newWrites, attributes);
     }

@@ -85,13 +85,19 @@ public final class LocalWrites {
     ///
     /// The others have removed tombstones without waiting for its old records, so these would have different
     /// effects on different nodes. The new records decide for all: each key gets the value that it has here.
+    /// Records that are newer than all removed tombstones are not repeated. They have the same effect everywhere,
+    /// and a new record could undo a later deletion that has not arrived here.
     ///
     /// Before this call, the map must have merged the snapshot of another member.
     ///
     /// @param unsent records of removed origins that this node has and the other member lacks
     public List<Draft> repeat(Map<StateRecordId, StateRecord> unsent) {
         TreeMap<String, Draft> drafts = new TreeMap<>();
+        long removedTimestamp = map.progress().removedTimestamp();
         for (StateRecord record : unsent.values()) {
+            if (record.timestamp() > removedTimestamp) {
+                continue;
+            }
             for (Change change : record.changes()) {
                 KeyEntry entry = map.find(change.key());
                 if (entry == null || entry.isTombstone()) {

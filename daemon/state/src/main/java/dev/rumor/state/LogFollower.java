@@ -167,6 +167,10 @@ final class LogFollower {
         return log == null ? 0 : log.available;
     }
 
+    boolean isReading(Origin origin) {
+        return reads.containsValue(origin);
+    }
+
     boolean hasGaps() {
         gaps.removeIf(origin -> logs.get(origin).missingUpTo <= map.applied(origin));
         return !gaps.isEmpty();
@@ -180,7 +184,7 @@ final class LogFollower {
     void skipGaps() {
         for (Origin origin : gaps) {
             host.warn("changes of the keys by " + origin + " are lost, because no member has them any more");
-            map.skip(origin, logs.get(origin).missingUpTo);
+            map.giveUp(origin, logs.get(origin).missingUpTo);
         }
         readNext();
     }

@@ -14,6 +14,11 @@ record MapProgress(SortedMap<Origin, OriginProgress> origins, long removedTimest
                 <= origins.getOrDefault(id.origin(), OriginProgress.NONE).number();
     }
 
+    /// Whether the map can have applied this write, and then have removed the tombstone of its key.
+    boolean mayHaveRemoved(WriteVersion write) {
+        return includes(write.id()) && write.timestamp() <= removedTimestamp;
+    }
+
     OriginProgress of(Origin origin) {
         return origins.getOrDefault(origin, OriginProgress.NONE);
     }
@@ -23,7 +28,7 @@ record MapProgress(SortedMap<Origin, OriginProgress> origins, long removedTimest
         TreeMap<Origin, OriginProgress> merged = new TreeMap<>(origins);
         merged.replaceAll((origin, each) -> each.merge(new OriginProgress(
                 0, 0, Math.min(each.number(), later.of(origin).removed()))));
-        return new MapProgress(merged, removedTimestamp);
+        return new MapProgress(merged, Math.max(removedTimestamp, later.removedTimestamp));
     }
 
     /// Whether this map has applied all deletions whose tombstones the other map has removed.

@@ -8,7 +8,6 @@ import dev.rumor.protocol.log.Origin;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -62,8 +61,7 @@ final class Members {
         };
     }
 
-    /// @param kept former members whose values are not deleted yet
-    List<StateEvent> update(Status status, Set<Origin> kept) {
+    List<StateEvent> update(Status status) {
         TreeMap<Origin, Long> hiddenNow = new TreeMap<>();
         map.setClusterVersion(status.clusterVersion());
         TreeMap<Origin, WriterState> presences = new TreeMap<>();
@@ -78,7 +76,6 @@ final class Members {
             }
         }
         hidden = hiddenNow;
-        kept.forEach(origin -> presences.putIfAbsent(origin, WriterState.REACHABLE));
         TreeMap<Origin, LogStatus> logs = new TreeMap<>();
         status.logs().forEach(log -> logs.put(log.origin(), log));
         for (Origin origin : map.versionVector().keySet()) {

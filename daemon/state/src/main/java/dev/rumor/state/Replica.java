@@ -12,7 +12,6 @@ import dev.rumor.protocol.log.Position;
 import dev.rumor.state.SyncMessage.ProgressMode;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -154,6 +153,7 @@ public final class Replica {
 
     private long nextUpdate;
     private long nextCopy;
+    private long nextRestore;
     private long nextComparison;
 
     /// Since when a copy is needed, or [Long#MAX_VALUE].
@@ -179,9 +179,9 @@ public final class Replica {
         ClusterNotes notes = host.savedNotes();
         this.members = new Members(host, map, hideAfter, notes.hidden());
         this.clock = new ClusterClock(host, notes.clockCorrectionMillis());
-        this.contact = new Contact(host, notes, clock, members);
+        this.returning = new ReturningValues(map, follower, notes.origins());
+        this.contact = new Contact(host, notes, clock, members, returning);
         this.pending = new PendingChanges(host, map, follower);
-        this.returning = new ReturningValues(map);
     }
 
     public StateMap map() {
@@ -281,13 +281,8 @@ public final class Replica {
 
     private void start(Event.Started started) {
         previous = started.origin().orElse(null);
-        started.origin().ifPresent(returning::add);
-        for (Entry entry : started.entries()) {
-            changeMembers(entry);
-            if (entry instanceof Removal removal && removal.reason() == Removal.Reason.LEFT) {
-                returning.remove(removal.origin());
-            }
-        }
+        returning.start(started);
+        started.entries().forEach(this::changeMembers);
         for (Event.StoredLog log : started.logs()) {
             Position end = log.runEnds().isEmpty() ? log.begin() : log.runEnds().getLast();
             follower.extended(log.origin(), end.number());
@@ -296,7 +291,7 @@ public final class Replica {
 
     private void open(Origin origin) {
         own = origin;
-        returning.add(origin);
+        returning.opened(origin);
         unapplied.values().forEach(writes::finish); // they belong to the previous origin
         unapplied.clear();
         Status status = host.status();
@@ -349,6 +344,7 @@ public final class Replica {
     ///
     /// @param after number of the last record that was not moved
     private void moveLog(Origin from, long after, Origin to) {
+        returning.moved(from, to);
         publish(map.moveRecords(from, after, to));
         verifier.reset();
         pending.moved(from, after, to);
@@ -396,7 +392,6 @@ public final class Replica {
         applied.values().forEach(writes::finish);
         applied.clear();
         if (!events.isEmpty()) {
-            returning.changed(events);
             host.changed(events);
         }
     }
@@ -508,8 +503,7 @@ public final class Replica {
         if (own != null) {
             Status status = host.status();
             expire();
-            // The map must first apply the values that return, so that they are not deleted unnoticed.
-            publish(members.update(status, isLoaded ? Collections.emptySet() : returning.origins()));
+            publish(members.update(status));
             contact.update(status);
             follower.readNext();
             follower.reportStoppedLogs();
@@ -563,12 +557,15 @@ public final class Replica {
         }
         if (!isLoaded && follower.isCaughtUp()) {
             isLoaded = true;
-            publish(members.update(host.status(), Collections.emptySet()));
+            publish(members.update(host.status()));
         }
         contact.checkForNewCluster(own.name());
         pending.reportProgress();
-        if (isComplete() && !returning.isEmpty()) {
+        if (isComplete() && host.nanos() >= nextRestore) {
             restoreValues();
+        }
+        if (!isLoaded && returning.isReadingOwnRecords()) {
+            nextCopy = host.nanos() + RETRY_NANOS;
         }
         if (copier.isCopying() || verifier.isWaiting() || host.nanos() < nextCopy) {
             return;
@@ -651,7 +648,8 @@ public final class Replica {
     }
 
     private void restoreValues() {
-        for (Draft draft : returning.take(own, clock.millis())) {
+        for (Draft draft : returning.drafts(own)) {
+            nextRestore = host.nanos() + UPDATE_NANOS; // repeats a write that the node has refused
             if (!writes.isWriting(draft.key())) {
                 Preparation result = prepare(List.of(draft));
                 if (result instanceof Preparation.Ready(StateRecord record)) {

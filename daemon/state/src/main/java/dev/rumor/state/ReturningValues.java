@@ -1,75 +1,80 @@
 package dev.rumor.state;
 
+import dev.rumor.protocol.Event;
+import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Origin;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.NullMarked;
 
-/// Writes the values with [Lifetime#isWhileUp] again when this node rejoins. All members delete them when they
-/// remove its former origin, but the programs that have set them still run.
+/// Writes the values with [Lifetime#isWhileUp] again when this node rejoins. The other members delete them when
+/// they remove its former origin, but the programs that have set them still run.
+///
+/// The map of this node keeps such a value until the new write replaces it, so no crash in between can lose it.
 @NullMarked
 final class ReturningValues {
 
     private final StateMap map;
+    private final LogFollower follower;
 
     /// The origins of this data directory whose values return.
-    private final Set<Origin> origins = new TreeSet<>();
+    private final SortedSet<Origin> origins;
 
-    private final Map<String, KeyEntry> deleted = new TreeMap<>();
-
-    ReturningValues(StateMap map) {
+    /// @param saved the result of [#origins] before the restart
+    ReturningValues(StateMap map, LogFollower follower, SortedSet<Origin> saved) {
         this.map = map;
-    }
-
-    void add(Origin origin) {
-        origins.add(origin);
+        this.follower = follower;
+        this.origins = new TreeSet<>(saved);
+        map.keepValuesOf(origins::contains);
     }
 
     /// A node that has left on purpose does not get its values back.
-    void remove(Origin origin) {
-        origins.remove(origin);
-    }
-
-    Set<Origin> origins() {
-        return origins;
-    }
-
-    /// A value that has ended with its lifetime keeps its version, unlike one that a client has deleted.
-    void changed(List<StateEvent> events) {
-        for (StateEvent event : events) {
-            if (event instanceof StateEvent.Changed(KeyEntry before, KeyEntry after)
-                    && before != null
-                    && before.lifetime().isWhileUp()) {
-                boolean hasEnded = after.isTombstone() && after.version().equals(before.version());
-                if (hasEnded && origins.contains(before.version().id().origin())) {
-                    deleted.put(before.key(), before);
-                }
-            }
+    void start(Event.Started started) {
+        started.origin().ifPresent(origins::add);
+        boolean hasLeft = started.entries().stream()
+                .anyMatch(entry -> entry instanceof Removal removal
+                        && removal.reason() == Removal.Reason.LEFT
+                        && started.origin().filter(removal.origin()::equals).isPresent());
+        if (hasLeft) {
+            origins.clear();
         }
     }
 
-    /// Returns the writes for the values of former origins that nobody has replaced, and forgets the values.
-    ///
-    /// @param nowMillis see [ClusterClock#millis]
-    List<Draft> take(Origin own, long nowMillis) {
-        List<Draft> drafts = new ArrayList<>();
-        deleted.values().removeIf(entry -> {
-            boolean isFormer = !entry.version().id().origin().equals(own);
-            boolean hasExpired = entry.lifetime().expiresMillis() <= nowMillis;
-            KeyEntry current = map.find(entry.key());
-            if (isFormer && !hasExpired && (current == null || current.version().equals(entry.version()))) {
-                drafts.add(Draft.repeat(entry));
-            }
-            return isFormer || hasExpired;
-        });
-        return drafts;
+    /// The directory can be a copy from a node with another name.
+    void opened(Origin own) {
+        origins.removeIf(origin -> !origin.name().equals(own.name()));
+        origins.add(own);
     }
 
-    boolean isEmpty() {
-        return deleted.isEmpty();
+    /// Records of this directory that move to a branch remain its own.
+    void moved(Origin from, Origin to) {
+        if (origins.contains(from)) {
+            origins.add(to);
+        }
+    }
+
+    SortedSet<Origin> origins() {
+        return new TreeSet<>(origins);
+    }
+
+    /// A copy of another map would skip these records, and contains only the tombstones of their values.
+    boolean isReadingOwnRecords() {
+        return origins.stream().anyMatch(follower::isReading);
+    }
+
+    /// Returns the writes for the values of former origins, and forgets the origins that have no values any more.
+    List<Draft> drafts(Origin own) {
+        if (origins.size() < 2) {
+            return List.of();
+        }
+        origins.removeIf(origin -> !origin.equals(own)
+                && map.applied(origin) >= follower.available(origin)
+                && map.whileUpValues(origin).isEmpty());
+        return origins.stream()
+                .filter(origin -> !origin.equals(own))
+                .flatMap(origin -> map.whileUpValues(origin).stream())
+                .map(Draft::repeat)
+                .toList();
     }
 }

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// The replicated map. Nodes that have applied the same records have the same values, in whatever order the
@@ -44,6 +45,9 @@ public final class StateMap {
     private boolean hasCopiedDeletion;
 
     private long wallMillis;
+
+    /// See [#keepValuesOf].
+    private Predicate<Origin> isOwn = origin -> false;
 
     public StateMap() {
         unlogged = new UnloggedChanges();
@@ -147,6 +151,14 @@ public final class StateMap {
         advance(origin, new OriginProgress(upTo, 0, 0));
     }
 
+    /// No member has the next records of this origin up to this number any more.
+    void giveUp(Origin origin, long upTo) {
+        skip(origin, upTo);
+        long now = Math.clamp(wallMillis, 0, StateRecord.MAX_TIMESTAMP >> Run.CLOCK_COUNTER_BITS)
+                << Run.CLOCK_COUNTER_BITS;
+        unlogged.recordsLost(Math.max(latestTimestamp(), now));
+    }
+
     private void advance(Origin origin, OriginProgress applied) {
         unlogged.applied(
                 origin, progress.merge(origin, applied, OriginProgress::merge).number());
@@ -195,6 +207,10 @@ public final class StateMap {
             KeyEntry known = changed.get(written.key());
             if (known == null) {
                 replace(null, written);
+                return;
+            }
+            if (isKept(known) && known.version().equals(written.version())) {
+                replace(known, known.mergeKeepingValue(written));
                 return;
             }
             boolean isWinner = written.version().compareTo(known.version()) > 0;
@@ -264,12 +280,29 @@ public final class StateMap {
         if (!lifetime.isWhileUp() || entry.isTombstone()) {
             return entry;
         }
+        if (isKept(entry)) {
+            return entry.withHidden(false);
+        }
         Origin writer = entry.version().id().origin();
         return switch (presences.getOrDefault(writer, WriterState.REACHABLE)) {
             case REACHABLE -> entry.withHidden(false);
             case UNREACHABLE -> entry.withHidden(true);
             case REMOVED, COMPLETE -> entry.toTombstone();
         };
+    }
+
+    /// The values of these origins do not end when their writer is removed, see [ReturningValues].
+    void keepValuesOf(Predicate<Origin> isOwnOrigin) {
+        isOwn = isOwnOrigin;
+    }
+
+    private boolean isKept(KeyEntry entry) {
+        return entry.lifetime().isWhileUp() && isOwn.test(entry.version().id().origin());
+    }
+
+    /// The values that exist only while this writer is a member.
+    List<KeyEntry> whileUpValues(Origin writer) {
+        return index.whileUp(writer).stream().map(this::find).toList();
     }
 
     private List<StateEvent> applyLifetimes(List<String> keys) {
@@ -380,7 +413,9 @@ public final class StateMap {
     /// Merges a range of another map, see [MapSync].
     ///
     /// An entry that exists in only one map was either deleted in the other one, or has not arrived there yet.
-    /// The progress shows which. Without this rule, deleted keys would return.
+    /// The progress shows which. Without this rule, deleted keys would return. A map that has given up missing
+    /// records also lacks their entries, so a key counts as deleted only if the map has removed a tombstone that is
+    /// not older.
     ///
     /// @param other what the other map had applied before it sent this range
     List<StateEvent> merge(SyncMessage.Content content, MapProgress other) {
@@ -388,14 +423,15 @@ public final class StateMap {
         content.entries().forEach(entry -> theirs.put(entry.key(), entry));
         Update update = new Update();
         for (KeyEntry own : update.changed.list(content.from(), content.to())) {
-            if (!theirs.containsKey(own.key()) && other.includes(own.version().id())) {
+            if (!theirs.containsKey(own.key()) && !isKept(own) && other.mayHaveRemoved(own.version())) {
                 update.replace(own, own.toTombstone());
             }
         }
         for (KeyEntry entry : content.entries()) {
             StateRecordId id = entry.version().id();
             if (update.changed.get(entry.key()) != null
-                    || id.number() > progressOf(id.origin()).number()) {
+                    || id.number() > progressOf(id.origin()).number()
+                    || entry.version().timestamp() > removedTimestamp) {
                 update.copy(entry);
             } else if (entry.isTombstone()) {
                 // This map has removed the tombstone, and the other one still waits for a later timestamp.

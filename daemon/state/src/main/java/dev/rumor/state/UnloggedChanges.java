@@ -106,7 +106,15 @@ final class UnloggedChanges {
     /// @param timestamp the highest one of the map
     void repaired(KeyEntry entry, long timestamp) {
         repaired = repaired.with(entry);
-        lastRepair = timestamp;
+        lastRepair = Math.max(lastRepair, timestamp);
+    }
+
+    /// The map has given up lost records. A watcher that has come from another node can have their values.
+    ///
+    /// @param timestamp the current time
+    void recordsLost(long timestamp) {
+        lastRepair = Math.max(lastRepair, timestamp);
+        forgottenRepair = lastRepair;
     }
 
     /// The key has another version now, or no entry.
@@ -145,8 +153,7 @@ final class UnloggedChanges {
 
     /// The ids of entries have changed, so no earlier cursor describes them.
     void recordsMoved(long timestamp) {
-        lastRepair = timestamp;
-        forgottenRepair = timestamp;
+        recordsLost(timestamp);
         ahead.clear();
     }
 

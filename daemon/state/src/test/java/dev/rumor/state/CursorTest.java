@@ -47,6 +47,15 @@ class CursorTest {
         }
     }
 
+    @Test
+    void a_map_that_has_given_up_the_record_of_a_watched_value_sends_a_reset() {
+        long lost = a.write(put("lost", Lifetime.WHILE_UP)).id().number();
+        Watcher watcher = Watcher.of(a.map);
+        b.map.expire(a.now + 1_000);
+        b.map.giveUp(a.origin, lost);
+        watcher.assertIsResetAt(b.map);
+    }
+
     private static Draft put(String key, Lifetime lifetime) {
         return Draft.put(key, key.getBytes(UTF_8)).with(lifetime);
     }

@@ -79,6 +79,11 @@ class LocalWritesTest {
         b.delete("deleted");
 
         a.syncFrom(b);
+        assertThat(a.writes.repeat(unsent)).as("while all tombstones exist").isEmpty();
+
+        b.delete("other");
+        b.removeTombstones(b);
+        a.syncFrom(b);
         assertThat(a.writes.repeat(unsent))
                 .usingRecursiveFieldByFieldElementComparator()
                 .containsExactly(Draft.delete("deleted"), Draft.put("kept", new byte[] {'a'}));

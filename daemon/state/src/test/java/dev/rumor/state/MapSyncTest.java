@@ -99,6 +99,15 @@ class MapSyncTest {
     }
 
     @Test
+    void a_key_whose_record_another_map_has_given_up_remains_and_reaches_that_map() {
+        b.map.skip(a.origin, a.put("k", "1").id().number());
+        a.syncFrom(b);
+        assertThat(a.get("k")).isEqualTo("1");
+        b.syncFrom(a);
+        assertThat(b.get("k")).isEqualTo("1");
+    }
+
+    @Test
     void a_key_that_was_deleted_here_does_not_return() {
         b.receive(a.put("k", "1"));
         a.delete("k");

@@ -211,7 +211,7 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "a node deletes the keys that another member has not received yet",
                     74,
                     "state/StateMap.java",
-                    "&& other.includes(own.version().id())) {",
+                    "&& other.mayHaveRemoved(own.version())) {",
                     "&& true) {"),
             new PlantedBug(
                     "a member does not send the values that are not in the log",

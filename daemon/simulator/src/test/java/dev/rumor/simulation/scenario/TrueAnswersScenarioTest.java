@@ -292,6 +292,25 @@ class TrueAnswersScenarioTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 5, 8, 13})
+    void valuesReturnIfTheirMemberCrashesWhileItRejoins(int millis) {
+        start(SimulationOptions.of(3, 1));
+        set(2, "returns", Lifetime.WHILE_UP);
+        Origin former = host(2).origin();
+        host(2).kill();
+        host(0).evict(host(2), false);
+        cluster.run(10);
+        host(2).start();
+        while (host(2).origin() == null || host(2).origin().equals(former)) {
+            cluster.simulation.run(Duration.ofMillis(1));
+        }
+        cluster.simulation.run(Duration.ofMillis(millis - 1));
+        restart(2);
+        cluster.run(30);
+        assertThat(get(0, "returns").version().id().origin()).isEqualTo(host(2).origin());
+    }
+
     @Test
     void valuesDoNotReturnAfterTheirMemberHasLeft() {
         start(SimulationOptions.of(3, 1));
