@@ -81,7 +81,7 @@ final class StatusQueries {
         OriginLog log = logs.get(origin);
         boolean isCollected = routes.collects(origin);
         if (log == null
-                || !isCollected && (number > log.committed || number <= log.memberGaps.skippedByAny())
+                || !isCollected && (!isCommittedByAll(log, number) || number <= log.memberGaps.skippedByAny())
                 || !log.memberGaps.isKnown(number, log.positions.begin().number())) {
             return new Message.StatusAnswer(query, false, 0, List.of());
         }
@@ -91,7 +91,7 @@ final class StatusQueries {
             // The origin stores a record before it sends the record.
             boolean isStored = member.origin().equals(origin)
                     || table.hasStored(member, log, number)
-                    || isCommittedBy(member, log, number) && !table.isSkippedBy(member, log, number);
+                    || member.isActive() && isCommittedByAll(log, number) && !table.isSkippedBy(member, log, number);
             if (isStored) {
                 stored += member.isActive() ? 1 : 0;
             } else if (membership.isAwaited(member) && missing.size() < MAX_NAMES) {
@@ -102,8 +102,9 @@ final class StatusQueries {
     }
 
     /// A member becomes active only after it has received the committed records, or gaps in their place.
-    private static boolean isCommittedBy(Member member, OriginLog log, long number) {
-        return member.isActive() && number <= log.committed;
+    /// A member that has become active after a commit can lack its records.
+    private boolean isCommittedByAll(OriginLog log, long number) {
+        return number <= log.committed && log.committedHash == membership.activeHash();
     }
 
     /// Answers the questions to which the collector has not answered in time.
