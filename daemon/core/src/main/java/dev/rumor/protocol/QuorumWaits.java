@@ -1,10 +1,12 @@
 package dev.rumor.protocol;
 
-import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -14,15 +16,20 @@ final class QuorumWaits {
 
     /// A client waits until the quorum has stored all records of the log up to this number.
     ///
-    /// @param joining the members that were joining at the time of the request, if it waits for all members. Later
-    ///     ones do not count, because some member of a large cluster may always be joining
-    private record Wait(long request, OriginLog log, long number, Quorum quorum, List<Origin> joining) {}
+    /// @param known the members at the time of the request, if it waits for all of them. Those that join later do
+    ///     not count, because some member of a large cluster may always be joining
+    private record Wait(long request, OriginLog log, long number, Quorum quorum, Set<Origin> known) {}
 
     private final Context context;
     private final Membership membership;
     private final ReceiptTable table;
 
     private final Map<Long, Wait> waits = new LinkedHashMap<>();
+
+    /// The members at this version of the list. The waits share the set, so it is replaced and not changed.
+    private Set<Origin> members = Collections.emptySet();
+
+    private int listVersion = -1;
 
     QuorumWaits(Context context, Membership membership, ReceiptTable table) {
         this.table = table;
@@ -38,18 +45,20 @@ final class QuorumWaits {
             context.add(new Effect.Confirm(request));
             return false;
         }
-        boolean hasJoining = quorum.kind() == Quorum.Kind.ALL
-                && membership.activeMembers() < membership.all().size();
-        List<Origin> joining = hasJoining
-                ? membership.all().stream()
-                        .filter(member -> !member.isActive())
-                        .map(Member::origin)
-                        .toList()
-                : List.of();
-        waits.put(request, new Wait(request, log, number, quorum, joining));
+        Set<Origin> known = quorum.kind() == Quorum.Kind.ALL ? currentMembers() : Collections.emptySet();
+        waits.put(request, new Wait(request, log, number, quorum, known));
         log.waits++;
         log.urgentUpTo = number;
         return true;
+    }
+
+    private Set<Origin> currentMembers() {
+        if (listVersion != membership.listVersion()) {
+            listVersion = membership.listVersion();
+            members = new TreeSet<>();
+            membership.all().forEach(member -> members.add(member.origin()));
+        }
+        return members;
     }
 
     /// The last records of a log have moved to another one, with the clients that wait for them.
@@ -60,7 +69,7 @@ final class QuorumWaits {
             }
             from.waits--;
             to.waits++;
-            return new Wait(request, to, wait.number, wait.quorum, wait.joining);
+            return new Wait(request, to, wait.number, wait.quorum, wait.known);
         });
     }
 
@@ -118,14 +127,14 @@ final class QuorumWaits {
     }
 
     /// In a tree, the origin has no receipts. It waits until these members are active and a commit includes them.
+    /// An active member is joining again if it has lost its newest entry in a crash.
     private boolean isReachedByJoining(Wait wait) {
-        for (Origin origin : wait.joining) {
-            Member member = membership.get(origin);
-            if (member != null && membership.isAwaited(member) && !table.hasStored(member, wait.log, wait.number)) {
-                return false;
-            }
-        }
-        return true;
+        return wait.known.isEmpty()
+                || membership.activeMembers() >= membership.all().size()
+                || membership.all().stream()
+                        .filter(member -> !member.isActive() && wait.known.contains(member.origin()))
+                        .allMatch(member ->
+                                !membership.isAwaited(member) || table.hasStored(member, wait.log, wait.number));
     }
 
     private boolean isReached(Wait wait, @Nullable List<Long> stored) {
