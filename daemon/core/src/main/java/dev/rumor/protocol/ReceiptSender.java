@@ -150,10 +150,8 @@ final class ReceiptSender {
             List<Receipt> message = messages.computeIfAbsent(link, any -> new ArrayList<>());
             Position upTo = log.confirmed();
             if (upTo.number() > 0) {
-                Message.Skipped skipped = log.memberGaps.own();
-                // An active member has reported a gap before it was committed.
-                skipped = own.isActive() && skipped.upTo() <= log.committed ? Message.Skipped.NONE : skipped;
-                message.add(new Receipt(own.origin(), own.version(), lastNumber, log.origin, upTo, skipped));
+                message.add(
+                        new Receipt(own.origin(), own.version(), lastNumber, log.origin, upTo, log.memberGaps.own()));
             }
             if (routes.trustsForwardedReceipts()) {
                 table.takeUnsent(log, message);
