@@ -25,8 +25,12 @@ final class Retention {
     private static final long RETRY_NANOS = Duration.ofSeconds(1).toNanos();
 
     /// How long a full log waits for connected members before it removes records that they lack. The time starts
-    /// again whenever they have stored enough to free [#reserve] bytes.
-    private static final long GRACE_NANOS = Duration.ofSeconds(1).toNanos();
+    /// again whenever they have stored enough to free a quarter of the [#reserve]. It ends before [WriteThrottle]
+    /// gives up.
+    private static final long GRACE_NANOS = Duration.ofSeconds(3).toNanos();
+
+    /// A map that lags for longer has probably stopped, and the host then keeps all further records.
+    private static final long MAX_MAP_LAG_NANOS = Duration.ofSeconds(1).toNanos();
 
     /// Members that were too slow get no grace for this time, so that they do not slow down the others.
     private static final long SLOW_NANOS = Duration.ofSeconds(10).toNanos();
@@ -63,6 +67,9 @@ final class Retention {
     private long graceUntil = Context.NEVER;
     private long freedBeforeGrace;
     private long slowUntil = Long.MIN_VALUE;
+
+    /// When the map last had applied all removable records of a log at its limit.
+    private long appliedAt = Long.MIN_VALUE;
 
     Retention(Context context, Settings settings, Logs logs, Membership membership, Routing routes) {
         this.membership = membership;
@@ -101,7 +108,7 @@ final class Retention {
         List<Effect.Removable> removable = removable(true);
         progressAt = removable.equals(lastRemovable) ? progressAt : context.now();
         lastRemovable = removable;
-        if (graceUntil == Context.NEVER || freedBytes - freedBeforeGrace > reserve()) {
+        if (graceUntil == Context.NEVER || freedBytes - freedBeforeGrace > reserve() / 4) {
             graceUntil = context.now() + GRACE_NANOS;
             freedBeforeGrace = freedBytes;
         }
@@ -127,7 +134,8 @@ final class Retention {
     /// records of one origin at most, and only while enough members are connected to remove them afterwards.
     private Predicate<Origin> neededOrigins() {
         long tolerated = limits.whenFull() == Settings.WhenFull.REFUSE ? 0 : (membership.activeMembers() - 1) / 2;
-        if (unreachable() > tolerated) {
+        appliedAt = logs.all().stream().anyMatch(this::isKeptForMap) ? appliedAt : context.now();
+        if (unreachable() > tolerated || context.now() > appliedAt + MAX_MAP_LAG_NANOS) {
             return any -> false;
         }
         Optional<Origin> first = logs.all().stream()
@@ -135,6 +143,10 @@ final class Retention {
                 .map(log -> log.origin)
                 .min(Comparator.naturalOrder());
         return origin -> first.isEmpty() || origin.compareTo(first.get()) <= 0;
+    }
+
+    private boolean isKeptForMap(OriginLog log) {
+        return log.isPending() && log.confirmed().number() < removableWhenFull(log);
     }
 
     /// The size of all runs that were removed since the start.

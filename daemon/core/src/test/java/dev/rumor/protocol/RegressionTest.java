@@ -672,6 +672,27 @@ class RegressionTest {
     }
 
     @Test
+    void a_log_does_not_grow_beyond_its_reserve_if_the_map_has_stopped() {
+        Settings.Retention retention = new Settings.Retention(100, 1_000, Duration.ZERO, Settings.WhenFull.MAJORITY);
+        host = TestHost.started(TestHost.settings("victim").withRetention(retention));
+        host.isKeepingRecords = true;
+        connect();
+        Run run = TestHost.run(PEER, Position.START, 10, 1, 5_000);
+        receive(run);
+        host.handle(new Event.ChangesPending(PEER, 0, 10));
+        send(new Message.Commits(List.of(new Message.Commit(PEER, run.end(), 2, 0, false))));
+        TestHost.pass(SECOND.multipliedBy(5), host);
+        Message.Stored more = new Message.Stored(PEER, new Position(20, 1), Position.START, 0, 0);
+        send(new Message.Vector(List.of(more), false, false, false));
+        TestHost.pass(SECOND.multipliedBy(5), host);
+        assertThat(host.sent(Message.Fetch.class)).isEmpty();
+
+        host.handle(new Event.ChangesApplied(PEER, 10));
+        TestHost.pass(SECOND, host);
+        assertThat(host.sent(Message.Fetch.class)).isNotEmpty();
+    }
+
+    @Test
     void a_full_node_requests_the_rest_of_records_that_were_committed_without_it() {
         Settings.Retention retention = new Settings.Retention(100, 1_000, Duration.ZERO, Settings.WhenFull.REFUSE);
         host = new TestHost(TestHost.settings("victim").withRetention(retention));

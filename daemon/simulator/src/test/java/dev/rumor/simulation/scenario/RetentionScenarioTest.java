@@ -74,6 +74,19 @@ class RetentionScenarioTest {
         assertAllAcknowledged(cluster);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {2, 12})
+    void aBurstWaitsForAShortPauseOfAMemberButNotForALongOne(int seconds) {
+        TestCluster cluster = TestCluster.started(options(3, 1));
+        cluster.run(10);
+        cluster.host(2).pause(Duration.ofSeconds(seconds));
+        burst(cluster.host(0));
+        cluster.run(8);
+        assertAllAcknowledged(cluster);
+        cluster.awaitConvergence();
+        assertThat(cluster.effects(Effect.Skip.class).isEmpty()).isEqualTo(seconds == 2);
+    }
+
     @Test
     void aMemberWithASmallLogWritesWhileAnotherOneFloods() {
         Settings.Retention small = new Settings.Retention(5_000, 10_000, Duration.ZERO, Settings.WhenFull.REFUSE);
