@@ -195,6 +195,8 @@ public final class RequestHandler {
                     () -> broadcast.fail(NodeException.notSynchronised()),
                     wait.within().toNanos(),
                     TimeUnit.NANOSECONDS);
+        } else if (previous != null && held.stream().anyMatch(each -> each.callback == previous)) {
+            broadcast.fail(NodeException.notSynchronised()); // it must not overtake the previous one
         } else {
             queueOrSubmit(broadcast);
         }

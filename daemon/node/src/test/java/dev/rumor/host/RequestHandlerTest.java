@@ -15,6 +15,7 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -61,6 +62,30 @@ class RequestHandlerTest {
 
     private RequestHandler.PendingBroadcast broadcast(Wait wait) {
         return requests.broadcast(new Run.Draft(List.of(new byte[10])), wait, new ResultCollector());
+    }
+
+    private static final class Result extends CompletableFuture<Acknowledgement> implements Callback<Acknowledgement> {
+        @Override
+        public void succeeded(Acknowledgement result) {
+            complete(result);
+        }
+
+        @Override
+        public void failed(NodeException failure) {
+            completeExceptionally(failure);
+        }
+    }
+
+    @Test
+    void aBroadcastOfASequenceDoesNotOvertakeOneThatWaitsForTheSynchronisation() {
+        Run.Draft draft = new Run.Draft(List.of(new byte[10]));
+        Result held = new Result();
+        Result next = new Result();
+        requests.setSynchronised(false);
+        requests.broadcast(draft, Wait.all(HOUR), null, held);
+        requests.broadcast(draft, Wait.local(), held, next);
+        assertThat(next).isCompletedExceptionally();
+        assertThat(events).isEmpty();
     }
 
     /// The node has stored the records of this request.
