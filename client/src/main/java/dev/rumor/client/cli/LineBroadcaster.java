@@ -70,15 +70,15 @@ final class LineBroadcaster {
         this.wait = wait;
         this.lines = lines;
         this.maxPayload = limits.maxPayload();
-        this.maxBatchBytes = maxBatchBytes(limits);
+        this.maxBatchBytes = batchBytes(limits, MAX_BATCH_BYTES);
         thread.setDaemon(true);
     }
 
     /// A batch must be a small part of the log. Otherwise, the log would exceed its limit and keep no older
     /// records.
-    private static long maxBatchBytes(Status.Limits limits) {
+    static long batchBytes(Status.Limits limits, long preferred) {
         long share = Math.max((limits.retainHard() - limits.retainBytes()) / 4, limits.retainHard() / 16);
-        return share > 0 ? Math.min(share, MAX_BATCH_BYTES) : MAX_BATCH_BYTES;
+        return share > 0 ? Math.min(share, preferred) : preferred;
     }
 
     LineBroadcaster start() {
