@@ -3,6 +3,7 @@ package dev.rumor.client.cli;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
+import dev.rumor.client.Status;
 import dev.rumor.client.Wait;
 import dev.rumor.client.text.Quantity;
 import java.io.File;
@@ -33,6 +34,8 @@ public final class ImportCommand implements Callable<Integer> {
 
     /// The daemon accepts at most 8 MiB in one request.
     private static final int MAX_BATCH_BYTES = 1 << 20;
+
+    private static final int CHANGE_OVERHEAD_BYTES = 32;
 
     private static final int MAX_BATCH_CHANGES = 1_000;
 
@@ -85,7 +88,9 @@ public final class ImportCommand implements Callable<Integer> {
     }
 
     private void importLines(KeyLines lines, RumorClient client) throws IOException {
-        String node = client.status().name();
+        Status status = client.status();
+        String node = status.name();
+        long maxBytes = LineBroadcaster.batchBytes(status.limits(), MAX_BATCH_BYTES);
         List<KeyChange> batch = new ArrayList<>();
         long bytes = 0;
         for (KeyChange next = lines.next(); next != null; next = lines.next()) {
@@ -93,8 +98,8 @@ public final class ImportCommand implements Callable<Integer> {
                 skipped++;
                 continue;
             }
-            int size = next.value() == null ? 0 : next.value().length;
-            if (!batch.isEmpty() && (bytes + size > MAX_BATCH_BYTES || batch.size() == MAX_BATCH_CHANGES)) {
+            int size = CHANGE_OVERHEAD_BYTES + next.key().length() + (next.value() == null ? 0 : next.value().length);
+            if (!batch.isEmpty() && (bytes + size > maxBytes || batch.size() == MAX_BATCH_CHANGES)) {
                 client.write(batch, Wait.local());
                 imported += batch.size();
                 firstPendingLine = lines.line();
