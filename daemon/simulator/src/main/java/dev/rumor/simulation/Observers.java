@@ -69,6 +69,27 @@ final class Observers implements SimulationObserver {
     }
 
     @Override
+    public void readinessChanged(SimulatedHost host, boolean isReady) {
+        for (SimulationObserver observer : observers) {
+            observer.readinessChanged(host, isReady);
+        }
+    }
+
+    @Override
+    public void mapSaved(SimulatedHost host) {
+        for (SimulationObserver observer : observers) {
+            observer.mapSaved(host);
+        }
+    }
+
+    @Override
+    public void diskCorrupted(SimulatedHost host, Run run) {
+        for (SimulationObserver observer : observers) {
+            observer.diskCorrupted(host, run);
+        }
+    }
+
+    @Override
     public void messageSent(SimulatedHost from, SimulatedHost to, Message message, int bytes) {
         for (SimulationObserver observer : observers) {
             observer.messageSent(from, to, message, bytes);

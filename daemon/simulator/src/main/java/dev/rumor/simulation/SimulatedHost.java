@@ -5,6 +5,7 @@ import dev.rumor.protocol.Node;
 import dev.rumor.protocol.Quorum;
 import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.Status;
+import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
@@ -37,6 +38,7 @@ public final class SimulatedHost implements Endpoint {
     private Delay syncDelay;
     private long clockOffsetMillis;
     private int starts;
+    private boolean isTransient;
 
     /// Null while no process is running.
     private SimulatedProcess process;
@@ -45,6 +47,7 @@ public final class SimulatedHost implements Endpoint {
     private Node node;
 
     private Settings settings;
+    private List<String> seeds = List.of();
 
     /// What the next process reports as its software.
     private String software = Simulation.SOFTWARE;
@@ -102,6 +105,9 @@ public final class SimulatedHost implements Endpoint {
         node = new Node(
                 settings, simulation.random().split(), simulation.hasSecurity() ? new SimulatedSignatures(name) : null);
         start(runsRelease02() ? Release02.wrap(node::handle) : node::handle, seeds);
+        if (isTransient && !runsRelease02()) {
+            handle(new Event.DetailChanged(Details.TRANSIENT, "true"));
+        }
     }
 
     /// Starts a process with this core.
@@ -112,15 +118,23 @@ public final class SimulatedHost implements Endpoint {
             throw new IllegalStateException(name + " is already running");
         }
         starts++;
+        this.seeds = seeds;
         process = new SimulatedProcess(this, simulation, core, disk, random);
         simulation.observers().processStarted(this);
         process.start(disk.start(wallMillis()), seeds);
     }
 
+    /// The processes that start from now on are transient members, which leave the cluster when they stop.
+    public void makeTransient() {
+        isTransient = true;
+    }
+
     /// Stops the process cleanly, so that it loses no writes. This takes some milliseconds.
     public void stop() {
         reportFault("stop " + this);
-        if (process != null) {
+        if (process != null && isTransient && !runsRelease02()) {
+            process.leaveAndStop(simulation.nextRequest());
+        } else if (process != null) {
             process.stop();
         }
     }
@@ -222,6 +236,7 @@ public final class SimulatedHost implements Endpoint {
     public void corruptDisk(Run run) {
         reportFault("disk of " + this + " corrupted: " + run);
         disk.corrupt(run);
+        simulation.observers().diskCorrupted(this, run);
     }
 
     /// Changes the duration of a disk sync.
@@ -271,7 +286,23 @@ public final class SimulatedHost implements Endpoint {
 
     /// @param attributes those of all changes
     public long write(List<Draft> drafts, Attributes attributes) {
-        return process == null ? NO_REQUEST : process.replica().write(drafts, attributes);
+        return write(drafts, attributes, Quorum.ONE);
+    }
+
+    public long write(List<Draft> drafts, Attributes attributes, Quorum quorum) {
+        return process == null ? NO_REQUEST : process.replica().write(drafts, attributes, quorum);
+    }
+
+    /// Asks which members have stored a record.
+    ///
+    /// @return see [#broadcast(int, int)]
+    public long requestStatus(Origin of, long record) {
+        return request(request -> new Event.StatusRequested(request, of, record));
+    }
+
+    /// Whether the replicated map waits for the disk.
+    public boolean isReadingKeys() {
+        return process != null && process.replica().isReading();
     }
 
     /// The replicated map, or null if no process is running.
@@ -331,6 +362,11 @@ public final class SimulatedHost implements Endpoint {
         return syncDelay;
     }
 
+    /// The seeds with which the running or the last process has started.
+    public List<String> seeds() {
+        return seeds;
+    }
+
     /// The number of processes that were started on this host.
     public int starts() {
         return starts;
@@ -362,7 +398,7 @@ public final class SimulatedHost implements Endpoint {
 
     /// The wall clock of this host, in milliseconds since 1970.
     public long wallMillis() {
-        return Simulation.START_MILLIS + simulation.now() / 1_000_000 + clockOffsetMillis;
+        return simulation.wallMillis() + clockOffsetMillis;
     }
 
     public List<SimulatedConnection> connections() {

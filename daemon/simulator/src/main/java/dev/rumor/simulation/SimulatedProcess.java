@@ -10,6 +10,7 @@ import dev.rumor.simulation.disk.SimulatedStore;
 import dev.rumor.simulation.network.MessageSize;
 import dev.rumor.simulation.network.SimulatedConnection;
 import dev.rumor.simulation.time.EventQueue;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,7 +34,7 @@ final class SimulatedProcess implements SimulatedStore.Listener {
 
     private static final int MAX_STOP_CHECKS = 1_000;
 
-    private static final long NO_REQUEST = -1;
+    private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(2);
 
     /// Runs at the time of the alarm. It is outdated if [#alarmTask] has changed in the meantime.
     private final class AlarmTask extends EventQueue.Task {
@@ -323,6 +324,13 @@ final class SimulatedProcess implements SimulatedStore.Listener {
         isStopping = true;
         handle(new Event.StopRequested());
         endWhenIdle(0);
+    }
+
+    /// Stops even if the node cannot leave.
+    void leaveAndStop(long request) {
+        isStopping = true;
+        handle(new Event.LeaveRequested(request, LEAVE_TIMEOUT, true));
+        queue.scheduleAfter(2 * LEAVE_TIMEOUT.toNanos(), this::stop);
     }
 
     private void endWhenIdle(int checks) {

@@ -12,7 +12,6 @@ import dev.rumor.simulation.time.EventQueue;
 import dev.rumor.state.Attributes;
 import dev.rumor.state.ClusterNotes;
 import dev.rumor.state.Draft;
-import dev.rumor.state.Limits;
 import dev.rumor.state.LoggedRecord;
 import dev.rumor.state.Preparation;
 import dev.rumor.state.Replica;
@@ -29,16 +28,16 @@ import java.util.Map;
 /// The replicated map of a process. It gets the events and effects of the core, like the one of a daemon.
 public final class SimulatedReplica implements Replica.Host {
 
-    private static final Limits LIMITS = new Limits(100_000, 1L << 30, 1 << 20);
     private static final Duration HIDE_AFTER = Duration.ofSeconds(30);
 
-    private record Write(long request, StateRecord record) {}
+    private record Write(long request, StateRecord record, Quorum quorum) {}
 
     private final SimulatedHost host;
     private final Simulation simulation;
     private final SimulatedProcess process;
     private final SimulatedDisk disk;
     private final Replica replica;
+    private final SimulatedSaver saver;
 
     /// The records that the node has not got yet.
     private final ArrayDeque<Write> unwritten = new ArrayDeque<>();
@@ -47,6 +46,8 @@ public final class SimulatedReplica implements Replica.Host {
     private final Map<Long, StateRecord> unanswered = new HashMap<>();
 
     private long alarm = Long.MAX_VALUE;
+    private int reads;
+    private boolean wasReady;
 
     SimulatedReplica(SimulatedHost host, Simulation simulation, SimulatedProcess process, SimulatedDisk disk) {
         this.host = host;
@@ -54,28 +55,36 @@ public final class SimulatedReplica implements Replica.Host {
         this.process = process;
         this.disk = disk;
         StateMap map = disk.savedMap() == null ? new StateMap() : new StateMap(disk.savedMap());
-        this.replica = new Replica(this, map, LIMITS, HIDE_AFTER);
+        this.replica = new Replica(this, map, simulation.keyLimits(), HIDE_AFTER);
+        this.saver = new SimulatedSaver(host, simulation, process, map);
     }
 
     public Replica replica() {
         return replica;
     }
 
+    boolean isReading() {
+        return reads > 0;
+    }
+
     /// Writes keys like a client.
     ///
     /// @return the number of the request, which the answers repeat; -1 if the request is rejected
-    long write(List<Draft> drafts, Attributes attributes) {
+    long write(List<Draft> drafts, Attributes attributes, Quorum quorum) {
+        boolean isPlain = drafts.stream()
+                .allMatch(each -> each.expected() == null && each.lifetime().isPermanent());
         if (!replica.acceptsWrites()
+                || !isPlain && !replica.isReady()
                 || !(replica.prepare(drafts, attributes) instanceof Preparation.Ready(StateRecord record))) {
             return SimulatedHost.NO_REQUEST;
         }
         simulation.observers().keysWritten(host, simulation.lastRequest() + 1, record);
-        return add(record);
+        return add(record, quorum);
     }
 
-    private long add(StateRecord record) {
+    private long add(StateRecord record, Quorum quorum) {
         long request = simulation.nextRequest();
-        unwritten.add(new Write(request, record));
+        unwritten.add(new Write(request, record, quorum));
         queue().scheduleAfter(0, this::passToNode);
         return request;
     }
@@ -91,7 +100,7 @@ public final class SimulatedReplica implements Replica.Host {
             simulation.observers().broadcastRequested(host, next.request(), 1);
             Run.Draft draft =
                     new Run.Draft(List.of(next.record().encode()), next.record().clusterVersion());
-            process.handle(new Event.BroadcastRequested(next.request(), draft, Quorum.ONE, wallMillis()));
+            process.handle(new Event.BroadcastRequested(next.request(), draft, next.quorum(), wallMillis()));
         }
     }
 
@@ -111,17 +120,22 @@ public final class SimulatedReplica implements Replica.Host {
             if (record != null) {
                 replica.rejected(record);
             }
+        } else if (effect instanceof Effect.ReceiveState) {
+            saver.saveIfLogIsIncomplete();
         }
         setAlarm();
     }
 
     /// Saves the map before its records are removed from the log.
     Effect.Trim limit(Effect.Trim trim) {
-        disk.saveMap(replica.map().snapshot());
-        return replica.limit(trim);
+        return saver.limit(replica.limit(trim));
     }
 
     private void setAlarm() {
+        if (wasReady != replica.isReady()) {
+            wasReady = !wasReady;
+            simulation.observers().readinessChanged(host, wasReady);
+        }
         long next = replica.alarm();
         if (next < alarm) {
             alarm = next;
@@ -139,6 +153,7 @@ public final class SimulatedReplica implements Replica.Host {
             queue().scheduleAt(alarm, this::expired);
         } else {
             replica.wake();
+            saver.saveIfLogIsIncomplete();
             setAlarm();
         }
     }
@@ -147,6 +162,7 @@ public final class SimulatedReplica implements Replica.Host {
 
     @Override
     public void read(long read, Origin origin, long after, long upTo) {
+        reads++;
         queue().scheduleAfter(
                         simulation.options().readDelay().sample(simulation.random()),
                         () -> finishRead(read, origin, after, upTo));
@@ -156,6 +172,7 @@ public final class SimulatedReplica implements Replica.Host {
         if (process.hasEnded()) {
             return;
         }
+        reads--;
         long gapEnd = disk.gapEnd(origin, after);
         Run stored = disk.runAfter(origin, after);
         Run run = stored == null || stored.end().number() > upTo
@@ -173,6 +190,8 @@ public final class SimulatedReplica implements Replica.Host {
                     records.add(new LoggedRecord(run.first() + k, run.clock() - (run.count() - 1 - k), content));
                 }
             }
+            saver.applied(
+                    run, records.isEmpty() ? Long.MAX_VALUE : records.getFirst().number());
             replica.recordsRead(read, run.end().number(), records);
         }
         setAlarm();
@@ -180,7 +199,7 @@ public final class SimulatedReplica implements Replica.Host {
 
     @Override
     public void append(StateRecord record) {
-        add(record);
+        add(record, Quorum.ONE);
     }
 
     @Override
@@ -228,7 +247,7 @@ public final class SimulatedReplica implements Replica.Host {
 
     @Override
     public void saveMap(Runnable done) {
-        disk.saveMap(replica.map().snapshot());
+        saver.save();
         done.run();
     }
 

@@ -10,6 +10,7 @@ import dev.rumor.simulation.network.NetworkConditions;
 import dev.rumor.simulation.network.Partition;
 import dev.rumor.simulation.network.SimulatedNetwork;
 import dev.rumor.simulation.time.EventQueue;
+import dev.rumor.state.Limits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -38,7 +39,10 @@ public final class Simulation {
     private final List<SimulatedHost> hosts = new ArrayList<>();
     private final Map<String, SimulatedHost> hostsByName = new HashMap<>();
     private final List<String> names = new ArrayList<>();
-    private boolean hasKeys;
+
+    /// Null if the hosts have no replicated map.
+    private Limits keyLimits;
+
     private long lastRequest;
     private boolean hasSecurity;
 
@@ -94,12 +98,20 @@ public final class Simulation {
 
     /// All processes that start from now on have a replicated map.
     public void useKeys() {
-        hasKeys = true;
+        useKeys(new Limits(100_000, 1L << 30, 1 << 20));
+    }
+
+    public void useKeys(Limits limits) {
+        keyLimits = limits;
         hosts.forEach(SimulatedHost::useCurrentRelease);
     }
 
+    Limits keyLimits() {
+        return keyLimits;
+    }
+
     boolean hasKeys() {
-        return hasKeys;
+        return keyLimits != null;
     }
 
     // --- time
@@ -107,6 +119,11 @@ public final class Simulation {
     /// Nanoseconds since the start of the simulation.
     public long now() {
         return queue.now();
+    }
+
+    /// The correct time, in milliseconds since 1970.
+    public long wallMillis() {
+        return START_MILLIS + now() / 1_000_000;
     }
 
     public void scheduleAfter(Duration delay, Runnable action) {

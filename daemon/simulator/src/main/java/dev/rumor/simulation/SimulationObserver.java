@@ -35,6 +35,15 @@ public interface SimulationObserver {
     /// The replicated map of this host has changed.
     default void keysChanged(SimulatedHost host, List<StateEvent> events) {}
 
+    /// Clients can read the replicated map of this host from now on, or not any more.
+    default void readinessChanged(SimulatedHost host, boolean isReady) {}
+
+    /// The disk of this host contains the current map.
+    default void mapSaved(SimulatedHost host) {}
+
+    /// Called after this run was damaged on the disk of the host.
+    default void diskCorrupted(SimulatedHost host, Run run) {}
+
     /// @param bytes size of the encoded message
     default void messageSent(SimulatedHost from, SimulatedHost to, Message message, int bytes) {}
 

@@ -280,6 +280,18 @@ public final class SimulatedDisk {
         return Math.max(begin(of).number(), number);
     }
 
+    /// Whether the log contains all records that follow `after`, up to and including `upTo`.
+    public boolean contains(Origin of, long after, long upTo) {
+        DiskLog log = logs.get(of);
+        return upTo <= after
+                || log != null
+                        && log.begin().number() <= after
+                        && log.end().number() >= upTo
+                        && log.skipped().stream()
+                                .noneMatch(gap -> gap.upTo().number() > after
+                                        && gap.after().number() < upTo);
+    }
+
     /// Returns the damaged run that follows this position if no read has found the damage before; otherwise
     /// null.
     Run detectDamage(Origin of, Position after) {

@@ -88,11 +88,8 @@ public final class LivenessCheck {
     }
 
     /// Runs the simulation until the cluster has converged.
-    ///
-    /// @return true, because a cluster that does not converge is a violation
-    public static boolean run(Simulation simulation, InvariantChecker checker) {
+    public static void run(Simulation simulation, InvariantChecker checker) {
         new LivenessCheck(simulation, checker).run();
-        return true;
     }
 
     private void run() {

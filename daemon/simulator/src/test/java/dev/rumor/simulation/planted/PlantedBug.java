@@ -4,7 +4,7 @@ import java.util.List;
 
 /// A bug that the tests add to the protocol or to the replicated map by changing one line.
 ///
-/// @param seed the first seed that finds the bug
+/// @param seed a seed that finds the bug
 /// @param file path below `dev/rumor`
 /// @param original text that occurs exactly once in the file
 record PlantedBug(String description, long seed, String file, String original, String replacement) {

@@ -1,9 +1,11 @@
 package dev.rumor.simulation.planted;
 
+import dev.rumor.simulation.swarm.Swarm;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/// The command `daemon/simulator/src/test/swarm --planted`. It prints the first seed that finds each bug.
+/// The command `daemon/simulator/src/test/swarm --planted`. It prints a seed that finds each bug: the recorded one,
+/// or else the first.
 public final class PlantedBugsCommand {
 
     private static final int MAX_SEEDS = 2_000;
@@ -27,10 +29,11 @@ public final class PlantedBugsCommand {
 
     private static boolean search(PlantedBug bug, Path daemon) throws IOException {
         PatchedCore core = new PatchedCore(bug, daemon);
-        String violation = null;
-        long seed = 0;
-        while (violation == null && seed < MAX_SEEDS) {
-            violation = core.findViolation(++seed);
+        long seed = bug.seed();
+        String violation = findViolation(core, seed);
+        for (long next = 1; violation == null && next <= MAX_SEEDS; next++) {
+            seed = next;
+            violation = findViolation(core, seed);
         }
         String message = String.valueOf(violation);
         System.out.printf(
@@ -39,5 +42,11 @@ public final class PlantedBugsCommand {
                 violation == null ? "none" : seed,
                 message.length() > MAX_MESSAGE_LENGTH ? message.substring(0, MAX_MESSAGE_LENGTH) + " ..." : message);
         return violation != null;
+    }
+
+    /// A seed that also fails without the bug does not count.
+    private static String findViolation(PatchedCore core, long seed) {
+        String violation = core.findViolation(seed);
+        return violation != null && Swarm.findViolation(seed) == null ? violation : null;
     }
 }

@@ -5,6 +5,11 @@ import dev.rumor.protocol.Event;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.SimulationObserver;
+import dev.rumor.state.Change;
+import dev.rumor.state.KeyEntry;
+import dev.rumor.state.StateEvent;
+import dev.rumor.state.StateRecord;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -24,7 +29,8 @@ final class EventTrace implements SimulationObserver {
     }
 
     private void write(Object subject, String text) {
-        lines.accept(String.format("%12.6f %s %s", simulation.now() / 1e9, subject, text));
+        boolean isClone = subject instanceof SimulatedHost host && simulation.host(host.number()) != host;
+        lines.accept(String.format("%12.6f %s %s", simulation.now() / 1e9, subject + (isClone ? "-clone" : ""), text));
     }
 
     @Override
@@ -52,6 +58,45 @@ final class EventTrace implements SimulationObserver {
     /// The member at the other end of this link, and the number of the link.
     private static String peer(SimulatedHost host, long link) {
         return host.peer(link) + "#" + link;
+    }
+
+    @Override
+    public void keysWritten(SimulatedHost host, long request, StateRecord record) {
+        for (Change change : record.changes()) {
+            write(host, "request " + request + " writes " + change.key() + "=" + text(change.value()));
+        }
+    }
+
+    @Override
+    public void keysChanged(SimulatedHost host, List<StateEvent> events) {
+        for (StateEvent event : events) {
+            write(
+                    host,
+                    switch (event) {
+                        case StateEvent.Changed changed -> "has " + describe(changed.after());
+                        case StateEvent.Conflict conflict -> "reports the loss of " + describe(conflict.lost());
+                        case StateEvent.Reset _ -> "resets its watchers";
+                    });
+        }
+    }
+
+    private static String describe(KeyEntry entry) {
+        return entry.key() + "=" + text(entry.value()) + (entry.isHidden() ? ", hidden, " : " ")
+                + entry.version().id() + (entry.lifetime().isPermanent() ? "" : " " + entry.lifetime());
+    }
+
+    private static String text(byte[] value) {
+        return value == null ? "(deleted)" : new String(value, StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public void readinessChanged(SimulatedHost host, boolean isReady) {
+        write(host, isReady ? "is ready" : "is not ready");
+    }
+
+    @Override
+    public void mapSaved(SimulatedHost host) {
+        write(host, "saves its map");
     }
 
     @Override

@@ -187,6 +187,10 @@ record Scenario(
         return host >= hosts - ephemeralHosts;
     }
 
+    boolean isTransient(int host) {
+        return removesMembers() && seed % 3 == 0 && host % 2 == 1 && !isEphemeral(host);
+    }
+
     SimulationOptions simulationOptions() {
         return new SimulationOptions(
                 hosts, seed, existingCluster, usesConnections, network, syncDelay, readDelay, true, this::configure);
@@ -219,7 +223,7 @@ record Scenario(
                 hosts + " hosts, " + (ephemeralHosts > 0 ? ephemeralHosts + " of them ephemeral, " : "")
                         + (existingCluster ? "existing cluster" : "joining") + ", "
                         + (usesConnections ? "connections" : "datagrams") + (hasSecurity() ? ", security" : "")
-                        + (hasUpgrades() ? ", upgrades" : ""),
+                        + (hasUpgrades() ? ", upgrades" : "") + (isTransient(1) ? ", transient members" : ""),
                 gossip + ", " + tree + ", delivery budget " + deliveryBudget + ", forget after " + forgetAfter,
                 retention.equals(Settings.Retention.DEFAULT) ? "unlimited retention" : retention.toString(),
                 network.toString(),

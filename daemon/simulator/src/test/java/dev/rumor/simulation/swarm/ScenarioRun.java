@@ -9,6 +9,8 @@ import dev.rumor.simulation.SimulationObserver;
 import dev.rumor.simulation.disk.SimulatedDisk;
 import dev.rumor.simulation.invariant.InvariantChecker;
 import dev.rumor.simulation.invariant.LivenessCheck;
+import dev.rumor.simulation.invariant.ReceiptChecker;
+import dev.rumor.simulation.keys.KeyWorkload;
 import dev.rumor.simulation.network.NetworkConditions;
 import dev.rumor.simulation.network.Partition;
 import dev.rumor.simulation.network.SimulatedConnection;
@@ -34,8 +36,10 @@ final class ScenarioRun {
     private final List<SimulatedHost> clones = new ArrayList<>();
     private final List<RoamingReader> readers = new ArrayList<>();
 
+    private final StatusRequests statusRequests;
+
     /// Null if the clients of this scenario write no keys.
-    private final KeyChecker keys;
+    private final KeyWorkload keys;
 
     /// Null if all hosts run the same release.
     private final Upgrades upgrades;
@@ -55,24 +59,29 @@ final class ScenarioRun {
         }
         observers.apply(simulation).forEach(simulation::observe);
         this.checker = InvariantChecker.of(simulation);
+        simulation.observe(new ReceiptChecker());
         checker.allowStops(this::isAllowedStop);
         if (scenario.canCopyDisks()) {
             checker.allowCopiedDisks();
         }
         this.keys = scenario.usesKeys()
-                ? new KeyChecker(
-                        simulation, new SplittableRandom(Long.reverse(~scenario.seed())), scenario.canMissRecords())
+                ? new KeyWorkload(simulation, new SplittableRandom(Long.reverse(~scenario.seed())), scenario.steps())
                 : null;
-        if (keys != null) {
-            simulation.observe(keys);
-        }
         this.upgrades = scenario.hasUpgrades()
                 ? new Upgrades(simulation, new SplittableRandom(Long.reverseBytes(scenario.seed())), scenario.steps())
                 : null;
         if (upgrades != null) {
             simulation.observe(upgrades);
             keys.useNewerFormat();
+        } else if (scenario.usesConnections()) {
+            simulation.hosts().forEach(host -> host.install(Upgrades.CURRENT));
         }
+        simulation.hosts().stream()
+                .filter(host -> scenario.isTransient(host.number()))
+                .forEach(SimulatedHost::makeTransient);
+        this.statusRequests =
+                new StatusRequests(simulation, new SplittableRandom(Long.rotateLeft(scenario.seed(), 32)));
+        simulation.observe(statusRequests);
         SplittableRandom readerRandom = new SplittableRandom(Long.reverse(scenario.seed()));
         for (int k = 0; k < READERS; k++) {
             RoamingReader reader = new RoamingReader(
@@ -104,20 +113,27 @@ final class ScenarioRun {
             }
             simulation.run(Duration.ofMillis(random.nextInt(scenario.maxStepMillis())));
             readers.forEach(RoamingReader::step);
+            statusRequests.step();
+            if (keys != null) {
+                keys.step();
+            }
         }
         if (upgrades != null) {
             upgrades.upgradeAll();
         }
         restartStoppedNodes();
         repairEverything();
-        boolean canWrite = LivenessCheck.run(simulation, checker);
+        LivenessCheck.run(simulation, checker);
         if (upgrades != null) {
             upgrades.finish();
         }
         if (keys != null) {
-            keys.finish(canWrite);
+            keys.finish();
         }
         long recordsRead = readers.stream().mapToLong(RoamingReader::finish).sum();
+        if (keys != null) {
+            keys.restartAlone();
+        }
         return new Result(simulation.events(), checker.checks(), recordsRead, Duration.ofNanos(simulation.now()));
     }
 
@@ -155,7 +171,7 @@ final class ScenarioRun {
             case POWER_OFF -> host.powerOff();
             case STOP -> host.stop();
             case PAUSE -> host.pause(Duration.ofMillis(random.nextInt(random.nextInt(5) == 0 ? 20_000 : 2_000)));
-            case CHANGE_CLOCK -> host.setClockOffset(randomClockOffset());
+            case CHANGE_CLOCK -> setClockOffset(host, randomClockOffset());
             case PARTITION -> changePartition();
             case STALL -> simulation.stall(host, other, Duration.ofMillis(random.nextInt(5_000)));
             case LIMIT_BANDWIDTH ->
@@ -179,6 +195,14 @@ final class ScenarioRun {
                     host.evict(other, random.nextBoolean());
                 }
             }
+        }
+    }
+
+    private void setClockOffset(SimulatedHost host, Duration offset) {
+        long before = host.wallMillis();
+        host.setClockOffset(offset);
+        if (keys != null && host.wallMillis() < before) {
+            keys.clockSetBack();
         }
     }
 
@@ -255,7 +279,7 @@ final class ScenarioRun {
         // Gives nodes with a full disk the time to stop.
         simulation.run(Duration.ofMillis(1));
         for (SimulatedHost host : simulation.hosts()) {
-            host.setClockOffset(Duration.ZERO);
+            setClockOffset(host, Duration.ZERO);
             host.setSyncDelay(Delay.constant(Duration.ofMillis(1)));
             simulation.hosts().forEach(other -> simulation.limitBandwidth(host, other, 0));
             host.start();

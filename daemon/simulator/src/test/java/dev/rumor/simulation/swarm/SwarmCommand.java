@@ -27,7 +27,7 @@ final class SwarmCommand {
           --seed SEED    Run one seed. If it fails, print a trace.
           --trace SEED   Run one seed, and print a line for each event with its effects.
           --without LIST Leave out some features: %s.
-          --planted      Add one bug at a time to the protocol, and print the first seed below 1,000 that finds it.
+          --planted      Add one bug at a time to the protocol, and print a seed that finds it.
                          With TEXT, use only the bugs whose description contains this text.
           --traces DIR   Directory for the traces of failed seeds. Default: daemon/simulator/target/swarm.
         """.formatted(Feature.join(EnumSet.allOf(Feature.class)));

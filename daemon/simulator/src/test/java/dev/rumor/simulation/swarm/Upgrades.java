@@ -20,7 +20,7 @@ import java.util.SplittableRandom;
 /// the new cluster version.
 final class Upgrades implements SimulationObserver {
 
-    private static final String CURRENT = "0.3.0";
+    static final String CURRENT = "0.3.0";
     private static final String HELD = ClusterVersion.V0_2.asLimitOf(CURRENT);
 
     /// Two idle members compare their lists after at most 16 s.

@@ -1,0 +1,111 @@
+package dev.rumor.simulation.keys;
+
+import dev.rumor.simulation.SimulatedHost;
+import dev.rumor.simulation.Simulation;
+import dev.rumor.simulation.invariant.Violation;
+import dev.rumor.state.Limits;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+
+/// Adds writers, watchers and their checks to a simulation that has not started yet.
+public final class KeyWorkload {
+
+    private static final int WATCHERS = 4;
+    private static final Duration SECOND = Duration.ofSeconds(1);
+    private static final int MAX_SECONDS_TO_RESUME = 30;
+
+    private final Simulation simulation;
+    private final SplittableRandom random;
+    private final KeyWriters writers;
+    private final List<RoamingWatcher> watchers = new ArrayList<>();
+    private final ReadinessChecker readiness;
+    private final ReappearanceChecker reappearance;
+    private final MapConvergence convergence;
+    private final LostWriteCheck lostWrites;
+
+    /// @param steps how often [#write] and [#step] are called
+    public KeyWorkload(Simulation simulation, SplittableRandom random, int steps) {
+        this.simulation = simulation;
+        this.random = random;
+        int keys = 1 + random.nextInt(random.nextBoolean() ? 10 : 100); // a copy of many keys has several parts
+        if (random.nextBoolean()) {
+            // A map near its limits removes a tombstone as soon as it may, so a wrong decision has an effect.
+            simulation.useKeys(new Limits(keys + 1, 1L << 30, 1 << 20));
+        } else {
+            simulation.useKeys();
+        }
+        writers = new KeyWriters(random.split(), keys);
+        KeyHistory history = new KeyHistory(simulation);
+        Holders holders = new Holders(history);
+        Strangers strangers = new Strangers(simulation);
+        Lifetimes lifetimes = new Lifetimes(simulation, history, holders, strangers);
+        readiness = new ReadinessChecker(simulation);
+        reappearance = new ReappearanceChecker(simulation, history);
+        convergence = new MapConvergence(simulation, history, lifetimes);
+        lostWrites = new LostWriteCheck(simulation, history, holders, lifetimes, strangers);
+        List.of(
+                        history,
+                        holders,
+                        strangers,
+                        lifetimes,
+                        readiness,
+                        reappearance,
+                        new WaitAllChecker(simulation, history, lifetimes))
+                .forEach(simulation::observe);
+        for (int k = 0; k < WATCHERS; k++) {
+            watchers.add(new RoamingWatcher(simulation, random.split(), steps));
+        }
+        watchers.forEach(simulation::observe);
+    }
+
+    /// See [KeyWriters#useNewerFormat].
+    public void useNewerFormat() {
+        writers.useNewerFormat();
+    }
+
+    public void write(SimulatedHost host) {
+        writers.write(host);
+    }
+
+    public void step() {
+        watchers.forEach(RoamingWatcher::step);
+        readiness.step();
+    }
+
+    public void clockSetBack() {
+        reappearance.clockSetBack();
+    }
+
+    /// Call this after all faults are repaired.
+    public void finish() {
+        convergence.await();
+        lostWrites.run();
+        finishWatchers();
+        readiness.step();
+    }
+
+    private void finishWatchers() {
+        for (int seconds = 0; watchers.stream().filter(RoamingWatcher::finish).count() < WATCHERS; seconds++) {
+            Violation.unless(seconds < MAX_SECONDS_TO_RESUME, "a watcher cannot resume");
+            simulation.run(SECOND);
+        }
+    }
+
+    /// Disconnects a host and restarts it. The checks then require that it becomes ready, and that it shows no
+    /// value again that has disappeared.
+    public void restartAlone() {
+        SimulatedHost host = simulation.host(random.nextInt(simulation.hosts().size()));
+        simulation.partition((from, to) -> from != host.number() && to != host.number(), "isolate " + host);
+        if (random.nextInt(4) == 0) {
+            simulation.run(Duration.ofSeconds(55)); // long enough to hide the values of the others
+        }
+        host.kill();
+        host.start();
+        for (int seconds = 0; seconds < 10 && !(host.isUp() && host.replica().isReady()); seconds++) {
+            simulation.run(SECOND);
+            readiness.step();
+        }
+    }
+}

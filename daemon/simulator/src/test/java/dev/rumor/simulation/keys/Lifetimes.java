@@ -1,0 +1,94 @@
+package dev.rumor.simulation.keys;
+
+import dev.rumor.protocol.Effect;
+import dev.rumor.protocol.Event;
+import dev.rumor.protocol.cluster.Removal;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.simulation.SimulatedHost;
+import dev.rumor.simulation.Simulation;
+import dev.rumor.simulation.SimulationObserver;
+import dev.rumor.state.Lifetime;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Knows which values may have ended without a deletion.
+final class Lifetimes implements SimulationObserver {
+
+    private final Simulation simulation;
+    private final KeyHistory history;
+    private final Holders holders;
+    private final Strangers strangers;
+
+    /// The number of writes in the history when each host last left the cluster.
+    private final Map<SimulatedHost, Integer> writesBeforeLeaving = new HashMap<>();
+
+    /// The latest time that any clock has shown.
+    private long latestMillis;
+
+    Lifetimes(Simulation simulation, KeyHistory history, Holders holders, Strangers strangers) {
+        this.strangers = strangers;
+        this.simulation = simulation;
+        this.history = history;
+        this.holders = holders;
+    }
+
+    /// Whether the write can leave its key without a value forever.
+    boolean canEnd(KeyWrite write) {
+        return write.isDeletion()
+                || write.change.lifetime().expiresMillis() <= latestMillis()
+                || write.change.lifetime().isWhileUp() && (hasLeft(write) || !holders.holds(write.host, write));
+    }
+
+    /// Whether the write can leave its key without a value until its writer returns.
+    boolean canBeAbsent(KeyWrite write) {
+        return canEnd(write) || write.change.lifetime().isWhileUp() && strangers.isOfRemovedMember(write);
+    }
+
+    /// Whether a wrong clock has passed the expiry of this value. The nodes that have believed this clock have
+    /// deleted the value, and the others keep it until the correct time.
+    boolean mayHaveExpiredEarly(Lifetime lifetime) {
+        return lifetime.expiresMillis() > simulation.wallMillis() && lifetime.expiresMillis() <= latestMillis;
+    }
+
+    /// Whether the writer of this value has left the cluster, or has lost its disk. A clone can also repeat a
+    /// value, and never returns.
+    private boolean hasLeft(KeyWrite write) {
+        return write.index < writesBeforeLeaving.getOrDefault(write.host, 0)
+                || simulation.host(write.host.number()).disk() != write.disk;
+    }
+
+    private long latestMillis() {
+        for (SimulatedHost host : simulation.hosts()) {
+            long millis = host.isUp() ? host.replica().clusterMillis() : 0;
+            latestMillis = Math.max(latestMillis, Math.max(millis, host.wallMillis()));
+        }
+        return latestMillis;
+    }
+
+    /// The fault can set a clock back.
+    @Override
+    public void faultInjected(String description) {
+        latestMillis();
+    }
+
+    /// Release 0.2 does not remember its former origins, so it loses its values whenever it rejoins.
+    private static boolean endsValues(SimulatedHost host, Effect effect) {
+        return switch (effect) {
+            case Effect.SaveEntry(Removal removal) ->
+                removal.reason() == Removal.Reason.LEFT && removal.origin().equals(host.origin());
+            case Effect.OpenOrigin(Origin origin) ->
+                host.runsRelease02() && !origin.equals(host.disk().origin());
+            default -> false;
+        };
+    }
+
+    @Override
+    public void eventHandled(SimulatedHost host, Event event, List<Effect> effects) {
+        for (Effect effect : effects) {
+            if (endsValues(host, effect)) {
+                writesBeforeLeaving.put(host, history.all().size());
+            }
+        }
+    }
+}

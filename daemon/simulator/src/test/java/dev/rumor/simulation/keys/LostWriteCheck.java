@@ -1,0 +1,117 @@
+package dev.rumor.simulation.keys;
+
+import dev.rumor.simulation.Simulation;
+import dev.rumor.simulation.invariant.Violation;
+import dev.rumor.state.KeyEntry;
+import java.util.List;
+
+/// Checks the final map against the history: no acknowledged write is lost without a report, and no deleted key
+/// returns. A write is exempt only if faults have destroyed it on every disk that had it.
+final class LostWriteCheck {
+
+    private final Simulation simulation;
+    private final KeyHistory history;
+    private final Holders holders;
+    private final Lifetimes lifetimes;
+    private final Strangers strangers;
+
+    LostWriteCheck(
+            Simulation simulation, KeyHistory history, Holders holders, Lifetimes lifetimes, Strangers strangers) {
+        this.strangers = strangers;
+        this.simulation = simulation;
+        this.history = history;
+        this.holders = holders;
+        this.lifetimes = lifetimes;
+    }
+
+    /// All maps must be equal.
+    void run() {
+        for (String key : history.keys()) {
+            KeyEntry entry = simulation.host(0).replica().map().get(key);
+            KeyWrite current = entry == null ? null : history.find(entry);
+            for (KeyWrite write : history.of(key)) {
+                if (write.isAcknowledged && survives(write) && (current == null || current.original != write)) {
+                    if (current == null) {
+                        checkAbsent(write);
+                    } else {
+                        checkReplaced(write, current);
+                    }
+                    checkReported(write);
+                }
+            }
+        }
+    }
+
+    private boolean survives(KeyWrite write) {
+        return simulation.hosts().stream().anyMatch(host -> holders.holds(host, write));
+    }
+
+    /// A node that returns repeats its deletions. Such a deletion can win a conflict, which the nodes then report.
+    private void checkAbsent(KeyWrite write) {
+        boolean isEnded = history.of(write.key()).stream()
+                .anyMatch(other -> !write.isNewerThan(other)
+                        && lifetimes.canEnd(other)
+                        && (other.original != null || write.isReported));
+        Violation.unless(
+                isEnded,
+                write.change.lifetime().isWhileUp()
+                        ? "the value %s has not returned with its writer; the writes are %s"
+                        : "the write %s was lost: its key is absent; the writes are %s",
+                write,
+                lastWrites(write));
+    }
+
+    private void checkReplaced(KeyWrite write, KeyWrite current) {
+        Violation.unless(
+                current.isNewerThan(write) ? !undoes(current, write) : hasOutlivedTombstone(current, write),
+                write.isDeletion()
+                        ? "a deleted key has returned: %s was followed by %s"
+                        : "the write %s was lost: its key has the older value %s",
+                write,
+                current);
+    }
+
+    /// A repeated write is newer than the original, but must not undo a deletion of this value. A member that
+    /// rejoins cannot wait for all others before it sets its while-up values again, so these can win a reported
+    /// conflict.
+    private static boolean undoes(KeyWrite current, KeyWrite write) {
+        return write.isDeletion()
+                && write.follows(current.original)
+                && !(current.change.lifetime().isWhileUp() && write.isReported);
+    }
+
+    /// Tombstones cannot wait forever for a node that is not a member. If an older write of such a node arrives
+    /// later, nobody knows any more that its key was deleted.
+    private boolean hasOutlivedTombstone(KeyWrite current, KeyWrite write) {
+        return strangers.hasWritten(current)
+                && history.of(write.key()).stream()
+                        .anyMatch(other -> !write.isNewerThan(other)
+                                && lifetimes.canBeAbsent(other)
+                                && !other.follows(current.original));
+    }
+
+    private void checkReported(KeyWrite write) {
+        Violation.unless(
+                write.isReported
+                        || lifetimes.canBeAbsent(write)
+                        || history.of(write.key()).stream().anyMatch(other -> replacesKnowingly(other, write)),
+                "the write %s was lost in a conflict that no node has reported; the writes are %s",
+                write,
+                lastWrites(write));
+    }
+
+    private static boolean replacesKnowingly(KeyWrite other, KeyWrite write) {
+        return other.isOfClient()
+                && other.isNewerThan(write)
+                && (other.disk == write.disk
+                        || other.follows(write)
+                        || other.change.seen().covers(write.version));
+    }
+
+    private List<KeyWrite> lastWrites(KeyWrite write) {
+        return history.of(write.key()).stream()
+                .filter(other -> other.isNewerThan(write))
+                .limit(5)
+                .toList();
+    }
+}

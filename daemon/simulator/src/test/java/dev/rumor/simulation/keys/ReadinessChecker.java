@@ -1,0 +1,131 @@
+package dev.rumor.simulation.keys;
+
+import dev.rumor.protocol.Effect;
+import dev.rumor.protocol.Event;
+import dev.rumor.protocol.log.Run;
+import dev.rumor.simulation.SimulatedHost;
+import dev.rumor.simulation.Simulation;
+import dev.rumor.simulation.SimulationObserver;
+import dev.rumor.simulation.disk.SimulatedDisk;
+import dev.rumor.simulation.invariant.Violation;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// A node that has never reached its cluster is not ready. A node that was ready once is ready again after a
+/// restart, even if it reaches no other member.
+final class ReadinessChecker implements SimulationObserver {
+
+    /// How long a node without connections may need after it has opened its directory and read its log.
+    private static final long ALONE_NANOS = Duration.ofSeconds(3).toNanos();
+
+    private static final class Directory {
+        /// It belongs to an existing cluster, has founded one, or has reached all its seeds.
+        private boolean needsNoMember;
+
+        private final Set<Directory> met = new HashSet<>();
+        private final Set<String> reachedNames = new HashSet<>();
+        private boolean isFounder;
+        private boolean wasReady;
+        private boolean isDamaged;
+
+        /// Since when the process has been without connections and without work for its disk.
+        private long idleSince;
+
+        boolean canBeSynchronised(Set<Directory> visited) {
+            return needsNoMember
+                    || isFounder
+                    || visited.add(this) && met.stream().anyMatch(other -> other.canBeSynchronised(visited));
+        }
+    }
+
+    private final Simulation simulation;
+    private final Map<SimulatedDisk, Directory> directories = new HashMap<>();
+
+    ReadinessChecker(Simulation simulation) {
+        this.simulation = simulation;
+    }
+
+    private Directory directory(SimulatedHost host) {
+        return directories.computeIfAbsent(host.disk(), disk -> {
+            Directory directory = new Directory();
+            directory.needsNoMember = disk.entries().stream()
+                    .anyMatch(entry -> !entry.origin().name().equals(host.name()));
+            // A copy of a disk lacks the saved map.
+            directory.isDamaged = !disk.origins().isEmpty();
+            return directory;
+        });
+    }
+
+    @Override
+    public void processStarted(SimulatedHost host) {
+        Directory directory = directory(host);
+        directory.needsNoMember |= host.runsRelease02();
+        directory.idleSince = simulation.now();
+        if (directory.met.isEmpty() && !directory.needsNoMember) {
+            directory.isFounder = host.seeds().isEmpty();
+            directory.wasReady = false;
+        }
+    }
+
+    @Override
+    public void eventHandled(SimulatedHost host, Event event, List<Effect> effects) {
+        if (event instanceof Event.Disconnected || event instanceof Event.OriginOpened) {
+            directory(host).idleSince = simulation.now();
+        }
+        for (Effect effect : effects) {
+            if (effect instanceof Effect.Accept accept) {
+                Directory directory = directory(host);
+                SimulatedHost peer = host.peer(accept.link());
+                if (peer != null) {
+                    directory.met.add(directory(peer));
+                }
+                directory.reachedNames.add(accept.name());
+                directory.needsNoMember |= directory.reachedNames.containsAll(host.seeds());
+            }
+        }
+    }
+
+    @Override
+    public void diskCorrupted(SimulatedHost host, Run run) {
+        directory(host).isDamaged = true;
+    }
+
+    @Override
+    public void readinessChanged(SimulatedHost host, boolean isReady) {
+        Violation.unless(
+                !isReady || directory(host).canBeSynchronised(new HashSet<>()),
+                "%s is ready, but has reached neither a synchronised member nor all of its seeds %s",
+                host,
+                host.seeds());
+    }
+
+    void step() {
+        for (SimulatedHost host : simulation.hosts()) {
+            if (host.isUp() && !host.runsRelease02()) {
+                check(host, directory(host));
+            }
+        }
+    }
+
+    private void check(SimulatedHost host, Directory directory) {
+        boolean isWriting = host.disk().pendingWrites() > 0;
+        if (host.replica().isReady()) {
+            directory.wasReady |= !isWriting;
+        } else if (isWriting || host.isPaused() || host.isReadingKeys() || hasConnections(host)) {
+            directory.idleSince = simulation.now();
+        } else if (directory.wasReady && !directory.isDamaged && host.origin() != null) {
+            Violation.unless(
+                    simulation.now() - directory.idleSince < ALONE_NANOS,
+                    "%s was synchronised once, but is not ready while it is alone",
+                    host);
+        }
+    }
+
+    private static boolean hasConnections(SimulatedHost host) {
+        return host.connections().stream().anyMatch(host::isAccepted);
+    }
+}

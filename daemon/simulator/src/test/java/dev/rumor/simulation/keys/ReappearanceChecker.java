@@ -1,0 +1,108 @@
+package dev.rumor.simulation.keys;
+
+import dev.rumor.protocol.Effect;
+import dev.rumor.protocol.Event;
+import dev.rumor.protocol.cluster.Member;
+import dev.rumor.simulation.SimulatedHost;
+import dev.rumor.simulation.Simulation;
+import dev.rumor.simulation.SimulationObserver;
+import dev.rumor.simulation.disk.SimulatedDisk;
+import dev.rumor.simulation.invariant.Violation;
+import dev.rumor.state.KeyEntry;
+import dev.rumor.state.StateEvent;
+import dev.rumor.state.SystemKeys;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// A node never shows a value again that it has let expire. It shows a hidden value again only after news of its
+/// writer. Both also hold after a restart.
+final class ReappearanceChecker implements SimulationObserver {
+
+    private final Simulation simulation;
+    private final KeyHistory history;
+
+    /// The values that have disappeared from the map of each disk.
+    private final Map<SimulatedDisk, Set<KeyWrite>> disappeared = new HashMap<>();
+
+    ReappearanceChecker(Simulation simulation, KeyHistory history) {
+        this.simulation = simulation;
+        this.history = history;
+    }
+
+    private Set<KeyWrite> disappeared(SimulatedHost host) {
+        return disappeared.computeIfAbsent(host.disk(), _ -> new HashSet<>());
+    }
+
+    /// A clock that was set back shows a time before the expiry again.
+    void clockSetBack() {
+        disappeared.values().forEach(writes -> writes.removeIf(write -> !isWhileUp(write)));
+    }
+
+    private static boolean isWhileUp(KeyWrite write) {
+        return write.change.lifetime().isWhileUp();
+    }
+
+    @Override
+    public void keysChanged(SimulatedHost host, List<StateEvent> events) {
+        if (!host.replica().isReady()) {
+            return;
+        }
+        for (StateEvent event : events) {
+            if (event instanceof StateEvent.Changed(KeyEntry before, KeyEntry after)
+                    && !after.lifetime().isPermanent()
+                    && !SystemKeys.contains(after.key())) {
+                boolean hasExpired = after.lifetime().expiresMillis() <= simulation.wallMillis();
+                if (after.isVisible()) {
+                    check(host, host.replica().map().get(after.key()));
+                } else if (before.version().equals(after.version()) && (after.isHidden() || hasExpired)) {
+                    disappeared(host).add(history.find(before));
+                }
+            }
+        }
+    }
+
+    @Override
+    public void readinessChanged(SimulatedHost host, boolean isReady) {
+        if (isReady && !disappeared(host).isEmpty()) {
+            host.replica().map().list("").forEach(entry -> check(host, entry));
+        }
+    }
+
+    private void check(SimulatedHost host, KeyEntry entry) {
+        if (entry != null && !host.runsRelease02()) {
+            KeyWrite write = history.find(entry);
+            Violation.unless(
+                    !disappeared(host).contains(write) || isAliveByClockOfOtherHost(host, write),
+                    "%s shows the %s value %s again",
+                    host,
+                    isWhileUp(write) ? "hidden" : "expired",
+                    write);
+        }
+    }
+
+    /// Lifetimes follow the median of the clocks, which goes back when a node meets members with slow clocks.
+    private boolean isAliveByClockOfOtherHost(SimulatedHost host, KeyWrite write) {
+        long expiry = write.change.lifetime().expiresMillis();
+        return !isWhileUp(write)
+                && simulation.hosts().stream().anyMatch(other -> other != host && other.wallMillis() < expiry);
+    }
+
+    @Override
+    public void eventHandled(SimulatedHost host, Event event, List<Effect> effects) {
+        for (Effect effect : effects) {
+            if (effect instanceof Effect.Accept accept) {
+                heardOf(host, accept.name());
+            } else if (effect instanceof Effect.SaveEntry(Member member)) {
+                heardOf(host, member.name());
+            }
+        }
+    }
+
+    private void heardOf(SimulatedHost host, String name) {
+        disappeared(host)
+                .removeIf(write -> isWhileUp(write) && write.host.name().equals(name));
+    }
+}

@@ -1,0 +1,156 @@
+package dev.rumor.simulation.keys;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.simulation.SimulatedHost;
+import dev.rumor.simulation.Simulation;
+import dev.rumor.simulation.SimulationObserver;
+import dev.rumor.simulation.invariant.Violation;
+import dev.rumor.state.KeyEntry;
+import dev.rumor.state.Snapshot;
+import dev.rumor.state.StateEvent;
+import dev.rumor.state.SystemKeys;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+
+/// A client that watches all keys, and resumes at random hosts with its cursor. Its view must end up equal to the
+/// map.
+final class RoamingWatcher implements SimulationObserver {
+
+    /// How long a node waits for the changes up to a cursor.
+    private static final long WAIT_NANOS = Duration.ofSeconds(5).toNanos();
+
+    private final Simulation simulation;
+    private final SplittableRandom random;
+
+    /// The watcher moves in one of this number of steps.
+    private final int stepsPerMove;
+
+    private final Map<String, String> view = new TreeMap<>();
+
+    /// After this number of steps, the watcher stays away until the cluster has removed its tombstones.
+    private int remainingSteps;
+
+    /// The map at the last cursor; null before the first one.
+    private Snapshot position;
+
+    /// Null while the watcher is disconnected.
+    private SimulatedHost host;
+
+    private boolean isLive;
+    private long connectedAt;
+    private String lastResume = "";
+
+    RoamingWatcher(Simulation simulation, SplittableRandom random, int steps) {
+        this.simulation = simulation;
+        this.random = random;
+        this.stepsPerMove = 2 + random.nextInt(30);
+        this.remainingSteps = random.nextInt(2 * steps);
+    }
+
+    void step() {
+        if (--remainingSteps < 0) {
+            connect(null);
+        } else if (random.nextInt(host == null ? 1 + stepsPerMove / 4 : stepsPerMove) == 0) {
+            connect(host != null && random.nextBoolean() ? null : randomHost());
+        }
+        resumeIfPossible();
+    }
+
+    private SimulatedHost randomHost() {
+        return simulation.host(random.nextInt(simulation.hosts().size()));
+    }
+
+    private void connect(SimulatedHost next) {
+        host = next != null && next.isUp() ? next : null;
+        isLive = false;
+        connectedAt = simulation.now();
+    }
+
+    private void resumeIfPossible() {
+        if (host == null || isLive || host.isPaused() || !host.replica().isReady()) {
+            return;
+        }
+        Snapshot map = host.replica().map().snapshot();
+        Map<Origin, Long> cursor = position == null ? null : position.cursor();
+        if (cursor != null && !map.contains(cursor) && simulation.now() - connectedAt < WAIT_NANOS) {
+            return;
+        }
+        if (cursor != null && map.canResume(cursor)) {
+            map.changesSince(cursor, "").forEach(this::apply);
+            lastResume = "resumed at " + host + " after " + simulation.now() / 1e9 + " s";
+        } else {
+            reset(map);
+        }
+        position = map;
+        isLive = true;
+    }
+
+    private void reset(Snapshot map) {
+        view.clear();
+        map.stream("").forEach(this::apply);
+        lastResume = "was reset at " + host + " after " + simulation.now() / 1e9 + " s";
+    }
+
+    private void apply(KeyEntry entry) {
+        if (entry.isVisible()) {
+            view.put(entry.key(), describe(entry));
+        } else {
+            view.remove(entry.key());
+        }
+    }
+
+    private static String describe(KeyEntry entry) {
+        String kind =
+                entry.lifetime().isWhileUp() ? " while up" : entry.lifetime().isPermanent() ? "" : " with a TTL";
+        return new String(entry.value(), UTF_8) + kind;
+    }
+
+    @Override
+    public void keysChanged(SimulatedHost changed, List<StateEvent> events) {
+        if (changed != host || !isLive) {
+            return;
+        }
+        position = host.replica().map().snapshot();
+        for (StateEvent event : events) {
+            if (event instanceof StateEvent.Changed(KeyEntry _, KeyEntry after) && !SystemKeys.contains(after.key())) {
+                apply(after);
+            }
+        }
+        if (events.stream().anyMatch(StateEvent.Reset.class::isInstance)) {
+            reset(position);
+        }
+    }
+
+    @Override
+    public void processEnded(SimulatedHost ended, String reason) {
+        if (ended == host) {
+            connect(null);
+        }
+    }
+
+    /// Call this repeatedly after all maps are equal.
+    ///
+    /// @return false if the watcher still waits for its node
+    boolean finish() {
+        if (host == null) {
+            connect(randomHost());
+        }
+        resumeIfPossible();
+        if (isLive) {
+            Map<String, String> differences = new TreeMap<>();
+            view.forEach((key, value) -> differences.put(key, value + " instead of nothing"));
+            for (KeyEntry entry : host.replica().map().list("")) {
+                String value = describe(entry);
+                String seen = view.getOrDefault(entry.key(), "nothing");
+                differences.compute(entry.key(), (_, _) -> value.equals(seen) ? null : seen + " instead of " + value);
+            }
+            Violation.unless(differences.isEmpty(), "a watcher has %s; it %s", differences, lastResume);
+        }
+        return isLive;
+    }
+}
