@@ -1,6 +1,8 @@
 package dev.rumor.state;
 
 import dev.rumor.protocol.Event;
+import dev.rumor.protocol.cluster.Branch;
+import dev.rumor.protocol.cluster.Entry;
 import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Origin;
 import java.util.List;
@@ -32,6 +34,11 @@ final class ReturningValues {
     /// A node that has left on purpose does not get its values back.
     void start(Event.Started started) {
         started.origin().ifPresent(origins::add);
+        for (Entry entry : started.entries()) {
+            if (entry instanceof Branch branch) {
+                moved(branch.origin(), branch.target()); // a crash can precede the next save of the origins
+            }
+        }
         boolean hasLeft = started.entries().stream()
                 .anyMatch(entry -> entry instanceof Removal removal
                         && removal.reason() == Removal.Reason.LEFT
