@@ -104,7 +104,7 @@ final class QuorumWaits {
             boolean isConfirmed = wait.log == log
                     && wait.number > unprovable
                     && isReached(wait, stored)
-                    && isReachedWithoutGaps(wait)
+                    && isReachedWithoutGaps(wait, stored != null)
                     && isReachedByJoining(wait);
             if (isConfirmed) {
                 log.waits--;
@@ -114,7 +114,8 @@ final class QuorumWaits {
         });
     }
 
-    private boolean isReachedWithoutGaps(Wait wait) {
+    /// @param isCollector only the collector of the receipts learns which members have a gap
+    private boolean isReachedWithoutGaps(Wait wait, boolean isCollector) {
         OriginLog log = wait.log;
         if (wait.number > log.memberGaps.skippedByAny()) {
             return true;
@@ -122,7 +123,8 @@ final class QuorumWaits {
         long holders = membership.all().stream()
                 .filter(member -> member.isActive() && table.hasStored(member, log, wait.number))
                 .count();
-        return log.memberGaps.isKnown(wait.number, log.positions.begin().number())
+        return isCollector
+                && log.memberGaps.isKnown(wait.number, log.positions.begin().number())
                 && holders >= wait.quorum.size(membership.activeMembers());
     }
 
