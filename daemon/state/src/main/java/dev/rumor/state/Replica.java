@@ -298,6 +298,7 @@ public final class Replica {
         isRejoining = previous != null && !previous.equals(origin);
         isIncomplete = !isActive(status) || isRejoining;
         if (isRejoining) {
+            copier.restart(); // the answers before the removal do not count
             Origin former = previous;
             returned = status.logs().stream()
                     .filter(log -> log.origin().equals(former))
