@@ -171,6 +171,11 @@ final class LogFollower {
         return reads.containsValue(origin);
     }
 
+    /// Whether the map has advanced over missing records since the last call of [#hasGaps].
+    boolean hasPassedGap() {
+        return gaps.stream().anyMatch(origin -> logs.get(origin).missingUpTo <= map.applied(origin));
+    }
+
     boolean hasGaps() {
         gaps.removeIf(origin -> logs.get(origin).missingUpTo <= map.applied(origin));
         return !gaps.isEmpty();

@@ -467,6 +467,9 @@ public final class Replica {
     }
 
     private void copied() {
+        if (follower.hasPassedGap()) {
+            map.recordsMayBeLost();
+        }
         isIncomplete = false;
         follower.readNext();
         checkOwnLog();

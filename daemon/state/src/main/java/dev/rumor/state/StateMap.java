@@ -154,6 +154,11 @@ public final class StateMap {
     /// No member has the next records of this origin up to this number any more.
     void giveUp(Origin origin, long upTo) {
         skip(origin, upTo);
+        recordsMayBeLost();
+    }
+
+    /// The map has passed records that the log lacks. The member from which it has copied may have given them up.
+    void recordsMayBeLost() {
         long now = Math.clamp(wallMillis, 0, StateRecord.MAX_TIMESTAMP >> Run.CLOCK_COUNTER_BITS)
                 << Run.CLOCK_COUNTER_BITS;
         unlogged.recordsLost(Math.max(latestTimestamp(), now));
