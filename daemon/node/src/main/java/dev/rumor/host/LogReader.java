@@ -72,6 +72,14 @@ public final class LogReader implements AutoCloseable {
         this.follows = follows;
         this.remaining = limit;
         this.batch = new BatchBuilder(this::cursor, topics, limit, BatchBuilder.MAX_BYTES);
+        position.onManyNewOrigins(this::keepCursorsShort);
+    }
+
+    /// A client adds each origin of a batch to its cursors. Only the cursor of the next batch can omit them.
+    private void keepCursorsShort() {
+        if (sendsCursors && !subscriptions.retired().isEmpty()) {
+            batch.end();
+        }
     }
 
     boolean follows() {
@@ -125,10 +133,10 @@ public final class LogReader implements AutoCloseable {
     }
 
     /// The log of this origin does not exist any more.
-    void remove(Origin origin) {
+    void remove(Origin origin, boolean isRetired) {
         batch.end();
         merger.remove(origin);
-        position.remove(origin);
+        position.remove(origin, isRetired);
     }
 
     void reduceMemory() {
@@ -271,7 +279,7 @@ public final class LogReader implements AutoCloseable {
     }
 
     private String cursor() {
-        return sendsCursors ? position.encode(subscriptions.cursorCodec()) : "";
+        return sendsCursors ? position.encode(subscriptions.cursorCodec(), subscriptions.retired()) : "";
     }
 
     /// A batch for this process does not have to fit into a frame. A subscriber has up to three batches.

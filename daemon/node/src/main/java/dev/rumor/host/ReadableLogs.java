@@ -2,6 +2,8 @@ package dev.rumor.host;
 
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
+import dev.rumor.protocol.cluster.Entry;
+import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Gap;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
@@ -36,6 +38,9 @@ final class ReadableLogs {
     }
 
     private final Map<Origin, ReadableLog> logs = new HashMap<>();
+
+    /// The [Removal#storedUpTo] of each removed origin.
+    private final Map<Origin, Long> removals = new HashMap<>();
 
     /// The last run that the store has got, or null. Most reads need only this run.
     private Run appended;
@@ -91,9 +96,28 @@ final class ReadableLogs {
         return numbers;
     }
 
+    /// Whether the members have stopped exchanging the records of a removed origin up to this number.
+    boolean isClosed(Origin origin, long upTo) {
+        Long storedUpTo = removals.get(origin);
+        return storedUpTo == null ? removals.size() >= Removal.MAX_KEPT : storedUpTo >= upTo;
+    }
+
     // --- changes
 
+    void entrySaved(Entry entry) {
+        if (entry instanceof Removal removal) {
+            removals.put(removal.origin(), removal.storedUpTo());
+        }
+    }
+
+    void entryDeleted(Entry entry) {
+        if (entry instanceof Removal) {
+            removals.remove(entry.origin());
+        }
+    }
+
     void started(Event.Started started) {
+        started.entries().forEach(this::entrySaved);
         for (Event.StoredLog stored : started.logs()) {
             ReadableLog log = log(stored.origin());
             log.begin = stored.begin().number();

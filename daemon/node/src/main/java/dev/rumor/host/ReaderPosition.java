@@ -3,6 +3,7 @@ package dev.rumor.host;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.protocol.CursorTracker;
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.state.RetiredOrigins;
 import dev.rumor.wire.CursorCodec;
 import java.util.Collection;
 import java.util.HashMap;
@@ -18,12 +19,21 @@ final class ReaderPosition {
     /// `upTo`.
     record Unread(Origin origin, long after, long upTo) {}
 
+    private static final int MAX_NEW_ORIGINS = 8;
+
     private final Map<Origin, Long> numbers;
     private final Map<Origin, Unread> unread = new TreeMap<>();
     private final boolean isCursor;
+    private Runnable manyNewOrigins = () -> {};
 
     /// The last result of [#encode]; null if more than one number has changed since then.
     private String encoded;
+
+    /// The [RetiredOrigins#lastId] of that result.
+    private long encodedRetired;
+
+    /// The number of origins of which the reader has received the first record since then.
+    private int newOrigins;
 
     /// The origin whose number has changed since then, or null.
     private Origin advanced;
@@ -36,14 +46,21 @@ final class ReaderPosition {
     }
 
     /// Returns the position as a cursor. For a reader that has caught up, usually only one number has changed.
-    String encode(CursorCodec codec) {
-        if (encoded == null) {
-            encoded = codec.encode(new TreeMap<>(numbers));
+    String encode(CursorCodec codec, RetiredOrigins retired) {
+        if (encoded == null || encodedRetired != retired.lastId()) {
+            encoded = codec.encode(retired.shorten(numbers));
+            encodedRetired = retired.lastId();
         } else if (advanced != null) {
             encoded = new CursorTracker(encoded).advance(new RecordId(advanced.toString(), number(advanced)));
         }
         advanced = null;
+        newOrigins = 0;
         return encoded;
+    }
+
+    /// @param action runs when the reader has passed many origins that its last cursor lacks
+    void onManyNewOrigins(Runnable action) {
+        manyNewOrigins = action;
     }
 
     long number(Origin origin) {
@@ -88,8 +105,12 @@ final class ReaderPosition {
 
     /// The reader has received or skipped all records of this origin up to this number.
     void advance(Origin origin, long number) {
-        if (advanced != null || !numbers.containsKey(origin)) {
+        boolean isNew = number(origin) == 0;
+        if (advanced != null || isNew) {
             encoded = null;
+        }
+        if (isNew && ++newOrigins >= MAX_NEW_ORIGINS) {
+            manyNewOrigins.run();
         }
         advanced = origin;
         numbers.merge(origin, number, Math::max);
@@ -115,9 +136,13 @@ final class ReaderPosition {
     }
 
     /// The log of this origin does not exist any more.
-    void remove(Origin origin) {
+    ///
+    /// @param isRetired whether the cursor is shorter with the number of this origin than without it
+    void remove(Origin origin, boolean isRetired) {
         encoded = null;
-        numbers.remove(origin);
+        if (!isRetired) {
+            numbers.remove(origin);
+        }
         unread.remove(origin);
     }
 }

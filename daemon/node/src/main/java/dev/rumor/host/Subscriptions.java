@@ -1,10 +1,14 @@
 package dev.rumor.host;
 
+import dev.rumor.api.NodeException;
+import dev.rumor.client.ErrorCode;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Settings;
+import dev.rumor.protocol.cluster.Entry;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
+import dev.rumor.state.RetiredOrigins;
 import dev.rumor.storage.Store;
 import dev.rumor.wire.CursorCodec;
 import dev.rumor.wire.Format1Cursor;
@@ -20,6 +24,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /// Opens the readers of a node at a cursor, and notifies them of new records.
 ///
@@ -38,6 +43,9 @@ public final class Subscriptions {
 
     private static final long MAX_BUFFERED_BYTES_EACH = 4 << 20;
 
+    private static final long CURSOR_CHECK_MILLIS = 50;
+    private static final int MAX_CURSOR_CHECKS = 100;
+
     private final CursorCodec cursorCodec;
     private final Store store;
     private final ScheduledExecutorService loop;
@@ -47,6 +55,8 @@ public final class Subscriptions {
 
     /// The names in the member list at the start. A [Format1Cursor] contains only hashes of them.
     private List<String> knownNames = List.of();
+
+    private Supplier<RetiredOrigins> retired = () -> RetiredOrigins.NONE;
 
     private boolean notificationScheduled;
     private boolean heartbeatScheduled;
@@ -58,6 +68,15 @@ public final class Subscriptions {
         this.store = store;
         this.loop = loop;
         this.runOnLoop = runOnLoop;
+    }
+
+    /// @param source returns those of the map of this node
+    void setRetiredOrigins(Supplier<RetiredOrigins> source) {
+        retired = source;
+    }
+
+    RetiredOrigins retired() {
+        return retired.get();
     }
 
     /// Opens a reader.
@@ -75,8 +94,8 @@ public final class Subscriptions {
     public LogReader open(String from, Optional<String> topic, long limit, boolean follow, Predicate<String> mayRead)
             throws MalformedException {
         ReaderPosition position = switch (from) {
-            case "", FROM_START -> new ReaderPosition(logs.begins(), false);
-            case FROM_NOW -> new ReaderPosition(logs.newest(), false);
+            case "", FROM_START -> new ReaderPosition(withClosedLogs(logs.begins()), false);
+            case FROM_NOW -> new ReaderPosition(withClosedLogs(logs.newest()), false);
             default -> new ReaderPosition(decode(from), true);
         };
         logs.newest().forEach(position::extend);
@@ -93,7 +112,46 @@ public final class Subscriptions {
     private Map<Origin, Long> decode(String cursor) throws MalformedException {
         return Format1Cursor.matches(cursor)
                 ? Format1Cursor.decode(cursor, cursorCodec.cluster(), logs.newest(), knownNames)
-                : cursorCodec.decode(cursor);
+                : retired()
+                        .expand(cursorCodec.decode(cursor))
+                        .orElseThrow(() -> new NodeException(
+                                ErrorCode.NOT_READY,
+                                "the node has not received the list of removed members that the cursor needs; try"
+                                        + " again, or use another node"));
+    }
+
+    /// A node never receives the records that all members had deleted before it joined. A new reader starts after
+    /// them, as it does on the other nodes, so that its cursor need not name their origins.
+    private Map<Origin, Long> withClosedLogs(Map<Origin, Long> numbers) {
+        retired().ends().forEach((origin, end) -> {
+            if (logs.isClosed(origin, end)) {
+                numbers.putIfAbsent(origin, end);
+            }
+        });
+        return numbers;
+    }
+
+    /// Runs the action when [#open] can use this cursor, or after a few seconds. A node that is starting or joining
+    /// can lack a list of removed origins.
+    public void whenCursorIsKnown(String from, Runnable action) {
+        whenCursorIsKnown(from, action, MAX_CURSOR_CHECKS);
+    }
+
+    private void whenCursorIsKnown(String from, Runnable action, int checks) {
+        if (checks == 0 || closed || !lacksList(from)) {
+            action.run();
+        } else {
+            loop.schedule(
+                    () -> whenCursorIsKnown(from, action, checks - 1), CURSOR_CHECK_MILLIS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private boolean lacksList(String cursor) {
+        try {
+            return retired().expand(cursorCodec.decode(cursor)).isEmpty();
+        } catch (MalformedException reportedByOpen) {
+            return false;
+        }
     }
 
     /// Reads a single record. The result is empty if the record is not stored, or not available to readers yet.
@@ -186,7 +244,17 @@ public final class Subscriptions {
 
     public void logForgotten(Origin origin) {
         logs.forgotten(origin);
-        readers.forEach(each -> each.remove(origin));
+        Long end = readers.isEmpty() ? null : retired().ends().get(origin);
+        boolean isRetired = end != null && logs.isClosed(origin, end);
+        readers.forEach(each -> each.remove(origin, isRetired));
+    }
+
+    public void entrySaved(Entry entry) {
+        logs.entrySaved(entry);
+    }
+
+    public void entryDeleted(Entry entry) {
+        logs.entryDeleted(entry);
     }
 
     private void scheduleHeartbeat() {

@@ -111,7 +111,7 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait) {
             String late = after.isEmpty() ? NO_KEYS : "the node has not received the changes up to " + after;
             answer.runOnLoop(() -> {
                 failWithoutCluster(MAX_CLUSTER_WAIT, answer);
-                await(position, maxWait, late, answer, action);
+                awaitCursor(position, maxWait, late, answer, action);
             });
         }
     }
@@ -135,6 +135,22 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait) {
 
     private Map<Origin, Long> cursor(String text) {
         return Checks.parse(() -> parts.subscriptions().cursorCodec().decode(text));
+    }
+
+    /// A cursor can name a list of removed origins that the map receives only during the first wait.
+    private void awaitCursor(Map<Origin, Long> cursor, Duration limit, String late, Answer<?> answer, Runnable action) {
+        Runnable check = () -> {
+            if (keys().watchers().snapshot().contains(cursor)) {
+                action.run();
+            } else {
+                answer.failed(new NodeException(ErrorCode.NOT_READY, late));
+            }
+        };
+        await(recordsOf(cursor), limit, late, answer, () -> await(recordsOf(cursor), limit, late, answer, check));
+    }
+
+    private Map<Origin, Long> recordsOf(Map<Origin, Long> cursor) {
+        return keys().watchers().snapshot().recordsOf(cursor);
     }
 
     /// Runs on the event loop.
@@ -194,7 +210,7 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait) {
             watcher.start(() -> stream.passTo(answer));
             return;
         }
-        readable.runOnLoop(() -> awaitStart(keys().watchers().snapshot().recordsOf(position), readable));
+        readable.runOnLoop(() -> awaitStart(position, readable));
         readable.whenComplete((done, failure) -> {
             // After the time limit for the cursor, the watcher gets a reset and the values that the node has.
             if (failure == null || NodeException.of(failure).code() == ErrorCode.NOT_READY) {
@@ -208,7 +224,7 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait) {
     }
 
     private void awaitStart(Map<Origin, Long> position, Answer<Boolean> started) {
-        Runnable awaitCursor = () -> await(position, MAX_CURSOR_WAIT, "", started, () -> started.succeeded(true));
+        Runnable awaitCursor = () -> awaitCursor(position, MAX_CURSOR_WAIT, "", started, () -> started.succeeded(true));
         if (keys().isReadable(Map.of())) {
             awaitCursor.run();
         } else {

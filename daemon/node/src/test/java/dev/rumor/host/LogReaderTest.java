@@ -1,14 +1,21 @@
 package dev.rumor.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rumor.api.NodeException;
+import dev.rumor.client.ErrorCode;
 import dev.rumor.client.ReadEvent;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
+import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Gap;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
+import dev.rumor.state.RetiredOrigins;
+import dev.rumor.state.StateRecordId;
+import dev.rumor.state.TestRetiredOrigins;
 import dev.rumor.storage.MemoryStore;
 import dev.rumor.wire.MalformedException;
 import dev.rumor.wire.RecordCodec;
@@ -19,11 +26,13 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -43,6 +52,58 @@ class LogReaderTest {
 
     private void eventOccurred(Event event) {
         subscriptions.eventOccurred(event);
+    }
+
+    // --- removed origins
+
+    /// Each origin has had one record.
+    private void retire(String... names) {
+        RetiredOrigins retired = TestRetiredOrigins.of(
+                Stream.of(names).map(name -> new StateRecordId(origin(name), 1)).toList());
+        subscriptions.setRetiredOrigins(() -> retired);
+    }
+
+    @Test
+    void aCursorOmitsRemovedOriginsButNotTheirLaterRecords() throws MalformedException {
+        append("old1", 1);
+        append("old2", 2);
+        retire("old1", "old2");
+        String cursor = readAfter("n1", 3);
+        append("n1", 4);
+        String shortCursor = readAll(cursor, Optional.empty(), ALL).getLast().cursor();
+        assertThat(shortCursor).doesNotContain("old");
+        append("old1", 6);
+        assertThat(readIds(shortCursor)).containsExactly("old1/2");
+    }
+
+    @Test
+    void aNewReaderSkipsOnlyTheRemovedOriginsThatItsNodeWillNotReceive() throws MalformedException {
+        retire("closed1", "closed2", "late");
+        subscriptions.entrySaved(new Removal(origin("closed1"), Removal.Reason.LEFT, 1, 1));
+        subscriptions.entrySaved(new Removal(origin("closed2"), Removal.Reason.LEFT, 1, 1));
+        subscriptions.entrySaved(new Removal(origin("late"), Removal.Reason.LEFT, 1, 0));
+        String cursor = readAfter("n1", 2);
+        assertThat(cursor).contains("_.r.").doesNotContain("closed");
+        append("late", 1);
+        assertThat(readIds(cursor)).containsExactly("late/1");
+    }
+
+    @Test
+    void aCursorWithAnUnknownListOfRemovedOriginsIsRefusedAfterAWait() {
+        String cursor = subscriptions.cursorCodec().encode(Map.of(new Origin("_.r.1", 0), 0L));
+        AtomicBoolean hasWaited = new AtomicBoolean();
+        loop.freezeTime();
+        subscriptions.whenCursorIsKnown(cursor, () -> hasWaited.set(true));
+        int millis = 0;
+        for (; !hasWaited.get(); millis += 50) {
+            loop.advanceTimeBy(50, TimeUnit.MILLISECONDS);
+            loop.runPendingTasks();
+        }
+        assertThat(millis).isEqualTo(5_000);
+        assertThatThrownBy(() -> readIds(cursor))
+                .isInstanceOfSatisfying(
+                        NodeException.class,
+                        failure -> assertThat(failure.code()).isEqualTo(ErrorCode.NOT_READY));
     }
 
     // --- order

@@ -6,6 +6,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -18,9 +19,11 @@ public final class Snapshot {
     private static final int ENTRY = 2;
     private static final int END = 3;
 
-    private final MapProgress progress;
+    private final ProgressTable origins;
+    private final long removedTimestamp;
     private final Entries entries;
     private final UnloggedChanges unlogged;
+    private final RetiredOrigins retired;
 
     /// Null if the snapshot was decoded.
     private final ViewSummary view;
@@ -29,12 +32,16 @@ public final class Snapshot {
     private final StateRecordId lastChange;
 
     Snapshot(
-            MapProgress progress,
+            ProgressTable origins,
+            long removedTimestamp,
             Entries entries,
             UnloggedChanges unlogged,
             ViewSummary view,
-            StateRecordId lastChange) {
-        this.progress = progress;
+            StateRecordId lastChange,
+            RetiredOrigins retired) {
+        this.retired = retired;
+        this.origins = origins;
+        this.removedTimestamp = removedTimestamp;
         this.entries = entries;
         this.unlogged = unlogged;
         this.view = view;
@@ -50,7 +57,7 @@ public final class Snapshot {
     }
 
     MapProgress progress() {
-        return progress;
+        return new MapProgress(origins.toMap(), removedTimestamp);
     }
 
     Entries entries() {
@@ -66,42 +73,52 @@ public final class Snapshot {
 
     /// The last applied record of each origin.
     public SortedMap<Origin, Long> versionVector() {
-        TreeMap<Origin, Long> vector = new TreeMap<>();
-        progress.origins().forEach((origin, each) -> vector.put(origin, each.number()));
-        return vector;
+        return new TreeMap<>(origins.numbers());
     }
 
     /// The position of a watcher that has received all values of this snapshot.
     public Map<Origin, Long> cursor() {
-        return new Cursor(versionVector(), unlogged.ahead(), view()).encode();
+        return new Cursor(retired.shorten(origins.numbers()), unlogged.ahead(), view()).encode();
     }
 
-    /// The records that a map must apply to contain all changes of this cursor.
+    /// Empty if the map lacks a list of removed origins that the cursor names.
+    private Optional<Cursor> decode(Map<Origin, Long> cursor) {
+        return retired.expand(cursor).map(Cursor::decode);
+    }
+
+    /// The records that a map must apply to contain all changes of this cursor, as far as this map knows them.
+    /// After that, it can know more of them.
     public Map<Origin, Long> recordsOf(Map<Origin, Long> cursor) {
-        Cursor decoded = Cursor.decode(cursor);
-        return hasSameValues(decoded) ? decoded.vector() : decoded.reach();
+        return decode(cursor).map(this::recordsOf).orElse(cursor);
     }
 
-    private boolean hasSameValues(Cursor cursor) {
-        return cursor.view() != null && cursor.view().hasSameValues(view());
+    private Map<Origin, Long> recordsOf(Cursor cursor) {
+        return cursor.view() != null && cursor.view().hasSameValues(view()) ? cursor.vector() : cursor.reach();
     }
 
     /// Whether the map had all changes up to this cursor or version vector.
     public boolean contains(Map<Origin, Long> cursor) {
+        return decode(cursor).filter(this::contains).isPresent();
+    }
+
+    private boolean contains(Cursor cursor) {
         return recordsOf(cursor).entrySet().stream()
-                .allMatch(each -> progress.of(each.getKey()).number() >= each.getValue());
+                .allMatch(each -> origins.of(each.getKey()).number() >= each.getValue());
     }
 
     /// Whether a watcher at this cursor has exactly the values of this snapshot after [#changesSince]. Otherwise it
     /// needs a reset and [#stream].
     public boolean canResume(Map<Origin, Long> cursor) {
-        Cursor decoded = Cursor.decode(cursor);
+        return decode(cursor).filter(this::canResume).isPresent();
+    }
+
+    private boolean canResume(Cursor cursor) {
         return contains(cursor)
-                && progress.origins().entrySet().stream()
+                && origins.toMap().entrySet().stream()
                         .allMatch(each ->
-                                decoded.number(each.getKey()) >= each.getValue().removed())
-                && unlogged.areKnownSince(decoded, view())
-                && !differsWithoutChange(decoded);
+                                cursor.number(each.getKey()) >= each.getValue().removed())
+                && unlogged.areKnownSince(cursor, view())
+                && !differsWithoutChange(cursor);
     }
 
     /// Two maps with the same records differ if one of them has given up lost records, until a comparison repairs
@@ -117,7 +134,7 @@ public final class Snapshot {
     /// The entries that may have changed after this cursor: those that were written later or repaired, and all with
     /// a lifetime, which can have ended. An entry that is not visible is a deleted key.
     public List<KeyEntry> changesSince(Map<Origin, Long> cursor, String prefix) {
-        Cursor decoded = Cursor.decode(cursor);
+        Cursor decoded = decode(cursor).orElseGet(() -> Cursor.decode(cursor));
         return entries.stream(prefix)
                 .filter(entry -> !SystemKeys.contains(entry.key()))
                 .filter(entry -> !decoded.includes(entry.version().id())
@@ -136,6 +153,7 @@ public final class Snapshot {
     private final class Chunks implements Iterator<byte[]> {
 
         private final int maxBytes;
+        private final MapProgress progress = progress();
         private final Iterator<Origin> origins = progress.origins().keySet().iterator();
         private final List<KeyEntry> all = entries.list("");
         private final Attributes endFields = Attributes.NONE.withUnloggedChanges(unlogged.encode(progress));
@@ -234,7 +252,15 @@ public final class Snapshot {
                     MapProgress all = new MapProgress(progress, decoder.timestamp());
                     UnloggedChanges unlogged =
                             UnloggedChanges.decode(decoder.attributes().unloggedChanges(), all);
-                    snapshot = new Snapshot(all, Entries.of(entries), unlogged, null, null);
+                    Entries sorted = Entries.of(entries);
+                    snapshot = new Snapshot(
+                            new ProgressTable(progress),
+                            all.removedTimestamp(),
+                            sorted,
+                            unlogged,
+                            null,
+                            null,
+                            RetiredOrigins.NONE.in(sorted));
                 } else {
                     throw new InvalidStateException("an item has the unknown kind " + kind);
                 }

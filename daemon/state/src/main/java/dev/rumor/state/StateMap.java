@@ -5,7 +5,6 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.version.ClusterVersion;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -23,10 +22,12 @@ public final class StateMap {
 
     private final AtomicReference<Entries> entries = new AtomicReference<>(Entries.EMPTY);
     private EntryIndex index = new EntryIndex();
-    private final Map<Origin, OriginProgress> progress = new LinkedHashMap<>();
+    private final ProgressTable progress = new ProgressTable();
     private final TreeMap<Origin, WriterState> presences = new TreeMap<>();
 
     private final UnloggedChanges unlogged;
+
+    private RetiredOrigins retired = RetiredOrigins.NONE;
 
     /// The last applied record that has changed a key, or null.
     private StateRecordId lastChange;
@@ -57,15 +58,16 @@ public final class StateMap {
     public StateMap(Snapshot saved) {
         entries.set(saved.entries());
         unlogged = saved.unlogged().copy();
+        MapProgress applied = saved.progress();
         for (KeyEntry entry : saved.entries().list("")) {
             index.replace(null, entry);
-            if (!saved.progress().includes(entry.version().id())) {
+            if (!applied.includes(entry.version().id())) {
                 unlogged.copiedAhead(entry.version().id());
             }
             latestTimestamp = Math.max(latestTimestamp, entry.version().timestamp());
         }
-        saved.progress().origins().forEach(this::advance);
-        removedTimestamp = saved.progress().removedTimestamp();
+        applied.origins().forEach(this::advance);
+        removedTimestamp = applied.removedTimestamp();
     }
 
     // --- for all threads
@@ -165,13 +167,12 @@ public final class StateMap {
     }
 
     private void advance(Origin origin, OriginProgress applied) {
-        unlogged.applied(
-                origin, progress.merge(origin, applied, OriginProgress::merge).number());
+        unlogged.applied(origin, progress.merge(origin, applied).number());
         latestTimestamp = Math.max(latestTimestamp, applied.timestamp());
     }
 
     private OriginProgress progressOf(Origin origin) {
-        return progress.getOrDefault(origin, OriginProgress.NONE);
+        return progress.of(origin);
     }
 
     /// The number of the last applied record of this origin, or 0.
@@ -186,9 +187,7 @@ public final class StateMap {
 
     /// The last applied record of each origin.
     public SortedMap<Origin, Long> versionVector() {
-        TreeMap<Origin, Long> vector = new TreeMap<>();
-        progress.forEach((origin, each) -> vector.put(origin, each.number()));
-        return vector;
+        return new TreeMap<>(progress.numbers());
     }
 
     /// A new record needs a higher timestamp than this one.
@@ -347,6 +346,19 @@ public final class StateMap {
         return presence == WriterState.REMOVED || presence == WriterState.COMPLETE;
     }
 
+    /// The origins whose presence is [WriterState#COMPLETE].
+    List<Origin> completeOrigins() {
+        return presences.entrySet().stream()
+                .filter(each -> each.getValue() == WriterState.COMPLETE)
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    public RetiredOrigins retiredOrigins() {
+        retired = retired.in(entries.get());
+        return retired;
+    }
+
     void setClusterVersion(ClusterVersion version) {
         unlogged.setClusterVersion(version);
     }
@@ -387,7 +399,7 @@ public final class StateMap {
         for (String key : index.removableTombstones(complete, nanos, keepNanos)) {
             KeyEntry tombstone = update.changed.get(key);
             StateRecordId id = tombstone.version().id();
-            progress.merge(id.origin(), new OriginProgress(0, 0, id.number()), OriginProgress::merge);
+            progress.merge(id.origin(), new OriginProgress(0, 0, id.number()));
             removedTimestamp = Math.max(removedTimestamp, tombstone.version().timestamp());
             unlogged.tombstoneRemoved(tombstone, wallMillis, isRemoved(id.origin()));
             update.remove(tombstone);
@@ -408,11 +420,18 @@ public final class StateMap {
 
     /// The current state. It does not change when the map changes, so another thread can encode it.
     public Snapshot snapshot() {
-        return new Snapshot(progress(), entries.get(), unlogged.copy(), index.summary(latestTimestamp()), lastChange);
+        return new Snapshot(
+                progress.copy(),
+                removedTimestamp,
+                entries.get(),
+                unlogged.copy(),
+                index.summary(latestTimestamp()),
+                lastChange,
+                retiredOrigins());
     }
 
     MapProgress progress() {
-        return new MapProgress(new TreeMap<>(progress), removedTimestamp);
+        return new MapProgress(progress.toMap(), removedTimestamp);
     }
 
     /// Merges a range of another map, see [MapSync].

@@ -1,0 +1,71 @@
+package dev.rumor.node;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.awaitility.Awaitility.await;
+
+import dev.rumor.protocol.Effect;
+import dev.rumor.protocol.cluster.Removal;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.log.Position;
+import dev.rumor.protocol.log.Run;
+import dev.rumor.protocol.version.ClusterVersion;
+import dev.rumor.state.Change;
+import dev.rumor.state.Lifetime;
+import dev.rumor.state.StateRecord;
+import dev.rumor.state.Writes;
+import dev.rumor.storage.DataDirectory;
+import dev.rumor.storage.DurableStore;
+import dev.rumor.storage.Store;
+import dev.rumor.wire.RecordCodec;
+import dev.rumor.wire.RunCodec;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+/// Creates the data directory of a node `n1` whose cluster has had many members. Each has set one key, broadcast
+/// one record, and left. Real members would need a quadratic time, because each of them fetches all earlier logs.
+final class ShortLivedWriters {
+
+    private ShortLivedWriters() {}
+
+    /// @param args a new directory, and the number of writers
+    public static void main(String[] args) throws IOException {
+        create(Path.of(args[0]), Integer.parseInt(args[1]));
+    }
+
+    static void create(Path path, int writers) throws IOException {
+        Rumor.start(Config.of(Map.of("name", "n1", "listen", "127.0.0.1:0", "data-dir", path.toString())))
+                .ready()
+                .join()
+                .close();
+        try (ExecutorService loop = Executors.newSingleThreadExecutor()) {
+            try (Store store = new DurableStore(
+                    DataDirectory.open(path, "n1"), 1 << 28, event -> {}, loop, (count, nanos) -> {})) {
+                long start = System.currentTimeMillis() - writers;
+                store.open(start);
+                loop.execute(() -> store.saveClusterVersion(ClusterVersion.V0_3));
+                for (int k = 0; k < writers; k++) {
+                    Origin origin = new Origin("job-" + k, k);
+                    long millis = start + k;
+                    loop.execute(() -> add(store, origin, millis));
+                }
+                await().until(() -> loop.submit(store::backlogBytes).get() == 0);
+            }
+        }
+    }
+
+    private static void add(Store store, Origin origin, long millis) {
+        byte[] name = origin.name().getBytes(UTF_8);
+        long clock = millis << Run.CLOCK_COUNTER_BITS;
+        Change change = new Change(origin.name(), name, Lifetime.PERMANENT, new Writes(0, List.of()));
+        List<Run.Draft> drafts = List.of(
+                RecordCodec.draft(new StateRecord(clock, List.of(change))),
+                new Run.Draft(List.of(RecordCodec.encode("", name))));
+        store.append(RunCodec.withChecksum(RunCodec.encode(
+                new Effect.AppendOwn(origin, Position.START, millis << Position.CLOCK_SHIFT, clock + 1, drafts))));
+        store.saveEntry(new Removal(origin, Removal.Reason.LEFT, millis, 0));
+    }
+}

@@ -1,0 +1,75 @@
+package dev.rumor.state;
+
+import dev.rumor.protocol.log.Origin;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.NullMarked;
+
+/// The progress of each origin. Each change of the map needs a [#copy], so copies share the origins that have not
+/// changed recently. Most of them are removed, and never change again.
+@NullMarked
+final class ProgressTable {
+
+    private static final int MAX_RECENT = 64;
+
+    /// Replaced and not changed.
+    private SortedMap<Origin, OriginProgress> shared;
+
+    private final Map<Origin, OriginProgress> recent = new LinkedHashMap<>();
+
+    ProgressTable() {
+        this(new TreeMap<>());
+    }
+
+    /// @param origins must not change any more
+    ProgressTable(SortedMap<Origin, OriginProgress> origins) {
+        shared = origins;
+    }
+
+    OriginProgress of(Origin origin) {
+        OriginProgress progress = recent.get(origin);
+        return progress == null ? shared.getOrDefault(origin, OriginProgress.NONE) : progress;
+    }
+
+    void put(Origin origin, OriginProgress progress) {
+        recent.put(origin, progress);
+    }
+
+    /// Returns the new progress of the origin.
+    OriginProgress merge(Origin origin, OriginProgress progress) {
+        OriginProgress merged = of(origin).merge(progress);
+        put(origin, merged);
+        return merged;
+    }
+
+    void clear() {
+        shared = new TreeMap<>();
+        recent.clear();
+    }
+
+    ProgressTable copy() {
+        if (recent.size() > MAX_RECENT) {
+            shared = toMap();
+            recent.clear();
+        }
+        ProgressTable copy = new ProgressTable(shared);
+        copy.recent.putAll(recent);
+        return copy;
+    }
+
+    SortedMap<Origin, OriginProgress> toMap() {
+        TreeMap<Origin, OriginProgress> all = new TreeMap<>(shared);
+        all.putAll(recent);
+        return all;
+    }
+
+    /// The last applied record of each origin, in no particular order.
+    Map<Origin, Long> numbers() {
+        Map<Origin, Long> numbers = LinkedHashMap.newLinkedHashMap(shared.size() + recent.size());
+        shared.forEach((origin, each) -> numbers.put(origin, each.number()));
+        recent.forEach((origin, each) -> numbers.put(origin, each.number()));
+        return numbers;
+    }
+}

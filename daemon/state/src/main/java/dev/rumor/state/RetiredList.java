@@ -1,0 +1,74 @@
+package dev.rumor.state;
+
+import dev.rumor.protocol.log.Hash;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// The last records of some removed origins. Each list is the value of a system key, and continues an earlier list.
+///
+/// The id is the hash of the content, including the id of the earlier list. It therefore means the same on every
+/// node, also if two members write lists at the same time.
+///
+/// @param previous the id of the earlier list, or [#NONE]
+@NullMarked
+record RetiredList(long id, long previous, List<StateRecordId> ends) {
+
+    static final long NONE = 0;
+
+    /// The prefix of the keys of all lists.
+    static final String PREFIX = SystemKeys.of("retired/");
+
+    /// The value of this key is the id of the last list that cursors may use.
+    static final String LAST_KEY = PREFIX + "~last";
+
+    static RetiredList of(long previous, List<StateRecordId> ends) {
+        long hash = previous;
+        for (StateRecordId end : ends) {
+            hash = Hash.combine(hash, end.hash());
+        }
+        return new RetiredList(hash | 1, previous, List.copyOf(ends));
+    }
+
+    static String key(long id) {
+        return PREFIX + Long.toUnsignedString(id, Character.MAX_RADIX);
+    }
+
+    Draft toDraft() {
+        Encoder encoder = new Encoder().fixed(previous).number(ends.size());
+        ends.forEach(encoder::id);
+        return Draft.put(key(id), encoder.toBytes());
+    }
+
+    /// Returns null if the entry is not a valid list.
+    static @Nullable RetiredList decode(@Nullable KeyEntry entry) {
+        if (entry == null || !entry.isVisible()) {
+            return null;
+        }
+        try {
+            Decoder decoder = new Decoder(entry.value());
+            long previous = decoder.fixed();
+            List<StateRecordId> ends = new ArrayList<>();
+            for (long count = decoder.number(); count > 0; count--) {
+                ends.add(decoder.id());
+            }
+            RetiredList list = of(previous, ends);
+            return key(list.id).equals(entry.key()) ? list : null;
+        } catch (InvalidStateException invalid) {
+            return null;
+        }
+    }
+
+    /// Makes this the last list.
+    Draft toLastDraft() {
+        return Draft.put(LAST_KEY, new Encoder().fixed(id).toBytes());
+    }
+
+    static long lastId(Entries entries) {
+        KeyEntry last = entries.get(LAST_KEY);
+        return last != null && last.isVisible() && last.value().length >= Long.BYTES
+                ? Decoder.fixed(last.value())
+                : NONE;
+    }
+}
