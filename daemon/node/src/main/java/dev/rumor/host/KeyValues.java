@@ -147,6 +147,7 @@ public final class KeyValues {
         StateMap map = saved == null ? new StateMap() : new StateMap(saved);
         this.replica = new Replica(new ReplicaHost(), map, options.limits(), options.hideAfter());
         this.watchers = new KeyWatchers(map.snapshot(), subscriptions.cursorCodec());
+        subscriptions.setRetiredOrigins(map::retiredOrigins);
         this.saver = new StateSaver(store::saveState, logs, map, node::nanos);
         this.saveChecks = PeriodicChecks.start(loop, saver::saveIfLogIsIncomplete);
     }

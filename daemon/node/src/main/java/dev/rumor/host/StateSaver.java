@@ -26,6 +26,9 @@ final class StateSaver {
     /// The map is saved when the records that have changed it have this size, or an eighth of the size of the map.
     private static final long MIN_CHANGED_BYTES = 8 << 20;
 
+    /// At the start, each origin that the saved map lacks needs a read of its own.
+    private static final int MAX_UNSAVED_ORIGINS = 128;
+
     /// Saves that are not urgent wait for this multiple of the duration of the last save.
     private static final int PAUSE_FACTOR = 20;
 
@@ -89,9 +92,12 @@ final class StateSaver {
         }
     }
 
-    /// Saves the map if it contains changes that the node could not read from its log after a restart.
+    /// Saves the map if it contains changes that the node could not read from its log after a restart, or if the
+    /// node would have to read many small logs.
     void saveIfLogIsIncomplete() {
-        if (!isSaving && !isPaused() && !isRestorable()) {
+        if (!isSaving
+                && !isPaused()
+                && (!isRestorable() || map.versionVector().size() > saved.size() + MAX_UNSAVED_ORIGINS)) {
             save();
         }
     }

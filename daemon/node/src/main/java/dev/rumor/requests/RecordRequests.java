@@ -53,7 +53,7 @@ record RecordRequests(NodeRequests parts, Principal client) {
             ReadOptions options, boolean follows, Consumer<LogReader> configure, Answer<Batches<RecordBatch>> answer) {
         Checks.allow(client.rights().readDenial(options.topic()));
         long limit = options.limit() == 0 ? Long.MAX_VALUE : options.limit();
-        answer.runOnLoop(() -> {
+        Consumer<Answer<Batches<RecordBatch>>> open = same -> {
             LogReader reader = Checks.parse(() -> parts.subscriptions()
                     .open(
                             options.from(),
@@ -65,7 +65,8 @@ record RecordRequests(NodeRequests parts, Principal client) {
             new ClientStream<RecordBatch>(
                             reader::next, () -> client.rights().readDenial(options.topic()), reader::close)
                     .passTo(answer);
-        });
+        };
+        answer.runOnLoop(() -> parts.subscriptions().whenCursorIsKnown(options.from(), () -> answer.run(open)));
     }
 
     void find(RecordId id, Answer<ReceivedRecord> answer) {

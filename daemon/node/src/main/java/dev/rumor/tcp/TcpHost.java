@@ -455,8 +455,14 @@ public final class TcpHost implements NodeLoop {
                 store.forget(forget.origin());
                 subscriptions.logForgotten(forget.origin());
             }
-            case Effect.SaveEntry save -> store.saveEntry(save.entry());
-            case Effect.DeleteEntry delete -> store.deleteEntry(delete.entry());
+            case Effect.SaveEntry save -> {
+                store.saveEntry(save.entry());
+                subscriptions.entrySaved(save.entry());
+            }
+            case Effect.DeleteEntry delete -> {
+                store.deleteEntry(delete.entry());
+                subscriptions.entryDeleted(delete.entry());
+            }
             case Effect.SaveClusterVersion save -> {
                 store.saveClusterVersion(save.version());
                 log.info("the cluster version is now {}; older releases cannot join any more", save.version());

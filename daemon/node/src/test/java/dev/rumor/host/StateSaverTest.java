@@ -69,6 +69,18 @@ class StateSaverTest {
     }
 
     @Test
+    void manyNewOriginsCauseOneSave() {
+        for (int k = 0; k < 200; k++) {
+            logs.delivered(new Effect.Deliver(new Origin("job", k), 0, 1));
+            map.skip(new Origin("job", k), 1);
+        }
+        saver.saveIfLogIsIncomplete();
+        saves.remove().accept(true);
+        saver.saveIfLogIsIncomplete();
+        assertThat(saves).isEmpty();
+    }
+
+    @Test
     void aSmallPartOfTheLogCausesNoSave() {
         append(false);
         trim(100 * RECORD_BYTES, 0);

@@ -196,8 +196,13 @@ final class LogFollower {
 
     /// Whether the map has applied all records that can be read and decoded.
     boolean isCaughtUp() {
-        return logs.entrySet().stream()
-                .allMatch(each -> map.applied(each.getKey()) >= each.getValue().available || isStopped(each.getKey()));
+        // A starting node asks after each read, and would otherwise search thousands of logs each time.
+        return reads.values().stream().allMatch(this::isCaughtUp)
+                && logs.keySet().stream().allMatch(this::isCaughtUp);
+    }
+
+    private boolean isCaughtUp(Origin origin) {
+        return map.applied(origin) >= available(origin) || isStopped(origin);
     }
 
     void moved(Origin from, long after, Origin to) {

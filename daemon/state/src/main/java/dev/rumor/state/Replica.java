@@ -511,6 +511,11 @@ public final class Replica {
             contact.update(status);
             follower.readNext();
             follower.reportStoppedLogs();
+            if (isComplete() && !needsCopy()) {
+                repeat(Retirement.nextWrites(map, status).stream()
+                        .filter(draft -> !writes.isWriting(draft.key()))
+                        .toList());
+            }
             if (isComplete() && !keepsTombstones(status)) {
                 announce();
                 map.removeTombstones(host.nanos(), usesLessThan(2) ? RESUME_NANOS : 0);

@@ -11,9 +11,15 @@ import dev.rumor.protocol.message.Message;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.SimulationObserver;
 import dev.rumor.simulation.SimulationOptions;
+import dev.rumor.simulation.disk.SimulatedDisk;
+import dev.rumor.state.Draft;
+import dev.rumor.state.KeyEntry;
+import dev.rumor.state.Snapshot;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /// Unreachable, removed and returning members.
@@ -92,6 +98,46 @@ class MembershipScenarioTest {
         cluster.simulation.healPartition();
         cluster.awaitConvergence();
         assertThat(cluster.removed(Removal.Reason.ABSENT)).containsExactly(origin);
+    }
+
+    /// A host leaves again and again, and returns with a new origin. Another member is away for a part of that
+    /// time.
+    @Test
+    void removedOriginsDisappearFromCursors() {
+        TestCluster cluster = new TestCluster(options(4));
+        cluster.checker.allowStops("left"::equals);
+        cluster.simulation.useKeys();
+        cluster.simulation.start();
+        cluster.run(20);
+        SimulatedHost writer = cluster.host(3);
+        Map<Origin, Long> early = Map.of();
+        for (int k = 0; k < 40; k++) {
+            writer.write(List.of(Draft.put("k" + k, new byte[1]), Draft.delete("k" + (k - 20))));
+            cluster.run(1);
+            writer.leave(Duration.ofSeconds(5));
+            cluster.run(8);
+            assertThat(writer.isUp()).as("writer %d is up", k).isFalse();
+            writer.replaceDisk(new SimulatedDisk(false), "an empty one");
+            writer.start();
+            cluster.run(5);
+            if (k == 15) {
+                cluster.host(2).stop();
+            } else if (k == 35) {
+                early = cluster.host(1).replica().map().snapshot().cursor();
+            }
+        }
+        cluster.host(2).start();
+        cluster.awaitConvergence();
+        cluster.run(20);
+        for (SimulatedHost host : cluster.simulation.hosts()) {
+            Snapshot map = host.replica().map().snapshot();
+            assertThat(map.versionVector()).hasSizeGreaterThan(40);
+            assertThat(map.cursor()).hasSizeLessThan(15);
+            assertThat(map.contains(early)).isTrue();
+            assertThat(map.stream("").map(KeyEntry::key))
+                    .containsExactlyElementsOf(
+                            IntStream.range(20, 40).mapToObj(k -> "k" + k).toList());
+        }
     }
 
     /// Case 7.
