@@ -52,9 +52,12 @@ interface Disk {
 
     boolean hasSpace(long bytes);
 
-    /// Whether a write of `bytes` failed because the disk is full. Earlier writes are intact in this case.
+    /// Whether a write of `bytes` failed because the disk is full. Earlier writes are intact in this case. Another
+    /// writer can have freed space since the failure, so the text of the error counts too.
     default boolean isFullDiskError(IOException error, long bytes) {
-        return !(error instanceof SyncFailedException) && !hasSpace(bytes + ReservedSpace.BYTES);
+        return !(error instanceof SyncFailedException)
+                && (String.valueOf(error.getMessage()).contains("No space left on device")
+                        || !hasSpace(bytes + ReservedSpace.BYTES));
     }
 
     interface File extends Closeable {

@@ -23,6 +23,9 @@ final class FaultyDisk implements Disk {
     /// @param bytes null if the file was truncated to `position`
     private record Write(long position, byte[] bytes) {}
 
+    private int fullWrites;
+    private long minFreeBytes = Long.MAX_VALUE;
+
     /// The arrays are never modified, so that both fields can share one array. This saves memory in long tests.
     private static final class Inode {
         private byte[] content = {};
@@ -66,6 +69,16 @@ final class FaultyDisk implements Disk {
     /// The next check finds free space, but another program takes it before the write.
     synchronized void reportSpaceOnce() {
         reportsSpaceOnce = true;
+    }
+
+    /// The next write fails, but another file frees space before the writer can ask for the free space.
+    synchronized void becomeFullForOneWrite() {
+        fullWrites = 2; // a direct write is repeated as a normal one
+    }
+
+    /// The smallest free space that the disk has had.
+    synchronized long minFreeSpace() {
+        return minFreeBytes;
     }
 
     synchronized int directWrites() {
@@ -322,12 +335,14 @@ final class FaultyDisk implements Disk {
         public void write(ByteBuffer buffer, long position) throws IOException {
             synchronized (FaultyDisk.this) {
                 checkWrite();
-                byte[] bytes = new byte[(int) Math.min(buffer.remaining(), freeBytes)];
+                byte[] bytes = new byte[(int) Math.min(buffer.remaining(), fullWrites > 0 ? 0 : freeBytes)];
+                fullWrites = Math.max(0, fullWrites - 1);
                 buffer.get(bytes);
                 Write write = new Write(position, bytes);
                 inode.content = apply(inode.content, write);
                 inode.unsyncedWrites.add(write);
                 freeBytes -= freeBytes < Long.MAX_VALUE ? bytes.length : 0;
+                minFreeBytes = Math.min(minFreeBytes, freeBytes);
                 if (buffer.hasRemaining()) {
                     throw new IOException("No space left on device");
                 }
