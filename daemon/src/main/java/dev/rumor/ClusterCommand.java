@@ -4,6 +4,7 @@ import ch.qos.logback.classic.Level;
 import dev.rumor.client.Address;
 import dev.rumor.client.cli.ExitCode;
 import dev.rumor.client.cli.Stdio;
+import dev.rumor.host.KeyMemory;
 import dev.rumor.http.api.HttpSettings;
 import dev.rumor.node.Config;
 import dev.rumor.node.NodeSettings;
@@ -169,6 +170,12 @@ final class ClusterCommand implements Callable<Integer> {
                     HttpSettings.HTTP, "127.0.0.1:" + httpPort));
             data.ifPresent(path ->
                     overrides.put(NodeSettings.DATA_DIR, path.resolve(name).toString()));
+            if (sources.find(NodeSettings.KEY_CAPACITY).isEmpty()
+                    && sources.find(NodeSettings.MAX_KEYS_BYTES).isEmpty()) {
+                // The nodes share one heap.
+                long capacity = KeyMemory.capacity(Runtime.getRuntime().maxMemory(), data.isEmpty()) / count;
+                overrides.put(NodeSettings.KEY_CAPACITY, capacity + "B");
+            }
             configs.add(ProgramSettings.config(sources(overrides)));
         }
         return configs;

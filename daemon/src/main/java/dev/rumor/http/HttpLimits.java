@@ -19,7 +19,7 @@ public record HttpLimits(int connections, int streams, long bytes) {
     private static final int TLS_CONNECTION_BYTES = 48 << 10;
 
     public HttpLimits(int connections, int streams) {
-        this(connections, streams, Math.clamp(Runtime.getRuntime().maxMemory() / 8, 32L << 20, 256L << 20));
+        this(connections, streams, Math.clamp(Runtime.getRuntime().maxMemory() / 8, 16L << 20, 256L << 20));
     }
 
     /// As many connections as fit into a third of the heap, and into three quarters of the file limit. The node

@@ -132,7 +132,8 @@ public final class ApiMapper {
                         settings.retention().bytes(),
                         settings.retention().maxBytes()),
                 settings.software(),
-                settings.isEphemeral());
+                settings.isEphemeral(),
+                state.keys());
     }
 
     public static Versions versions(NodeState state) {

@@ -5,10 +5,12 @@ import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
+import dev.rumor.client.Status;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.state.Change;
 import dev.rumor.state.Draft;
 import dev.rumor.state.KeyEntry;
+import dev.rumor.state.KeyUsage;
 import dev.rumor.state.Lifetime;
 import dev.rumor.state.Preparation;
 import dev.rumor.state.StateEvent;
@@ -59,6 +61,18 @@ public final class KeyMapper {
 
     static KeyEvent.Conflict conflict(StateEvent.Conflict event) {
         return new KeyEvent.Conflict(value(event.lost()), value(event.winner()));
+    }
+
+    static Status.Keys usage(KeyUsage usage, String ownName, boolean isEphemeral) {
+        return new Status.Keys(
+                usage.keys(),
+                usage.limits().maxKeys(),
+                usage.bytes(),
+                usage.limits().maxBytes(),
+                usage.memory(),
+                usage.capacity(),
+                usage.limitedBy().isEmpty() ? ownName : usage.limitedBy(),
+                KeyMemory.describeProblem(usage, isEphemeral));
     }
 
     static NodeException failure(Preparation.Rejected rejected) {

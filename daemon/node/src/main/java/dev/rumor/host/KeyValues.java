@@ -45,6 +45,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /// The keys and values of a node, for clients and for the application.
 ///
@@ -53,10 +54,16 @@ public final class KeyValues {
 
     /// @param hideAfter how long a node must be unreachable until its values with `--while-up` are hidden
     /// @param mustJoin see [Replica.Host#mustJoin]
-    public record Options(Limits limits, Duration hideAfter, boolean mustJoin) {
+    /// @param diskCapacity see [Replica.Host#diskCapacity]
+    public record Options(
+            Limits limits, LongSupplier diskCapacity, boolean isEphemeral, Duration hideAfter, boolean mustJoin) {
 
-        public static final Options DEFAULT =
-                new Options(new Limits(1_000_000, 512 << 20, 1 << 20), Duration.ofSeconds(30), false);
+        public static final Options DEFAULT = new Options(
+                new Limits(1_000_000, 512 << 20, 1 << 20),
+                () -> Limits.UNLIMITED,
+                false,
+                Duration.ofSeconds(30),
+                false);
     }
 
     /// What this class needs from its node.
@@ -92,6 +99,10 @@ public final class KeyValues {
 
     private static final int MAX_READ_BYTES = 256 << 10;
 
+    /// Writes are refused while the earlier ones that the map has not applied need more memory than this.
+    private static final long MAX_UNAPPLIED_MEMORY =
+            Math.max(16 << 20, Runtime.getRuntime().maxMemory() / 8);
+
     private final Store store;
     private final ReadableLogs logs;
     private final RequestHandler requests;
@@ -113,7 +124,17 @@ public final class KeyValues {
     private final Set<Runnable> waitingToWrite = new LinkedHashSet<>();
 
     private final KeyWatchers watchers;
-    private final boolean mustJoin;
+    private final Options options;
+
+    /// Changes of the map that wait for a save, see [OldSnapshots].
+    private final List<Runnable> waitingForSave = new ArrayList<>();
+
+    /// What to do after the map has been saved again; null unless it is [unloaded][Replica#isUnloaded].
+    private Runnable afterReload;
+
+    /// Empty unless this node is too small.
+    private volatile String shortage = "";
+
     private volatile boolean isReady;
     private volatile boolean wasReady;
     private volatile boolean isWaitingForCluster;
@@ -142,13 +163,14 @@ public final class KeyValues {
         this.requests = requests;
         this.loop = loop;
         this.node = node;
-        this.mustJoin = options.mustJoin();
-        Snapshot saved = store.savedState();
+        this.options = options;
+        Snapshot saved = store.savedState(options.limits().maxOwnMemory());
         StateMap map = saved == null ? new StateMap() : new StateMap(saved);
         this.replica = new Replica(new ReplicaHost(), map, options.limits(), options.hideAfter());
         this.watchers = new KeyWatchers(map.snapshot(), subscriptions.cursorCodec());
         subscriptions.setRetiredOrigins(map::retiredOrigins);
-        this.saver = new StateSaver(store::saveState, logs, map, node::nanos);
+        watchers.oldSnapshots().start(replica.memory(), options.limits().maxMemory());
+        this.saver = new StateSaver(this::save, logs, map, node::nanos);
         this.saveChecks = PeriodicChecks.start(loop, saver::saveIfLogIsIncomplete);
     }
 
@@ -168,11 +190,15 @@ public final class KeyValues {
 
     /// Whether the map has been readable, even if the node has stopped since. Any thread can call this method.
     public boolean wasReadable() {
-        return wasReady;
+        return wasReady && shortage.isEmpty();
     }
 
     /// Empty unless the map can remain unreadable for a long time. Any thread can call this method.
     public Optional<NodeException> whyNotReady() {
+        String problem = shortage;
+        if (!problem.isEmpty()) {
+            return Optional.of(new NodeException(ErrorCode.NOT_READY, problem));
+        }
         return isWaitingForCluster ? Optional.of(NodeException.notSynchronised()) : Optional.empty();
     }
 
@@ -189,6 +215,15 @@ public final class KeyValues {
         return since == 0
                 ? Optional.empty()
                 : Optional.of(Duration.ofMillis(Math.max(0, System.currentTimeMillis() - since)));
+    }
+
+    public dev.rumor.client.Status.Keys usage(String name) {
+        return KeyMapper.usage(replica.usage(), name, options.isEphemeral());
+    }
+
+    /// Whether the host should stop reading from its clients, so that their writes are not refused.
+    public boolean isBehind() {
+        return replica.unappliedMemory() > MAX_UNAPPLIED_MEMORY / 4 && !replica.isTooSmall();
     }
 
     public Contact contact() {
@@ -244,11 +279,29 @@ public final class KeyValues {
 
     /// Lets the store remove old records, but not those whose changes would be lost at a restart.
     public void trim(Effect.Trim trim) {
+        if (replica.reliesOnOthers() && closeReason.isEmpty()) {
+            store.trim(trim.removable(), trim.maxBytes(), trim.maxAgeMillis());
+            return;
+        }
         saver.trim(replica.limit(trim), limited -> {
             // Closing the store cancels the save for which this trim has waited.
             if (closeReason.isEmpty()) {
                 store.trim(limited.removable(), limited.maxBytes(), limited.maxAgeMillis());
             }
+        });
+    }
+
+    private void save(Snapshot snapshot, Consumer<Boolean> callback) {
+        if (replica.isUnloaded()) {
+            callback.accept(false);
+            return;
+        }
+        watchers.oldSnapshots().saveStarted();
+        store.saveState(snapshot, isSaved -> {
+            watchers.oldSnapshots().saveEnded();
+            waitingForSave.forEach(loop::execute);
+            waitingForSave.clear();
+            callback.accept(isSaved);
         });
     }
 
@@ -258,10 +311,19 @@ public final class KeyValues {
         @Override
         public void read(long read, Origin origin, long after, long upTo) {
             long available = logs.availableAfter(origin, after);
-            if (available > after) {
+            if (watchers.oldSnapshots().mustWaitForSave()) {
+                waitingForSave.add(() -> readAfterSave(read, origin, after, upTo));
+            } else if (available > after) {
                 replica.recordsMissing(read, available);
             } else {
                 store.read(origin, after, upTo, MAX_READ_BYTES, runs -> received(read, after, runs));
+            }
+        }
+
+        private void readAfterSave(long read, Origin origin, long after, long upTo) {
+            if (closeReason.isEmpty()) {
+                read(read, origin, after, upTo);
+                update();
             }
         }
 
@@ -300,12 +362,38 @@ public final class KeyValues {
         }
 
         @Override
+        public void request(long link, byte[] message) {
+            if (watchers.oldSnapshots().mustWaitForSave()) {
+                waitingForSave.add(() -> send(link, message));
+            } else {
+                send(link, message);
+            }
+        }
+
+        @Override
+        public long diskCapacity() {
+            return options.diskCapacity().getAsLong();
+        }
+
+        @Override
+        public long unloadedMemory() {
+            return store.unloadedMemory();
+        }
+
+        @Override
+        public void cleared() {
+            watchers.oldSnapshots().cleared();
+            publishProgress();
+        }
+
+        @Override
         public void post(Event event) {
             loop.execute(() -> node.handle(event));
         }
 
         @Override
         public void changed(List<StateEvent> events) {
+            watchers.oldSnapshots().changed(events, replica.memory());
             watchers.publish(map().snapshot(), events);
         }
 
@@ -331,7 +419,7 @@ public final class KeyValues {
 
         @Override
         public boolean mustJoin() {
-            return mustJoin;
+            return options.mustJoin();
         }
 
         @Override
@@ -353,7 +441,9 @@ public final class KeyValues {
 
         @Override
         public void saveMap(Runnable done) {
-            if (closeReason.isEmpty()) {
+            if (replica.isUnloaded()) {
+                afterReload = done;
+            } else if (closeReason.isEmpty()) {
                 saver.saveNow(done);
             }
         }
@@ -385,6 +475,9 @@ public final class KeyValues {
                 }
             }
         }
+        if (replica.isTooSmall() || !shortage.isEmpty()) {
+            updateShortage();
+        }
         if (isReady != replica.isReady() && closeReason.isEmpty()) {
             publishProgress();
             isReady = replica.isReady();
@@ -402,6 +495,18 @@ public final class KeyValues {
             }
             alarm = next;
             timer = loop.schedule(this::wake, next - node.nanos(), TimeUnit.NANOSECONDS);
+        }
+    }
+
+    private void updateShortage() {
+        shortage = KeyMemory.describeProblem(replica.usage(), options.isEphemeral());
+        watchers.setSuspended(replica.isTooSmall(), map().snapshot());
+        if (replica.isUnloaded()) {
+            afterReload = afterReload == null ? () -> {} : afterReload;
+        } else if (afterReload != null && closeReason.isEmpty()) {
+            Runnable done = afterReload;
+            afterReload = null;
+            saver.saveAgain(done); // the saved map can be too large for the next start
         }
     }
 
@@ -486,6 +591,12 @@ public final class KeyValues {
     /// @return a task that stops waiting without calling the callback
     public Runnable write(List<KeyChange> changes, Wait wait, Callback<Acknowledgement> callback) {
         CompletableFuture<Runnable> cancel = new CompletableFuture<>();
+        if (replica.unappliedMemory() > MAX_UNAPPLIED_MEMORY) {
+            callback.failed(new NodeException(
+                    ErrorCode.OVERLOADED,
+                    "this node is overloaded: the limit is " + MAX_UNAPPLIED_MEMORY + " bytes of unfinished writes"));
+            return () -> {};
+        }
         long now = replica.clusterMillis();
         for (KeyChange change : changes) {
             long ttl = TimeUnit.MILLISECONDS.convert(change.ttl());
@@ -515,8 +626,10 @@ public final class KeyValues {
                 @Override
                 public void succeeded(Acknowledgement result) {
                     Origin origin = ApiMapper.origin(result.first());
+                    // A map that is too small may never apply an announcement.
+                    boolean hasChanges = !next.record().changes().isEmpty();
                     whenApplied(new Waiting(
-                            Map.of(origin, result.first().number()),
+                            hasChanges ? Map.of(origin, result.first().number()) : Map.of(),
                             () -> next.callback().succeeded(result),
                             reason -> next.callback().succeeded(result)));
                 }

@@ -1,5 +1,6 @@
 package dev.rumor.host;
 
+import dev.rumor.client.Status.Keys;
 import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.Status;
 import java.util.List;
@@ -9,7 +10,13 @@ import java.util.Optional;
 ///
 /// @param records number of stored records
 /// @param laggingMembers the active members that have not stored all records of this node
-public record NodeState(Settings settings, Status status, long records, List<String> laggingMembers) {
+public record NodeState(
+        Settings settings, Status status, long records, List<String> laggingMembers, Optional<Keys> keys) {
+
+    /// A node without keys.
+    public NodeState(Settings settings, Status status, long records, List<String> laggingMembers) {
+        this(settings, status, records, laggingMembers, Optional.empty());
+    }
 
     /// Whether the node accepts records.
     public boolean isReady() {

@@ -31,6 +31,7 @@ final class StatusMetrics {
     private final MeterFactory meters;
     private final CommitLag commitLag;
     private final ClusterVersionMetrics clusterVersion;
+    private final KeyMetrics keys;
     private final MultiGauge blockerGauge;
     private Optional<String> blocker = Optional.empty();
     private final Set<String> queueNames = new HashSet<>();
@@ -44,6 +45,7 @@ final class StatusMetrics {
         this.meters = meters;
         this.commitLag = new CommitLag(clock);
         this.clusterVersion = new ClusterVersionMetrics(meters);
+        this.keys = new KeyMetrics(meters);
         blockerGauge = meters.multiGauge(
                 "committed.blocker",
                 "1 for a member that has lacked records of this node for some seconds; absent if there is none.");
@@ -137,6 +139,7 @@ final class StatusMetrics {
         lag = commitLag.update(newState);
         state = newState;
         clusterVersion.update(newState.status());
+        keys.update(newState.keys());
         queues = newQueues.stream().collect(Collectors.toMap(QueueLevel::name, Function.identity()));
         for (QueueLevel queue : newQueues) {
             String name = queue.name();

@@ -9,14 +9,15 @@ import dev.rumor.protocol.Settings.Tree;
 import dev.rumor.security.NodeSecurity;
 import dev.rumor.settings.ConfigSources;
 import dev.rumor.settings.Setting;
-import dev.rumor.state.Limits;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -31,8 +32,12 @@ public final class Config {
     private final Map<Setting<?>, Object> values;
     private final String name;
 
-    private Config(Map<Setting<?>, Object> values, String name) {
+    /// The settings whose values are not defaults.
+    private final Set<Setting<?>> explicit;
+
+    private Config(Map<Setting<?>, Object> values, Set<Setting<?>> explicit, String name) {
         this.values = values;
+        this.explicit = explicit;
         this.name = name;
     }
 
@@ -54,7 +59,9 @@ public final class Config {
         values.remove(NodeSettings.DATA_DIR);
         dataDir(sources, () -> defaultDataDir(sources, name))
                 .ifPresent(path -> values.put(NodeSettings.DATA_DIR, path));
-        Config config = new Config(values, name);
+        Set<Setting<?>> explicit = new HashSet<>(values.keySet());
+        explicit.removeIf(each -> sources.find(each).isEmpty());
+        Config config = new Config(values, explicit, name);
         config.checkSecurity();
         if (!config.isSecured()) {
             config.checkOpenAddress(
@@ -149,7 +156,13 @@ public final class Config {
     public <T> Config with(Setting<T> setting, T value) {
         Map<Setting<?>, Object> changed = new HashMap<>(values);
         changed.put(setting, value);
-        return new Config(changed, setting == NodeSettings.NAME ? (String) value : name);
+        Set<Setting<?>> nowExplicit = new HashSet<>(explicit);
+        nowExplicit.add(setting);
+        return new Config(changed, nowExplicit, setting == NodeSettings.NAME ? (String) value : name);
+    }
+
+    boolean isSet(Setting<?> setting) {
+        return explicit.contains(setting);
     }
 
     /// The name in the settings, or else one that is derived from the host name.
@@ -168,7 +181,9 @@ public final class Config {
 
     KeyValues.Options keys() {
         return new KeyValues.Options(
-                new Limits(get(NodeSettings.MAX_KEYS), get(NodeSettings.MAX_KEYS_BYTES), maxPayload()),
+                MachineLimits.keys(this, Runtime.getRuntime().maxMemory()),
+                MachineLimits.diskCapacity(this),
+                dataDir().isEmpty(),
                 get(NodeSettings.HIDE_AFTER),
                 mustJoin());
     }

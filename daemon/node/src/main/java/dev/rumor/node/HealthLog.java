@@ -32,12 +32,14 @@ final class HealthLog implements AutoCloseable {
     private final Logger log;
     private final InstantSource clock;
     private final Map<String, Instant> unreachableSince = new HashMap<>();
+    private final KeyLimitLog keys;
     private boolean nearlyFull;
     private Future<?> timer;
 
     HealthLog(Logger log, InstantSource clock) {
         this.log = log;
         this.clock = clock;
+        this.keys = new KeyLimitLog(log);
     }
 
     /// @param loop the event loop of the node
@@ -49,6 +51,7 @@ final class HealthLog implements AutoCloseable {
     void check(NodeState state) {
         checkMembers(state);
         checkRecords(state);
+        state.keys().ifPresent(keys::check);
     }
 
     private void checkMembers(NodeState state) {

@@ -123,7 +123,8 @@ public final class NodeSettings {
             "1TiB",
             "256MiB",
             "Preferred size of the record log. If it is larger, the node deletes the oldest records that all"
-                    + " active members have stored."));
+                    + " active members have stored. The default is at most half of the heap, or an eighth with"
+                    + " --ephemeral."));
 
     public static final Setting<Long> RETAIN_HARD = RECORDS.add(Setting.size(
                     "retain-hard",
@@ -167,6 +168,21 @@ public final class NodeSettings {
             "1TiB",
             "512MiB",
             "Maximum size of all keys and values, including about 400 bytes for each key."));
+
+    public static final Setting<Long> KEY_CAPACITY = KEYS.add(Setting.size(
+                    "key-capacity",
+                    "1KiB",
+                    "1TiB",
+                    "Memory that the keys may use on this node. All members refuse writes that exceed it.")
+            .withComputedDefault("about a third of the heap, or less if the disk is small"));
+
+    public static final Setting<List<String>> IGNORE_CAPACITY_OF = KEYS.add(Setting.<List<String>>of(
+                    "ignore-capacity-of",
+                    "NAME[,NAME...]",
+                    "",
+                    text -> Setting.split(text).map(NodeSettings::parseName).toList(),
+                    "Accept writes even if these members cannot hold them. Such a member stops serving keys.")
+            .withDefault(""));
 
     public static final Setting<Duration> HIDE_AFTER = KEYS.add(Setting.duration(
             "hide-after",

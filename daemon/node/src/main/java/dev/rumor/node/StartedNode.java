@@ -3,6 +3,7 @@ package dev.rumor.node;
 import dev.rumor.api.EmbeddedSession;
 import dev.rumor.client.Address;
 import dev.rumor.client.security.Token;
+import dev.rumor.host.KeyMemory;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.host.ProtocolNode;
 import dev.rumor.host.RunningNode;
@@ -37,7 +38,8 @@ import org.slf4j.LoggerFactory;
 final class StartedNode {
 
     /// The heap that a node with a log on disk needs for caches, queues and buffers.
-    private static final long BUFFER_BYTES = 128L << 20;
+    private static final long BUFFER_BYTES =
+            Math.min(128L << 20, Runtime.getRuntime().maxMemory() / 4);
 
     /// The heap that a node needs for each run on disk: the store needs 32 to 43 bytes for its index, and the
     /// protocol needs 18 to 34 bytes for the position.
@@ -85,7 +87,9 @@ final class StartedNode {
     }
 
     /// @param adjust changes settings of the core that [Config] does not have
-    static StartedNode start(Config config, NodeObserver observer, UnaryOperator<Settings> adjust) throws IOException {
+    static StartedNode start(Config wanted, NodeObserver observer, UnaryOperator<Settings> adjust) throws IOException {
+        Config config =
+                MachineLimits.withLogForHeap(wanted, Runtime.getRuntime().maxMemory());
         if (config.dataDir().isEmpty()) {
             return new StartedNode(
                     config, startHost(config, (post, loop) -> new MemoryStore(post), observer, adjust), observer);
@@ -150,6 +154,14 @@ final class StartedNode {
                             + "-Xmx, or reduce --retain-bytes and --retain-hard",
                     heapMib,
                     neededMib);
+        }
+        long safe = KeyMemory.maxMemory(
+                Runtime.getRuntime().maxMemory(), config.dataDir().isEmpty());
+        if (config.find(NodeSettings.KEY_CAPACITY).orElse(0L) > safe) {
+            log.warn(
+                    "the heap has {} MiB, of which keys can safely use {} MiB: increase -Xmx, or reduce --key-capacity",
+                    heapMib,
+                    safe >> 20);
         }
     }
 

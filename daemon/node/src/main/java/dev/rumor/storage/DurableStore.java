@@ -42,7 +42,8 @@ public final class DurableStore implements Store {
     private static final long MIN_SEGMENT_MILLIS = 1_000;
 
     /// The maximum cost of the durable runs that remain in memory.
-    private static final long CACHE_BYTES = 16 << 20;
+    private static final long CACHE_BYTES =
+            Math.min(16 << 20, Runtime.getRuntime().maxMemory() / 32);
 
     /// A larger backlog is written at once.
     private static final long MAX_DEFERRED_BYTES = 2 << 20;
@@ -101,6 +102,7 @@ public final class DurableStore implements Store {
     private Thread stateWriter;
 
     private volatile boolean isSaveCancelled;
+    private volatile boolean hasSaveFailed;
 
     /// @param directory is closed by this store
     /// @param retainBytes amount of data to retain, which determines the size of a segment
@@ -438,9 +440,14 @@ public final class DurableStore implements Store {
     // --- keys and values
 
     @Override
-    public Snapshot savedState() {
+    public long unloadedMemory() {
+        return stateFile.unloadedMemory();
+    }
+
+    @Override
+    public Snapshot savedState(long maxMemory) {
         try {
-            return stateFile.load();
+            return stateFile.load(maxMemory);
         } catch (IOException e) {
             log.warn(
                     "the saved keys are damaged ({}); this node copies them from another member",
@@ -458,8 +465,14 @@ public final class DurableStore implements Store {
                 format.save();
                 isSaved = stateFile.save(state, () -> isSaveCancelled);
             } catch (IOException e) {
-                log.warn("the keys could not be saved, and will be saved later: {}", DataDirectory.reason(e));
+                if (!hasSaveFailed) {
+                    log.warn("the keys could not be saved, and will be saved later: {}", DataDirectory.reason(e));
+                }
             }
+            if (hasSaveFailed && isSaved) {
+                log.info("the keys are saved again");
+            }
+            hasSaveFailed = !isSaved;
             boolean result = isSaved;
             eventLoop.execute(() -> callback.accept(result));
         });

@@ -18,7 +18,15 @@ final class StateFile {
     private static final int CHUNK_BYTES = 256 << 10;
     private static final int HEADER_BYTES = 8;
 
+    /// A save leaves as much free space for the log as it has written, up to this size.
+    private static final long MAX_SPARE_BYTES = 32 << 20;
+
     private final Disk disk;
+
+    /// Whether the last save has found too little space.
+    private volatile boolean lackedSpace;
+
+    private long unloadedMemory;
 
     StateFile(Disk disk) {
         this.disk = disk;
@@ -28,6 +36,12 @@ final class StateFile {
     /// @return whether the file was saved
     boolean save(Snapshot snapshot, BooleanSupplier isCancelled) throws IOException {
         disk.delete(TEMPORARY_NAME);
+        if (lackedSpace) { // the node tries again often, and must not fill the disk each time
+            long bytes = snapshot.stream("")
+                    .mapToLong(entry -> entry.key().length() + entry.value().length)
+                    .sum();
+            requireSpace(bytes, bytes);
+        }
         try (Disk.File file = disk.create(TEMPORARY_NAME)) {
             long position = 0;
             for (Iterator<byte[]> chunks = snapshot.encode(CHUNK_BYTES); chunks.hasNext(); ) {
@@ -35,6 +49,7 @@ final class StateFile {
                     return false;
                 }
                 byte[] chunk = chunks.next();
+                requireSpace(HEADER_BYTES + chunk.length, position);
                 ByteBuffer header =
                         ByteBuffer.allocate(HEADER_BYTES).putInt(chunk.length).putInt(checksum(chunk));
                 file.write(header.flip(), position);
@@ -48,7 +63,16 @@ final class StateFile {
         }
         disk.rename(TEMPORARY_NAME, NAME);
         disk.sync();
+        lackedSpace = false;
         return true;
+    }
+
+    private void requireSpace(long bytes, long fileBytes) throws IOException {
+        if (!disk.hasSpace(bytes + Math.min(MAX_SPARE_BYTES, fileBytes))) {
+            lackedSpace = true;
+            throw new IOException("the disk has too little space for a second copy of them; free some space in " + disk
+                    + ", or delete keys");
+        }
     }
 
     private static int checksum(byte[] chunk) {
@@ -57,18 +81,23 @@ final class StateFile {
         return (int) sum.getValue();
     }
 
-    /// Returns null if there is no file.
+    /// The memory that the map needs if [#load] has found it too large, or 0.
+    long unloadedMemory() {
+        return unloadedMemory;
+    }
+
+    /// Returns null if there is no file, or if the map needs more than this memory.
     ///
     /// @throws IOException with a sentence for the log if the file is damaged
-    Snapshot load() throws IOException {
+    Snapshot load(long maxMemory) throws IOException {
         if (!disk.fileNames().contains(NAME)) {
             return null;
         }
         try (Disk.File file = disk.open(NAME)) {
-            Snapshot.Reader reader = new Snapshot.Reader();
+            Snapshot.Reader reader = new Snapshot.Reader(maxMemory);
             Snapshot snapshot = null;
             long position = 0;
-            while (snapshot == null) {
+            while (!reader.isComplete()) {
                 ByteBuffer header = read(file, position, HEADER_BYTES);
                 byte[] chunk =
                         read(file, position + HEADER_BYTES, header.getInt()).array();
@@ -78,6 +107,7 @@ final class StateFile {
                 snapshot = reader.read(chunk);
                 position += HEADER_BYTES + chunk.length;
             }
+            unloadedMemory = snapshot == null ? reader.memory() : 0;
             return snapshot;
         } catch (InvalidStateException e) {
             throw new IOException(e.getMessage(), e);

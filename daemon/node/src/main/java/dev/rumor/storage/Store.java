@@ -92,10 +92,16 @@ public interface Store extends AutoCloseable {
     /// The logs of all origins, ordered by origin.
     List<LogRange> logs();
 
-    /// Returns the saved map of keys and values. Returns null if nothing was saved, or if the file is damaged. Call
-    /// this after [#open]. It reads a file, so do not call it on the event loop.
-    default Snapshot savedState() {
+    /// Returns the saved map of keys and values. Returns null if nothing was saved, if the file is damaged, or if
+    /// the map needs more than this memory. Call this after [#open]. It reads a file, so do not call it on the
+    /// event loop.
+    default Snapshot savedState(long maxMemory) {
         return null;
+    }
+
+    /// The memory that the saved map needs if [#savedState] has found it too large, or 0.
+    default long unloadedMemory() {
+        return 0;
     }
 
     /// Saves the map of keys and values, so that the node has it after a restart. A store in memory does nothing.

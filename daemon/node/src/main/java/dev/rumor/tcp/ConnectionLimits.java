@@ -54,10 +54,10 @@ final class ConnectionLimits {
         this.drops = drops;
     }
 
-    /// The memory limit for all peers, and also for all clients: an eighth of the heap, but at least 32 MiB and
+    /// The memory limit for all peers, and also for all clients: an eighth of the heap, but at least 16 MiB and
     /// at most 256 MiB.
     static long maxBufferedBytes() {
-        return Math.clamp(Runtime.getRuntime().maxMemory() / 8, 32L << 20, 256L << 20);
+        return Math.clamp(Runtime.getRuntime().maxMemory() / 8, 16L << 20, 256L << 20);
     }
 
     boolean isFull() {

@@ -92,7 +92,7 @@ public final class TcpHost implements NodeLoop {
 
     /// Maximum size of the records that wait for the disk. Above this limit, the host stops reading from all
     /// connections.
-    static final long MAX_BACKLOG_BYTES = 32L << 20;
+    static final long MAX_BACKLOG_BYTES = Math.clamp(Runtime.getRuntime().maxMemory() / 16, 4L << 20, 32L << 20);
 
     static final String STOPPED = "the node has stopped";
     private static final int STOP_TIMEOUT_SECONDS = 2;
@@ -403,8 +403,8 @@ public final class TcpHost implements NodeLoop {
         if (backpressure.update()) {
             options.observer().readingPaused();
         }
-        if (areClientsPaused != backpressure.isPaused()) {
-            areClientsPaused = backpressure.isPaused();
+        if (areClientsPaused != (backpressure.isPaused() || keys.isBehind())) {
+            areClientsPaused = !areClientsPaused;
             clients.setDiskBehind(areClientsPaused);
         }
     }
@@ -608,7 +608,12 @@ public final class TcpHost implements NodeLoop {
 
     @Override
     public NodeState stateNow() {
-        return new NodeState(node.settings(), node.status(), store.recordCount(), node.laggingMembers());
+        return new NodeState(
+                node.settings(),
+                node.status(),
+                store.recordCount(),
+                node.laggingMembers(),
+                Optional.of(keys.usage(options.name())));
     }
 
     /// The names are the values of the label `queue`. Dashboards use them, so they must not change.

@@ -80,7 +80,7 @@ class Format1MigrationTest {
                             log.origin(), runs.getLast().end().number(), log.last());
                 }
             }
-            assertThat(store.durableStore.savedState()).isNotNull();
+            assertThat(store.durableStore.savedState(Long.MAX_VALUE)).isNotNull();
         }
         assertThat(disk.fileNames()).noneMatch(name -> name.startsWith("migration"));
         return records;

@@ -2,6 +2,7 @@ package dev.rumor.http.api;
 
 import dev.rumor.api.Session;
 import dev.rumor.client.ErrorCode;
+import dev.rumor.client.Status;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.http.ApiRequest;
 import dev.rumor.http.ApiResponse;
@@ -50,6 +51,10 @@ final class HealthEndpoint {
     private ApiResponse readiness(Session.Overview node, Session session) {
         if (node.status().origin().isEmpty()) {
             throw new HttpError(ErrorCode.NOT_READY, "the node is starting");
+        }
+        String problem = node.status().keys().map(Status.Keys::problem).orElse("");
+        if (!problem.isEmpty()) {
+            throw new HttpError(ErrorCode.NOT_READY, problem);
         }
         boolean isAlone = session.outOfContact().isPresent();
         if (!session.isReady() && isJoining && node.members().size() == 1) {

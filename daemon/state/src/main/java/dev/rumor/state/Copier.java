@@ -24,6 +24,14 @@ final class Copier {
     private final StateMap map;
     private final CopyVerifier verifier;
     private final long maxReportedBytes;
+    private final long maxMemory;
+
+    /// See [#takeExcess].
+    private long excess;
+
+    /// The members whose unconfirmed maps did not fit since [#restart], with the memory at that moment. One member
+    /// alone can lie.
+    private final TreeMap<String, Long> oversized = new TreeMap<>();
 
     /// The name of the member at each link.
     private final TreeMap<Long, String> links = new TreeMap<>();
@@ -47,6 +55,7 @@ final class Copier {
         this.verifier = verifier;
         // Concurrent writes can exceed the limit of a map, and the ranges need memory too.
         this.maxReportedBytes = 2 * limits.maxBytes();
+        this.maxMemory = limits.maxMemory();
         this.host = host;
         this.map = map;
     }
@@ -88,6 +97,7 @@ final class Copier {
     /// Forgets which members were asked.
     void restart() {
         asked.clear();
+        oversized.clear();
     }
 
     /// Like [#restart], but begins with another member if the last round has asked all of them. Only consecutive
@@ -119,6 +129,9 @@ final class Copier {
         boolean needsConfirmation =
                 host.verifiesCopies() && host.status().members().size() > 2;
         reported = needsConfirmation ? new ReportedMap(links.get(source), map) : null;
+        if (reported != null && verifier.previous() != null) {
+            reported.shareWith(verifier.previous().entries());
+        }
         reportedBytes = 0;
         startedAt = host.nanos();
         sync = needsConfirmation ? new MapSync(reported, ++lastNumber) : new MapSync(map, ++lastNumber);
@@ -128,7 +141,7 @@ final class Copier {
 
     private void send(SyncMessage.Request request) {
         deadline = host.nanos() + TIMEOUT_NANOS;
-        host.send(source, request.encode());
+        host.request(source, request.encode());
     }
 
     /// Ends the copy if the member does not answer.
@@ -146,7 +159,12 @@ final class Copier {
             reported = null;
             return false;
         }
+        long before = memory();
         SyncMessage.Request next = sync.received(answer, events);
+        if (memory() > Math.max(before, maxMemory)) {
+            stopForMemory();
+            return false;
+        }
         if (next != null) {
             send(next);
             return false;
@@ -158,7 +176,44 @@ final class Copier {
         boolean isEqual = reported.differingKeys().isEmpty();
         verifier.received(reported, events);
         reported = null;
-        return isEqual && verifier.answers() == 1;
+        return isEqual && verifier.answers() == 1 && !verifier.needsProgress();
+    }
+
+    private void stopForMemory() {
+        if (reported != null) {
+            oversized.put(reported.member(), memory());
+            host.copyRefused("stopped copying the keys of " + reported.member() + ": this node has too little memory");
+        }
+        excess = reported == null || oversized.size() > 1 ? memory() : 0;
+        sync = null;
+        reported = null;
+    }
+
+    /// The memory at which an unconfirmed copy has stopped since [#restart], or 0.
+    long unconfirmedExcess() {
+        return oversized.isEmpty() ? 0 : oversized.firstEntry().getValue();
+    }
+
+    /// The memory of this map, and of the maps that wait for confirmation.
+    private long memory() {
+        return map.entries().memory()
+                + (reported == null ? 0 : reported.memory())
+                + (verifier.previous() == null ? 0 : verifier.previous().memory());
+    }
+
+    /// Returns the memory at which a copy has stopped since the last call, or 0.
+    long takeExcess() {
+        long taken = excess;
+        excess = 0;
+        return taken;
+    }
+
+    /// Ends the current copy, and releases its memory.
+    void cancel() {
+        sync = null;
+        reported = null;
+        verifier.reset();
+        restart();
     }
 
     /// Counts the answer, and returns whether the copy is still within its limits.

@@ -174,6 +174,16 @@ final class CopyVerifier {
         return false;
     }
 
+    /// The map with which the next one will be compared, or null.
+    ReportedMap previous() {
+        return previous;
+    }
+
+    /// Whether equal entries do not suffice, because the map was emptied and must skip the records of its log.
+    boolean needsProgress() {
+        return follower.isPaused();
+    }
+
     boolean isWaiting() {
         return waiting != null;
     }

@@ -102,6 +102,12 @@ public record KeyEntry(
                 : REGION_BYTES / (REGION_BYTES / bytes) - bytes;
     }
 
+    boolean hasSameContent(KeyEntry other) {
+        return Arrays.equals(value, other.value)
+                && other.equals(
+                        new KeyEntry(key, version, wallMillis, other.value, lifetime, isHidden, writes, attributes));
+    }
+
     /// Whether this write replaced `other` without knowing it. Nothing is lost if both have the same value, or
     /// if the other value had expired.
     boolean conflictsWith(KeyEntry other) {

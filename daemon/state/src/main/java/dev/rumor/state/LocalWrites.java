@@ -23,6 +23,7 @@ public final class LocalWrites {
 
     private final StateMap map;
     private final Limits limits;
+    private final WriteLimits writeLimits;
 
     /// The number of records for each key that were created, but not [finished][#finish].
     private final TreeMap<String, Integer> unfinished = new TreeMap<>();
@@ -36,6 +37,11 @@ public final class LocalWrites {
     public LocalWrites(StateMap map, Limits limits) {
         this.map = map;
         this.limits = limits;
+        this.writeLimits = new WriteLimits(map, limits);
+    }
+
+    WriteLimits limits() {
+        return writeLimits;
     }
 
     /// Creates the record for a write. Call [#finish] when the map has applied it, or when it was not written.
@@ -72,13 +78,14 @@ public final class LocalWrites {
                 return new Preparation.Rejected(Kind.INVALID, "the key '" + draft.key() + "' occurs twice");
             }
         }
-        String problem = findProblem(entries, changes, attributes);
+        String problem = writeLimits.findProblem(changes.values(), attributes);
         if (!problem.isEmpty()) {
             return new Preparation.Rejected(Kind.FULL, problem);
         }
         changes.keySet().forEach(key -> unfinished.merge(key, 1, Integer::sum));
-        return new Preparation.Ready(
-                new StateRecord(nextTimestamp(nowMillis), List.copyOf(changes.values()), attributes));
+        StateRecord record = new StateRecord(nextTimestamp(nowMillis), List.copyOf(changes.values()), attributes);
+        writeLimits.reserve(record);
+        return new Preparation.Ready(record);
     }
 
     /// Repeats the last changes of a member that was removed, and now returns with another origin.
@@ -131,27 +138,6 @@ public final class LocalWrites {
         return entry != null && entry.isVisible() ? entry.version().id().toString() : Draft.ABSENT;
     }
 
-    /// Checks the size of the map. A write that does not make it larger, such as a delete, is always allowed.
-    private String findProblem(Entries entries, Map<String, Change> changes, Attributes ofRecord) {
-        long addedKeys = 0;
-        long addedBytes = 0;
-        for (Change change : changes.values()) {
-            KeyEntry entry = entries.get(change.key());
-            addedKeys += entry == null ? 1 : 0;
-            // The attributes of a delete disappear with its tombstone.
-            Attributes attributes = change.value() == null ? Attributes.NONE : ofRecord.with(change.attributes());
-            addedBytes += KeyEntry.cost(change.key(), change.value(), attributes) - (entry == null ? 0 : entry.cost());
-        }
-        if (addedKeys > 0 && entries.size() + addedKeys > limits.maxKeys()) {
-            return "the limit of " + limits.maxKeys() + " keys is reached; delete keys that are not needed";
-        }
-        if (addedBytes > 0 && entries.cost() + addedBytes > limits.maxBytes()) {
-            return "the limit of " + limits.maxBytes() + " bytes for all keys and values is reached; delete keys that "
-                    + "are not needed";
-        }
-        return "";
-    }
-
     private long nextTimestamp(long nowMillis) {
         long wall = Math.min(nowMillis, MAX_MILLIS) << Run.CLOCK_COUNTER_BITS;
         long last = Math.max(lastTimestamp, map.latestTimestamp());
@@ -162,6 +148,7 @@ public final class LocalWrites {
 
     /// The map has applied this record, or the host could not write it.
     public void finish(StateRecord record) {
+        writeLimits.finish(record);
         for (Change change : record.changes()) {
             unfinished.computeIfPresent(change.key(), (key, count) -> count == 1 ? null : count - 1);
         }
@@ -170,8 +157,10 @@ public final class LocalWrites {
     /// Returns a record that allows all members to remove their tombstones, if it is necessary. Call this in an
     /// interval of some seconds, followed by [StateMap#removeTombstones].
     public Optional<StateRecord> announce(Origin own, long nowMillis) {
-        return map.needsAnnouncement(own)
-                ? Optional.of(new StateRecord(nextTimestamp(nowMillis), List.of()))
-                : Optional.empty();
+        return map.needsAnnouncement(own) ? Optional.of(announcement(nowMillis)) : Optional.empty();
+    }
+
+    StateRecord announcement(long nowMillis) {
+        return new StateRecord(nextTimestamp(nowMillis), List.of());
     }
 }

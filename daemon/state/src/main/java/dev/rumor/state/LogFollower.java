@@ -14,6 +14,8 @@ import java.util.function.Consumer;
 /// A record that cannot be decoded never counts as applied, and its log stops there. Otherwise, a member that can
 /// decode it would conclude from this map that its keys were deleted, see [StateMap#merge]. Only a record that no
 /// release can decode is skipped, as release 0.2 has done.
+///
+/// A log also stops at a record for which the map has no memory, see [MemoryShortage].
 final class LogFollower {
 
     private static final class Log {
@@ -30,10 +32,14 @@ final class LogFollower {
         private long undecodable;
 
         private String problem = "";
+
+        /// The memory that the next record needs in addition, if the log has stopped for that reason.
+        private long missingMemory;
     }
 
     private final Replica.Host host;
     private final StateMap map;
+    private final Limits limits;
     private final Map<Origin, Log> logs = new LinkedHashMap<>();
 
     /// The logs of the current reads.
@@ -42,12 +48,76 @@ final class LogFollower {
     /// The logs with missing records.
     private final TreeSet<Origin> gaps = new TreeSet<>();
 
+    /// The logs that have stopped for lack of memory.
+    private final TreeSet<Origin> full = new TreeSet<>();
+
+    /// Null until this node accepts records.
+    private Origin own;
+
     private long lastRead;
     private boolean isReading;
+    private boolean isPaused;
 
-    LogFollower(Replica.Host host, StateMap map) {
+    LogFollower(Replica.Host host, StateMap map, Limits limits) {
         this.host = host;
         this.map = map;
+        this.limits = limits;
+    }
+
+    void setOwnOrigin(Origin origin) {
+        own = origin;
+    }
+
+    /// The map is empty now. No record is applied until [#resume].
+    void restartPaused() {
+        isPaused = true;
+        reads.clear();
+        gaps.clear();
+        full.clear();
+        for (Log log : logs.values()) {
+            log.read = 0;
+            log.missingUpTo = 0;
+            log.undecodable = 0;
+        }
+    }
+
+    void resume() {
+        isPaused = false;
+        readNext();
+    }
+
+    boolean isBehind(Origin origin) {
+        return map.applied(origin) < available(origin);
+    }
+
+    boolean isPaused() {
+        return isPaused;
+    }
+
+    /// The memory that the map lacks for the next record of each stopped log; 0 if no log has stopped for that
+    /// reason.
+    long missingMemory() {
+        return full.isEmpty()
+                ? 0
+                : full.stream()
+                        .mapToLong(origin -> logs.get(origin).missingMemory)
+                        .sum();
+    }
+
+    /// The own log stops later than the others, so that the clients of this node can still delete keys.
+    private long freeMemory(Origin origin) {
+        return (origin.equals(own) ? limits.maxOwnMemory() : limits.maxMemory())
+                - map.entries().memory();
+    }
+
+    private boolean hasMemoryFor(StateRecord record, Origin origin, Log log) {
+        long growth = limits.maxMemory() == Limits.UNLIMITED ? 0 : Growth.memory(record, origin, map.entries());
+        if (growth > 0 && growth > freeMemory(origin)) {
+            log.missingMemory = growth;
+            full.add(origin);
+            return false;
+        }
+        return true;
     }
 
     /// The records up to this number can be read, unless they were trimmed or lost.
@@ -75,11 +145,14 @@ final class LogFollower {
 
     /// The host can answer immediately, so this is a loop and not a recursion.
     private void readNext(Origin origin, Log log) {
-        if (isReading) {
+        if (isReading || isPaused) {
             return;
         }
+        if (log.missingMemory <= freeMemory(origin)) {
+            full.remove(origin);
+        }
         isReading = true;
-        for (long before = -1; log.read == 0 && before < map.applied(origin); ) {
+        for (long before = -1; log.read == 0 && before < map.applied(origin) && !full.contains(origin); ) {
             before = map.applied(origin);
             if (before < log.available && before >= log.missingUpTo && before >= log.undecodable) {
                 log.read = ++lastRead;
@@ -116,7 +189,11 @@ final class LogFollower {
     private boolean apply(StateRecordId id, LoggedRecord logged, Log log, List<StateEvent> events) {
         try {
             if (id.number() > map.applied(id.origin())) {
-                events.addAll(map.apply(id, logged.clock(), logged.decode()));
+                StateRecord record = logged.decode();
+                if (!hasMemoryFor(record, id.origin(), log)) {
+                    return false;
+                }
+                events.addAll(map.apply(id, logged.clock(), record));
             }
             return true;
         } catch (InvalidStateException e) {
@@ -220,6 +297,7 @@ final class LogFollower {
         if (log != null) {
             reads.remove(log.read);
             gaps.remove(origin);
+            full.remove(origin);
         }
     }
 }

@@ -41,6 +41,11 @@ public final class Replica {
         /// Send a [dev.rumor.protocol.message.Message.StateSync] to another member.
         void send(long link, byte[] message);
 
+        /// Like [#send], for a request whose answer changes the map. The host can delay it.
+        default void request(long link, byte[] message) {
+            send(link, message);
+        }
+
         /// Pass this event to the node after the current one.
         void post(Event event);
 
@@ -87,6 +92,19 @@ public final class Replica {
             done.run();
         }
 
+        /// The capacity that the disk allows, see [Limits#capacity].
+        default long diskCapacity() {
+            return Limits.UNLIMITED;
+        }
+
+        /// The memory of a saved map that the host has not loaded because it is too large, or 0.
+        default long unloadedMemory() {
+            return 0;
+        }
+
+        /// The replica has emptied the map, see [MemoryShortage]. It was not ready before, and reports no changes.
+        default void cleared() {}
+
         Status status();
 
         /// Monotonic nanoseconds.
@@ -124,6 +142,7 @@ public final class Replica {
     private final ClusterClock clock;
     private final PendingChanges pending;
     private final ReturningValues returning;
+    private final MemoryShortage shortage;
 
     /// The records of this node that the map has not applied yet, by timestamp.
     private final TreeMap<Long, StateRecord> unapplied = new TreeMap<>();
@@ -173,7 +192,7 @@ public final class Replica {
         this.map = map;
         this.limits = limits;
         this.writes = new LocalWrites(map, limits);
-        this.follower = new LogFollower(host, map);
+        this.follower = new LogFollower(host, map, limits);
         this.verifier = new CopyVerifier(host, map, follower);
         this.copier = new Copier(host, map, verifier, limits);
         ClusterNotes notes = host.savedNotes();
@@ -182,6 +201,7 @@ public final class Replica {
         this.returning = new ReturningValues(map, follower, notes.origins());
         this.contact = new Contact(host, notes, clock, members, returning);
         this.pending = new PendingChanges(host, map, follower);
+        this.shortage = new MemoryShortage(host, map, limits, follower, writes.limits());
     }
 
     public StateMap map() {
@@ -191,21 +211,54 @@ public final class Replica {
     /// Whether the map has or had the values of the cluster, so that clients can rely on reads, conditions and
     /// lifetimes.
     public boolean isReady() {
-        return isLoaded && contact.isSynchronised();
+        return isLoaded && contact.isSynchronised() && !shortage.isTooSmall();
     }
 
     /// Whether clients can write values. A node that is copying the map waits, so that its writes win.
     public boolean acceptsWrites() {
+        if (shortage.isTooSmall()) { // clients must be able to delete keys, even if all members are too small
+            return own != null && !shortage.isUnloaded() && !follower.isBehind(own);
+        }
         return isLoaded && (!isIncomplete || contact.isSynchronised() && !copier.hasLinks());
     }
 
     /// Whether this node has finished a copy that it needed.
     private boolean isComplete() {
-        return isLoaded && !lacksValues();
+        return isLoaded && !lacksValues() && !shortage.isTooSmall();
     }
 
     private boolean lacksValues() {
-        return isIncomplete || contact.isWaiting();
+        return isIncomplete || contact.isWaiting() || follower.isPaused();
+    }
+
+    public KeyUsage usage() {
+        return shortage.usage();
+    }
+
+    /// See [KeyEntry#memory].
+    public long memory() {
+        return map.entries().memory();
+    }
+
+    /// See [MemoryShortage].
+    public boolean isTooSmall() {
+        return shortage.isTooSmall();
+    }
+
+    /// Whether the host must not save the map, because the saved one can have keys that it lacks.
+    public boolean isUnloaded() {
+        return shortage.isUnloaded();
+    }
+
+    /// Whether the host can remove old records without [#limit] and without a save, because this node is too small
+    /// and another member has all keys.
+    public boolean reliesOnOthers() {
+        return shortage.reliesOnOthers();
+    }
+
+    /// The memory of the writes of this node that the map has not applied yet.
+    public long unappliedMemory() {
+        return writes.limits().unfinishedMemory();
     }
 
     public Contact contact() {
@@ -292,6 +345,7 @@ public final class Replica {
     private void open(Origin origin) {
         own = origin;
         returning.opened(origin);
+        follower.setOwnOrigin(origin);
         unapplied.values().forEach(writes::finish); // they belong to the previous origin
         unapplied.clear();
         Status status = host.status();
@@ -436,7 +490,9 @@ public final class Replica {
             switch (SyncMessage.decode(message)) {
                 case SyncMessage.Request request -> {
                     // Two members that have restarted can each need the confirmation of the other one for a gap.
-                    boolean canAnswer = isComplete() || host.verifiesCopies() && own != null && !lacksValues();
+                    boolean mayBeBehind = host.verifiesCopies() || shortage.isTooSmall();
+                    boolean canAnswer =
+                            isComplete() || mayBeBehind && own != null && !lacksValues() && shortage.allowsAnswers();
                     SyncMessage answer =
                             canAnswer ? MapSync.answer(request, map) : new SyncMessage.NotReady(request.number());
                     host.send(link, answer.encode());
@@ -471,7 +527,7 @@ public final class Replica {
             map.recordsMayBeLost();
         }
         isIncomplete = false;
-        follower.readNext();
+        follower.resume();
         checkOwnLog();
     }
 
@@ -516,10 +572,30 @@ public final class Replica {
                         .filter(draft -> !writes.isWriting(draft.key()))
                         .toList());
             }
-            if (isComplete() && !keepsTombstones(status)) {
+            shortage.update(status, isComplete() && !needsCopy());
+            if (shortage.isTooSmall()) {
+                makeRoom();
+            } else if (isComplete() && !keepsTombstones(status)) {
                 announce();
                 map.removeTombstones(host.nanos(), usesLessThan(2) ? RESUME_NANOS : 0);
             }
+        }
+    }
+
+    /// The other members cannot remove a tombstone before this node has announced a later timestamp, and this node
+    /// does not see their tombstones.
+    private void makeRoom() {
+        if (shortage.reliesOnOthers()) {
+            host.append(writes.announcement(host.wallMillis()));
+        } else if (acceptsWrites()) {
+            announce();
+        }
+        if (!shortage.isUnloaded()) {
+            map.removeTombstones();
+        }
+        if (shortage.tryAgain()) {
+            isLoaded = false;
+            host.cleared();
         }
     }
 
@@ -529,9 +605,11 @@ public final class Replica {
         return status.members().size() < 2 && usesLessThan(10);
     }
 
-    /// Whether the map is smaller than both limits, divided by this number.
+    /// Whether the map is smaller than all limits, divided by this number.
     private boolean usesLessThan(int divisor) {
-        return map.size() < limits.maxKeys() / divisor && map.cost() < limits.maxBytes() / divisor;
+        return map.size() < limits.maxKeys() / divisor
+                && map.cost() < limits.maxBytes() / divisor
+                && shortage.hasRoomFor(divisor);
     }
 
     /// Does nothing while a record with a later timestamp is on its way. If the oldest one has not arrived since the
@@ -552,7 +630,7 @@ public final class Replica {
     // --- progress
 
     private boolean needsCopy() {
-        return own != null && (lacksValues() || follower.hasGaps());
+        return own != null && (lacksValues() || follower.hasGaps()) && !shortage.blocksCopies();
     }
 
     private void proceed() {
@@ -564,7 +642,8 @@ public final class Replica {
             contact.copiedFromSeveral();
             copied();
         }
-        if (!isLoaded && follower.isCaughtUp()) {
+        shortage.check(copier.takeExcess());
+        if (!isLoaded && follower.isCaughtUp() && !follower.isPaused()) {
             isLoaded = true;
             publish(members.update(host.status()));
         }
@@ -573,8 +652,12 @@ public final class Replica {
         if (isComplete() && host.nanos() >= nextRestore) {
             restoreValues();
         }
-        if (!isLoaded && returning.isReadingOwnRecords()) {
+        if (!isLoaded && returning.isReadingOwnRecords() && !follower.isPaused()) {
             nextCopy = host.nanos() + RETRY_NANOS;
+        }
+        if (shortage.blocksCopies()) {
+            copier.cancel();
+            return;
         }
         if (copier.isCopying() || verifier.isWaiting() || host.nanos() < nextCopy) {
             return;
@@ -620,12 +703,19 @@ public final class Replica {
             endUnconfirmedRound();
             return;
         }
+        if (copier.unconfirmedExcess() > 0) {
+            shortage.check(copier.unconfirmedExcess());
+            copier.cancel();
+            return;
+        }
         verifier.reset();
         // No other member has more than this node.
         Status status = host.status();
         boolean isAlone = status.members().size() < 2;
         isIncomplete &= !isActive(status) || isRejoining && !isAlone && !copier.hasLinks();
-        if (isAlone || copier.hasLinks() && host.nanos() >= gapSince + GIVE_UP_NANOS) {
+        if (shortage.hasUnloadedMap()) {
+            gapSince = host.nanos(); // the missing changes are not lost
+        } else if (isAlone || copier.hasLinks() && host.nanos() >= gapSince + GIVE_UP_NANOS) {
             follower.skipGaps();
         }
         copier.restart();

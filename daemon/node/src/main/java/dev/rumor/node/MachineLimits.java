@@ -1,0 +1,53 @@
+package dev.rumor.node;
+
+import dev.rumor.host.KeyMemory;
+import dev.rumor.state.Limits;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.NullMarked;
+
+/// Derives the limits that the settings leave open from the heap and the disk.
+@NullMarked
+final class MachineLimits {
+
+    private MachineLimits() {}
+
+    static Limits keys(Config config, long heapBytes) {
+        boolean isEphemeral = config.dataDir().isEmpty();
+        long available = KeyMemory.maxMemory(heapBytes, isEphemeral);
+        long derived = KeyMemory.capacity(heapBytes, isEphemeral);
+        long maxBytes = config.get(NodeSettings.MAX_KEYS_BYTES);
+        // A user who has set a limit gets it as far as the heap allows.
+        long wanted = config.isSet(NodeSettings.MAX_KEYS_BYTES) ? Math.min(maxBytes, available / 9 * 8) : 0;
+        long capacity = config.find(NodeSettings.KEY_CAPACITY).orElse(Math.max(derived, wanted));
+        return new Limits(
+                config.get(NodeSettings.MAX_KEYS),
+                maxBytes,
+                config.maxPayload(),
+                capacity,
+                Math.max(capacity + capacity / 8, Math.min(2 * capacity, available)),
+                config.get(NodeSettings.IGNORE_CAPACITY_OF));
+    }
+
+    static LongSupplier diskCapacity(Config config) {
+        return config.dataDir().isEmpty() || config.isSet(NodeSettings.KEY_CAPACITY)
+                ? () -> Limits.UNLIMITED
+                : new DiskCapacity(config.dataDir().get(), config.get(NodeSettings.RETAIN_HARD));
+    }
+
+    /// Reduces the default size of the log on a small heap. The index of a log with small records needs up to a
+    /// quarter of its size, and a log in memory up to twice its size.
+    ///
+    /// A directory with a larger log keeps the normal default, so that an upgrade deletes no records.
+    static Config withLogForHeap(Config config, long heapBytes) {
+        long bytes = heapBytes / (config.dataDir().isEmpty() ? 8 : 2);
+        Optional<Long> stored = config.dataDir().map(path -> DiskCapacity.fileBytes(path, ".seg"));
+        if (config.isSet(NodeSettings.RETAIN_BYTES)
+                || config.isSet(NodeSettings.RETAIN_HARD)
+                || bytes >= config.get(NodeSettings.RETAIN_BYTES)
+                || stored.orElse(0L) > bytes + bytes / 4) {
+            return config;
+        }
+        return config.with(NodeSettings.RETAIN_BYTES, bytes).with(NodeSettings.RETAIN_HARD, 2 * bytes);
+    }
+}

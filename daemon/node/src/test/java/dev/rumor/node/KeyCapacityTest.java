@@ -1,0 +1,171 @@
+package dev.rumor.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import dev.rumor.client.KeyChange;
+import dev.rumor.client.Status;
+import dev.rumor.client.Wait;
+import dev.rumor.state.Limits;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class KeyCapacityTest {
+
+    private static final long MIB = 1 << 20;
+
+    private final TestNodes nodes = new TestNodes();
+
+    @TempDir
+    private Path directory;
+
+    @AfterEach
+    void close() {
+        nodes.close();
+    }
+
+    private Map<String, String> durable(String... more) {
+        Map<String, String> settings = new HashMap<>(Map.of("ephemeral", "false", "data-dir", directory.toString()));
+        for (int k = 0; k < more.length; k += 2) {
+            settings.put(more[k], more[k + 1]);
+        }
+        return settings;
+    }
+
+    private static Status.Keys keys(Rumor node) {
+        return node.status().keys().orElseThrow();
+    }
+
+    private static void set(Rumor node, String prefix, int count) {
+        for (int k = 0; k < count; k++) {
+            node.set(prefix + k, new byte[1_000_000]).join();
+        }
+    }
+
+    // --- derived limits
+
+    @ParameterizedTest
+    @CsvSource({"128, 28", "256, 73", "512, 163", "1024, 342"})
+    void theCapacityFollowsTheHeap(long heapMib, long capacityMib) {
+        Limits limits = MachineLimits.keys(Config.of(durable()), heapMib * MIB);
+        assertThat(limits.capacity()).isEqualTo(capacityMib * MIB);
+        assertThat(limits.maxMemory()).isEqualTo(2 * limits.capacity());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1MiB, 163", "250MiB, 250", "1TiB, 290"})
+    void aLimitThatTheUserHasSetRaisesTheCapacityAsFarAsTheHeapAllows(String limit, long capacityMib) {
+        Limits limits = MachineLimits.keys(Config.of(durable("max-keys-bytes", limit)), 512 * MIB);
+        assertThat(limits.capacity() / MIB).isEqualTo(capacityMib);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10240, 4864", "1024, 256", "100, 25", "0, 1"})
+    void aDiskHoldsTheLogAndTwoCopiesOfTheKeys(long diskMib, long capacityMib) {
+        assertThat(DiskCapacity.of(diskMib * MIB, 512 * MIB)).isEqualTo(capacityMib * MIB);
+    }
+
+    @Test
+    void aSmallHeapReducesOnlyTheDefaultSizeOfALogThatIsNotLargerYet() throws IOException {
+        assertThat(retained(durable(), 512)).isEqualTo(256);
+        assertThat(retained(durable(), 128)).isEqualTo(64);
+        assertThat(retained(Map.of("ephemeral", "true"), 128)).isEqualTo(16);
+        assertThat(retained(durable("retain-bytes", "200MiB"), 128)).isEqualTo(200);
+        try (RandomAccessFile file =
+                new RandomAccessFile(directory.resolve("log-00000001.seg").toFile(), "rw")) {
+            file.setLength(100 * MIB);
+        }
+        assertThat(retained(durable(), 128)).isEqualTo(256);
+    }
+
+    private static long retained(Map<String, String> settings, long heapMib) {
+        return MachineLimits.withLogForHeap(Config.of(settings), heapMib * MIB).get(NodeSettings.RETAIN_BYTES) / MIB;
+    }
+
+    // --- nodes
+
+    @Test
+    void aWriterRefusesWhatAMemberCannotHold() throws IOException {
+        Rumor large = nodes.start("large");
+        nodes.start("small", Map.of("seeds", TestNodes.address(large), "key-capacity", "3MiB"));
+        await().until(() -> keys(large).limitedBy().equals("small"));
+        set(large, "k", 2);
+        assertThatThrownBy(() -> set(large, "more", 1)).hasMessageContaining("the member small has a capacity");
+        assertThat(keys(large))
+                .isEqualTo(new Status.Keys(2, 1_000_000, 2_000_804, 512 * MIB, 2_097_924, 3 * MIB, "small", ""));
+        large.delete("k0").join();
+        set(large, "more", 1);
+    }
+
+    @Test
+    void aSmallMemberConfirmsNothingAndKeepsItsLogSmall() throws IOException {
+        Map<String, String> log = Map.of("retain-bytes", "2MiB", "retain-hard", "16MiB", "ignore-capacity-of", "small");
+        Rumor large = nodes.start("large", log);
+        nodes.start("other", large);
+        Map<String, String> settings = durable("seeds", TestNodes.address(large), "key-capacity", "1MiB");
+        settings.putAll(log);
+        Rumor small = nodes.start("small", settings);
+        await().until(() -> nodes.all().stream().allMatch(each -> TestNodes.seesCompleteCluster(each, 3)));
+        set(large, "k", 3);
+        await().until(() -> keys(small).problem().contains("too small"));
+        List<KeyChange> change = List.of(KeyChange.set("k0", new byte[1]));
+        assertThat(large.write(change, Wait.all(Duration.ofMillis(300))).join().missing())
+                .contains("small");
+
+        set(large, "k", 30);
+        await().until(() -> small.status().logs().stream().anyMatch(each -> each.begin() > 0)
+                && small.status().bytes() < 16 * MIB);
+        assertThat(keys(small).memory()).isLessThanOrEqualTo(2 * MIB);
+    }
+
+    @Test
+    void aSavedMapThatIsTooLargeRemainsUntilTheNodeHasMoreMemory() throws IOException {
+        try (Rumor first = nodes.start("n1", durable())) {
+            set(first, "k", 10);
+            await().until(() -> Files.exists(directory.resolve("state")));
+        }
+        long size = Files.size(directory.resolve("state"));
+        try (Rumor small = nodes.start("n1", durable("key-capacity", "1MiB", "retain-bytes", "1MiB"))) {
+            assertThat(keys(small).problem())
+                    .contains("too small", "at least 9.0 MiB", "can hold 2 MiB", "--key-capacity");
+            assertThatThrownBy(() -> small.get("k0")).hasMessageContaining("too small");
+        }
+        assertThat(directory.resolve("state")).hasSize(size);
+        assertThat(nodes.start("n1", durable()).list("")).hasSize(10);
+    }
+
+    @Test
+    void theLogReportsEachChangeOnce() {
+        Logger logger = new LoggerContext().getLogger("rumor.n1");
+        ListAppender<ILoggingEvent> lines = new ListAppender<>();
+        lines.start();
+        logger.addAppender(lines);
+        KeyLimitLog log = new KeyLimitLog(logger);
+        for (int memory : new int[] {50, 85, 90, 300, 300, 75, 10}) {
+            log.check(new Status.Keys(1, 100, 1, 100, memory, 100, "n2", memory > 200 ? "too small" : ""));
+        }
+        assertThat(lines.list)
+                .extracting(ILoggingEvent::getFormattedMessage)
+                .containsExactly(
+                        "the keys use 85 % of the capacity of n2 (100 B); at this limit, new keys are refused",
+                        "too small",
+                        "this node holds the keys of its cluster again",
+                        "the keys use only 10 % of their limits again");
+    }
+}

@@ -1,0 +1,124 @@
+package dev.rumor.state;
+
+import java.util.Collection;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.NullMarked;
+
+/// Refuses local writes that exceed a limit of this node, or the capacity of a member.
+@NullMarked
+final class WriteLimits {
+
+    private static final String SOLUTION = "delete keys that are not needed";
+
+    /// A record that the map has not applied yet.
+    ///
+    /// @param memory that of the record itself
+    private record Unfinished(Growth growth, long memory) {}
+
+    private final StateMap map;
+    private final Limits limits;
+
+    /// By timestamp.
+    private final TreeMap<Long, Unfinished> unfinished = new TreeMap<>();
+
+    private Growth reserved = Growth.NONE;
+    private long unfinishedMemory;
+    private long ownCapacity;
+
+    /// The names of the other members, by capacity.
+    private TreeMap<Long, String> capacities = new TreeMap<>();
+
+    WriteLimits(StateMap map, Limits limits) {
+        this.map = map;
+        this.limits = limits;
+        this.ownCapacity = limits.capacity();
+    }
+
+    void setCapacities(long own, TreeMap<Long, String> others) {
+        ownCapacity = own;
+        capacities = others;
+    }
+
+    /// The smallest capacity, and the name of its member; an empty name for this node. A member cannot hold a map
+    /// of more than twice its capacity, even if it has not noticed that yet.
+    Map.Entry<Long, String> smallest() {
+        Map.Entry<Long, String> other = capacities.ceilingEntry(map.entries().memory() / 2);
+        return other != null && other.getKey() < ownCapacity ? other : Map.entry(ownCapacity, "");
+    }
+
+    /// Returns an empty string if the changes are allowed. Changes that do not enlarge the map are always allowed,
+    /// and so are [SystemKeys].
+    String findProblem(Collection<Change> changes, Attributes ofRecord) {
+        Entries entries = map.entries();
+        Growth growth = Growth.NONE;
+        long ofUnknownKeys = 0;
+        for (Change change : changes) {
+            KeyEntry entry = entries.get(change.key());
+            if (SystemKeys.contains(change.key())) {
+                continue;
+            }
+            if (entry == null && change.value() == null) {
+                ofUnknownKeys += Growth.of(change, ofRecord, null).memory();
+            } else {
+                growth = growth.plus(Growth.of(change, ofRecord, entry));
+            }
+        }
+        Growth total = growth.plus(reserved);
+        if (growth.keys() > 0 && entries.keys() + total.keys() > limits.maxKeys()) {
+            return "the limit of " + limits.maxKeys() + " keys is reached; " + SOLUTION;
+        }
+        if (growth.bytes() > 0 && entries.cost() + total.bytes() > limits.maxBytes()) {
+            return "the limit of " + limits.maxBytes() + " bytes for all keys and values is reached; " + SOLUTION;
+        }
+        return findProblemOfMemory(growth.memory(), ofUnknownKeys, entries.memory() + total.memory());
+    }
+
+    /// The deletion of an unknown key adds a tombstone. These can use half of the capacity in addition.
+    private String findProblemOfMemory(long growth, long ofUnknownKeys, long memory) {
+        Map.Entry<Long, String> smallest = smallest();
+        long capacity = smallest.getKey();
+        String member = smallest.getValue();
+        if (growth > 0 && memory > capacity) {
+            return member.isEmpty()
+                    ? "this node has a capacity of " + capacity + " bytes for keys and values, and they would need "
+                            + memory + "; " + SOLUTION + ", or give this node a larger heap (-Xmx) or disk"
+                    : "the member " + member + " has a capacity of " + capacity + " bytes for keys and values, and "
+                            + "they would need " + memory + "; " + SOLUTION + ", give " + member + " a larger heap "
+                            + "(-Xmx) or disk, or start this node with --ignore-capacity-of " + member;
+        }
+        if (ofUnknownKeys > 0 && growth + ofUnknownKeys > 0 && memory + ofUnknownKeys > capacity + capacity / 2) {
+            return (member.isEmpty() ? "this node" : "the member " + member) + " has no memory to remember the "
+                    + "deletion of a key that does not exist; its capacity is " + capacity + " bytes; " + SOLUTION
+                    + ", and start or remove the absent members";
+        }
+        return "";
+    }
+
+    /// The record counts against the limits until [#finish], because clients can write faster than the disk.
+    void reserve(StateRecord record) {
+        Growth growth = Growth.NONE;
+        long memory = 0;
+        for (Change change : record.changes()) {
+            growth = growth.plus(Growth.of(change, record.attributes(), map.find(change.key())));
+            memory += KeyEntry.memory(change.key(), change.value(), Attributes.NONE);
+        }
+        finish(record); // timestamps repeat at their upper limit
+        unfinished.put(record.timestamp(), new Unfinished(growth.withoutShrinking(), memory));
+        reserved = reserved.plus(growth.withoutShrinking());
+        unfinishedMemory += memory;
+    }
+
+    void finish(StateRecord record) {
+        Unfinished finished = unfinished.remove(record.timestamp());
+        if (finished != null) {
+            reserved = reserved.minus(finished.growth());
+            unfinishedMemory -= finished.memory();
+        }
+    }
+
+    /// The memory of the records that the map has not applied yet.
+    long unfinishedMemory() {
+        return unfinishedMemory;
+    }
+}
