@@ -62,6 +62,41 @@ groups:
           description: >-
             {{ $labels.node }} refuses broadcasts and does not store records of other members until there is space.
 
+      # All daemons have the same keys, so the cluster is reported once.
+      - alert: RumorKeysNearLimit
+        expr: |
+          max by (job, cluster) (
+              (
+                  (
+                      rumor_keys_memory_bytes / rumor_keys_memory_limit_bytes > 0.8
+                    or rumor_keys_size_bytes / rumor_keys_size_limit_bytes > 0.8
+                    or rumor_keys / rumor_keys_limit > 0.8
+                  )
+                unless rumor_keys_too_small == 1
+              )
+            * on (job, instance) group_left (cluster) rumor_node_info
+          )
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "the keys of {{ $labels.cluster }} use {{ $value | humanizePercentage }} of a limit"
+          description: >-
+            At the limit, new keys are refused. `rumor status` shows the limits and the smallest member.
+
+      - alert: RumorMemberTooSmall
+        expr: |
+          rumor_keys_too_small
+          * on (job, instance) group_left (node, cluster) rumor_node_info
+          > 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.node }} cannot hold the keys of {{ $labels.cluster }}"
+          description: >-
+            {{ $labels.node }} serves no keys. Delete keys, or give it the heap that `rumor status` shows there.
+
       - alert: RumorFsyncSlow
         expr: |
           histogram_quantile(0.99, sum by (job, instance, le) (rate(rumor_log_sync_seconds_bucket[5m])))

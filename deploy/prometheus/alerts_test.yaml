@@ -205,3 +205,60 @@ tests:
               description: Replace the certificate of n1 or of its authority. No restart is needed.
       - eval_time: 4m
         alertname: RumorCertificateExpires
+
+  - name: each limit of the keys causes an alert, and a member that is too small causes another one
+    interval: 1m
+    input_series:
+      - series: rumor_node_info{job="rumor",instance="a:7500",node="n1",cluster="default"}
+        values: 1x60
+      - series: rumor_keys_memory_bytes{job="rumor",instance="a:7500"}
+        values: 10 85x3 10x7 200x3 10x3
+      - series: rumor_keys_memory_limit_bytes{job="rumor",instance="a:7500"}
+        values: 100x20
+      - series: rumor_keys_size_bytes{job="rumor",instance="a:7500"}
+        values: 10x4 90x3 10x11
+      - series: rumor_keys_size_limit_bytes{job="rumor",instance="a:7500"}
+        values: 100x20
+      - series: rumor_keys{job="rumor",instance="a:7500"}
+        values: 10x8 95x2 10x8
+      - series: rumor_keys_limit{job="rumor",instance="a:7500"}
+        values: 100x20
+      - series: rumor_keys_too_small{job="rumor",instance="a:7500"}
+        values: 0x12 1x3 0x3
+    alert_rule_test:
+      - eval_time: 90s
+        alertname: RumorKeysNearLimit
+      - eval_time: 3m
+        alertname: RumorKeysNearLimit
+        exp_alerts:
+          - exp_labels: {severity: warning, job: rumor, cluster: default}
+            exp_annotations:
+              summary: the keys of default use 85% of a limit
+              description: At the limit, new keys are refused. `rumor status` shows the limits and the smallest member.
+      - eval_time: 7m
+        alertname: RumorKeysNearLimit
+        exp_alerts:
+          - exp_labels: {severity: warning, job: rumor, cluster: default}
+            exp_annotations:
+              summary: the keys of default use 90% of a limit
+              description: At the limit, new keys are refused. `rumor status` shows the limits and the smallest member.
+      - eval_time: 11m
+        alertname: RumorKeysNearLimit
+        exp_alerts:
+          - exp_labels: {severity: warning, job: rumor, cluster: default}
+            exp_annotations:
+              summary: the keys of default use 95% of a limit
+              description: At the limit, new keys are refused. `rumor status` shows the limits and the smallest member.
+      - eval_time: 11m
+        alertname: RumorMemberTooSmall
+      - eval_time: 15m
+        alertname: RumorKeysNearLimit
+      - eval_time: 15m
+        alertname: RumorMemberTooSmall
+        exp_alerts:
+          - exp_labels: {severity: critical, job: rumor, instance: "a:7500", node: n1, cluster: default}
+            exp_annotations:
+              summary: n1 cannot hold the keys of default
+              description: n1 serves no keys. Delete keys, or give it the heap that `rumor status` shows there.
+      - eval_time: 18m
+        alertname: RumorMemberTooSmall
