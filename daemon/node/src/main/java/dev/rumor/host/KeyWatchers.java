@@ -79,7 +79,8 @@ public final class KeyWatchers {
 
     KeyWatchers(Snapshot snapshot, CursorCodec cursorCodec) {
         this.snapshot = snapshot;
-        this.cursorCodec = cursorCodec;
+        // A codec belongs to one thread, and the event loop encodes the cursors of record readers.
+        this.cursorCodec = new CursorCodec(cursorCodec.cluster());
     }
 
     /// Returns a watcher that sends nothing until it is [started][KeyWatcher#start]. Any thread can call this
