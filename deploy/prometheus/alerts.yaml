@@ -35,6 +35,35 @@ groups:
           description: >-
             No member has reached them for two minutes. `rumor members` lists them.
 
+      # The logs can take days to fill, so this alert comes long before the first refused write.
+      - alert: RumorNoMajority
+        expr: |
+          max by (job, cluster) (
+              sum by (job, instance) (rumor_links{state="absent"}) / sum by (job, instance) (rumor_members)
+            * on (job, instance) group_left (cluster) rumor_node_info
+          ) >= 0.5
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: "a daemon of {{ $labels.cluster }} misses {{ $value | humanizePercentage }} of the members"
+          description: >-
+            Without a majority, it refuses writes when its log is full. Start the members again, or remove them with
+            `rumor evict --absent-for`.
+
+      - alert: RumorClockSkew
+        expr: |
+          max by (job, cluster) (
+              rumor_clock_offset_seconds
+            * on (job, instance) group_left (cluster) rumor_node_info
+          ) > 5
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: "the clocks in {{ $labels.cluster }} differ by {{ $value | humanizeDuration }}"
+          description: "`rumor status` names the members. Synchronise their clocks."
+
       # By default, a log stays below this size as long as a majority of the members stores the records.
       - alert: RumorLogNearBound
         expr: |

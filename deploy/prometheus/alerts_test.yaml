@@ -262,3 +262,36 @@ tests:
               description: n1 serves no keys. Delete keys, or give it the heap that `rumor status` shows there.
       - eval_time: 18m
         alertname: RumorMemberTooSmall
+
+  - name: a missing majority causes an alert, and so do different clocks
+    interval: 1m
+    input_series:
+      - series: rumor_node_info{job="rumor",instance="a:7500",node="n1",cluster="default"}
+        values: 1x20
+      - series: rumor_members{job="rumor",instance="a:7500",state="active"}
+        values: 4x20
+      - series: rumor_links{job="rumor",instance="a:7500",state="absent"}
+        values: 1x5 2x10
+      - series: rumor_clock_offset_seconds{job="rumor",instance="a:7500"}
+        values: 1x5 60x10
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: RumorNoMajority
+      - eval_time: 5m
+        alertname: RumorClockSkew
+      - eval_time: 10m
+        alertname: RumorNoMajority
+        exp_alerts:
+          - exp_labels: {severity: critical, job: rumor, cluster: default}
+            exp_annotations:
+              summary: a daemon of default misses 50% of the members
+              description: >-
+                Without a majority, it refuses writes when its log is full. Start the members again, or remove them with
+                `rumor evict --absent-for`.
+      - eval_time: 10m
+        alertname: RumorClockSkew
+        exp_alerts:
+          - exp_labels: {severity: warning, job: rumor, cluster: default}
+            exp_annotations:
+              summary: the clocks in default differ by 1m 0s
+              description: "`rumor status` names the members. Synchronise their clocks."

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.InetSocketAddress;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.stream.Collectors;
@@ -87,6 +88,9 @@ final class HttpApi implements AutoCloseable {
     void open(Rumor rumor) {
         NodeApi node = rumor.host().api();
         node.authenticator().ifPresent(server::secure);
+        server.addHeaders(() -> node.outOfContact()
+                .map(time -> Map.of("rumor-out-of-contact", Long.toString(time.toSeconds())))
+                .orElse(Map.of()));
         Routes.Options options = new Routes.Options(
                 config.get(HttpSettings.READ_ONLY),
                 config.get(HttpSettings.METRICS_OPEN),

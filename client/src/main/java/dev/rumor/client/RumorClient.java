@@ -2,6 +2,7 @@ package dev.rumor.client;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import dev.rumor.client.protocol.HealthMapper;
 import dev.rumor.client.protocol.ProtobufMapper;
 import dev.rumor.client.security.Approval;
 import dev.rumor.client.security.Token;
@@ -400,6 +401,13 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     public Status status() {
         ClientRequest.Builder request = ClientRequest.newBuilder().setStatus(StatusRequest.getDefaultInstance());
         return ProtobufMapper.fromProtobuf(
+                request(request, Duration.ZERO, AnsweredCase.STATUS).getStatus());
+    }
+
+    /// Returns how far you can rely on the keys of the daemon; empty if it runs release 0.2.
+    public Optional<Health> health() {
+        ClientRequest.Builder request = ClientRequest.newBuilder().setStatus(StatusRequest.getDefaultInstance());
+        return HealthMapper.fromProtobuf(
                 request(request, Duration.ZERO, AnsweredCase.STATUS).getStatus());
     }
 

@@ -1,7 +1,6 @@
 package dev.rumor.client;
 
 import java.util.List;
-import java.util.Optional;
 
 /// The state of a node.
 ///
@@ -14,7 +13,6 @@ import java.util.Optional;
 /// @param connected the number of members that this node is connected to
 /// @param version the version of Rumor that the node runs
 /// @param ephemeral whether the node keeps records only in memory
-/// @param keys empty if the node runs release 0.2
 public record Status(
         String name,
         String cluster,
@@ -26,37 +24,8 @@ public record Status(
         int connected,
         Limits limits,
         String version,
-        boolean ephemeral,
-        Optional<Keys> keys)
+        boolean ephemeral)
         implements Release01Client.StatusMethods {
-
-    /// The components that release 0.2 has.
-    public Status(
-            String name,
-            String cluster,
-            String origin,
-            long records,
-            long bytes,
-            List<Log> logs,
-            int members,
-            int connected,
-            Limits limits,
-            String version,
-            boolean ephemeral) {
-        this(
-                name,
-                cluster,
-                origin,
-                records,
-                bytes,
-                logs,
-                members,
-                connected,
-                limits,
-                version,
-                ephemeral,
-                Optional.empty());
-    }
 
     /// The stored records of one origin, as record numbers.
     ///
@@ -76,24 +45,4 @@ public record Status(
     /// @param retainHard the maximum size of the log; the setting `--when-full` determines what happens at this
     ///     size
     public record Limits(long maxPayload, long retainBytes, long retainHard) {}
-
-    /// The keys of the node, and their limits.
-    ///
-    /// @param count the number of keys, without deleted ones
-    /// @param maxCount the setting `--max-keys`
-    /// @param bytes the size of all keys and values, including deleted keys that the node still remembers
-    /// @param maxBytes the setting `--max-keys-bytes`
-    /// @param memory the heap that the keys occupy. Large values occupy more than their size
-    /// @param capacity the node refuses writes that raise `memory` above this value
-    /// @param limitedBy the member that has this capacity; can be the node itself
-    /// @param problem empty unless the node cannot hold the keys of its cluster; then a sentence with the solution
-    public record Keys(
-            long count,
-            long maxCount,
-            long bytes,
-            long maxBytes,
-            long memory,
-            long capacity,
-            String limitedBy,
-            String problem) {}
 }

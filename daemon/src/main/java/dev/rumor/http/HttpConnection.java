@@ -18,6 +18,7 @@ import io.netty.handler.codec.http.DefaultHttpContent;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
@@ -27,6 +28,7 @@ import io.netty.util.ReferenceCountUtil;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -57,6 +59,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Respo
     ///
     /// @param events schedules event streams
     /// @param lists schedules other streamed responses, which must not wait for thousands of event streams
+    /// @param headers returns the headers that every response gets at the moment
     record Shared(
             Router router,
             AccessControl access,
@@ -66,7 +69,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Respo
             Duration timeout,
             Consumer<HttpDropReason> onDrop,
             Logger log,
-            RateLimitedLog warnings) {}
+            RateLimitedLog warnings,
+            Supplier<Map<String, String>> headers) {}
 
     /// The rights cannot change, because [#checkRights] then closes the connection.
     private record Client(Rights rights, Channel channel) implements Principal {
@@ -450,7 +454,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Respo
         if (!keepAlive) {
             ignoreInput();
         }
-        ChannelFuture written = channel.writeAndFlush(Responses.full(response, keepAlive, isHead));
+        ChannelFuture written = writeHead(Responses.full(response, keepAlive, isHead));
         if (written.isDone()) {
             afterResponse(written);
             return;
@@ -495,6 +499,11 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Respo
         deadline.set(LINGER);
     }
 
+    private ChannelFuture writeHead(HttpResponse response) {
+        server.headers.get().forEach(response.headers()::add);
+        return channel.writeAndFlush(response);
+    }
+
     // --- writing a streamed response, after which the connection closes
 
     private void startStream(ApiResponse.Streamed response) {
@@ -516,7 +525,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Respo
             StreamScheduler scheduler = response.isEndless() ? server.events : server.lists;
             stream = new ResponseStream(channel, this, response.body(), scheduler, server.limits.unsent());
             scheduler.start(stream);
-            channel.writeAndFlush(Responses.streamHead(response.type(), acceptsChunks));
+            writeHead(Responses.streamHead(response.type(), acceptsChunks));
         }
     }
 

@@ -15,9 +15,11 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 
 /// Listens on a port and serves [Route]s. To protect the memory of the node, the server limits the size and
@@ -43,6 +45,7 @@ public final class HttpServer implements AutoCloseable {
     private Channel server;
     private InetSocketAddress address;
     private AccessControl access = new AccessControl(null);
+    private Supplier<Map<String, String>> headers = Map::of;
     private volatile HttpConnection.Shared shared;
 
     private HttpServer(HttpLimits limits, Duration timeout, Consumer<HttpDropReason> onDrop, Logger log) {
@@ -104,6 +107,11 @@ public final class HttpServer implements AutoCloseable {
         security.onChange(() -> Loops.post(loop, this::checkRights));
     }
 
+    /// Adds headers to every response. Call this method before [#serve].
+    public void addHeaders(Supplier<Map<String, String>> current) {
+        headers = current;
+    }
+
     private void checkRights() {
         for (Channel channel : limits.channels()) {
             HttpConnection connection = channel.pipeline().get(HttpConnection.class);
@@ -130,7 +138,8 @@ public final class HttpServer implements AutoCloseable {
                 timeout,
                 onDrop,
                 log,
-                new RateLimitedLog(log::warn, System::nanoTime));
+                new RateLimitedLog(log::warn, System::nanoTime),
+                headers);
         server.config().setAutoRead(true);
     }
 

@@ -69,7 +69,8 @@ record HttpFrontEnd(HttpClient client, Address address, String bearer) implement
 
     @Override
     public RecordId write(KeyChange change, Wait wait) {
-        HttpRequest.Builder request = request("keys/" + encode(change.key()) + "?" + parameter(wait));
+        String ttl = change.ttl().isZero() ? "" : "ttl=" + change.ttl().toSeconds() + "s&";
+        HttpRequest.Builder request = request("keys/" + encode(change.key()) + "?" + ttl + parameter(wait));
         change.expected()
                 .ifPresent(id -> request.header(id.isEmpty() ? "If-None-Match" : "If-Match", id.isEmpty() ? "*" : id));
         return RecordId.parse(object(

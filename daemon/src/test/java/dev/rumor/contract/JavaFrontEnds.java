@@ -118,12 +118,14 @@ final class JavaFrontEnds {
 
         @Override
         public Optional<String> get(String key) {
-            return node.get(key).flatMap(KeyValue::text);
+            return call(() -> node.get(key)).flatMap(KeyValue::text);
         }
 
         @Override
         public List<String> list(String prefix) {
-            return node.list(prefix).stream().map(JavaFrontEnds::text).toList();
+            return call(() -> node.list(prefix)).stream()
+                    .map(JavaFrontEnds::text)
+                    .toList();
         }
 
         @Override

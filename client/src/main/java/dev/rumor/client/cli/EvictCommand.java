@@ -1,10 +1,18 @@
 package dev.rumor.client.cli;
 
+import dev.rumor.client.ErrorCode;
+import dev.rumor.client.Health;
 import dev.rumor.client.RumorClient;
+import dev.rumor.client.RumorException;
 import dev.rumor.client.text.JsonObject;
+import dev.rumor.client.text.Quantity;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParameterException;
 
@@ -19,12 +27,13 @@ public final class EvictCommand implements Callable<Integer> {
         "",
         "Asks for confirmation on a terminal. Without a terminal, --yes is required. The node refuses (exit "
                 + "code 1) if it cannot reach a majority of the members, because then it may itself be "
-                + "disconnected.",
+                + "disconnected. This does not apply to a member that has announced its stop.",
         "",
         "With security, use an admin token from the access file. With the local token or a certificate, repeat the "
                 + "command on a majority of the other members.",
         "",
-        "With --json, prints an object with the key evicted (the name), and needs_majority if you must repeat it.",
+        "With --json, prints an object for each member with the key evicted (the name), and needs_majority if you must "
+                + "repeat it.",
         ""
     };
 
@@ -34,6 +43,7 @@ public final class EvictCommand implements Callable<Integer> {
 
     private CommandSpec spec;
     private String name;
+    private Duration absentFor;
     private boolean force;
     private boolean yes;
     private boolean json;
@@ -48,11 +58,18 @@ public final class EvictCommand implements Callable<Integer> {
         CommandBuilder command = new CommandBuilder("evict", this, DESCRIPTION)
                 .parameter(
                         PositionalParamSpec.builder()
-                                .required(true)
+                                .arity("0..1")
                                 .paramLabel("NAME")
                                 .description("Name of the member."),
                         text -> text,
                         value -> name = value)
+                .option(
+                        OptionSpec.builder("--absent-for")
+                                .paramLabel("DURATION")
+                                .description("Instead of NAME: evict all members that the node has known to be absent"
+                                        + " for this time, for example 1h."),
+                        EvictCommand::parseDuration,
+                        value -> absentFor = value)
                 .flag("--force", "Evict the member even if the node cannot reach a majority.", value -> force = value)
                 .flag("--yes", "Do not ask for confirmation.", value -> yes = value)
                 .flag("--json", "Print JSON.", value -> json = value);
@@ -62,23 +79,51 @@ public final class EvictCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        if ((name == null) == (absentFor == null)) {
+            throw new ParameterException(spec.commandLine(), "give either the NAME of a member or --absent-for");
+        }
         if (!yes && !stdio.isInteractive()) {
             throw new ParameterException(spec.commandLine(), "not a terminal; use --yes to confirm");
         }
         try (RumorClient client = node.connect()) {
-            if (!yes && !stdio.confirm("Evict " + description(client) + "?")) {
-                stdio.printError("cancelled: " + name + " was not evicted");
+            List<String> names = name == null ? absentMembers(client) : List.of(name);
+            String all = String.join(", ", names);
+            if (names.isEmpty()) {
+                stdio.printError("no member has been absent for " + Quantity.format(absentFor));
+            } else if (!yes && !stdio.confirm("Evict " + (name == null ? all : description(client)) + "?")) {
+                stdio.printError("cancelled: " + all + (names.size() == 1 ? " was" : " were") + " not evicted");
                 return ExitCode.FAILED.number();
             }
-            JsonObject result = new JsonObject().put("evicted", name);
-            if (client.evict(name, force)) {
-                stdio.out().println(json ? result : name + " was evicted");
-            } else {
-                stdio.out().println(json ? result.put("needs_majority", true) : name + NEEDS_MAJORITY);
-            }
-            stdio.out().flush();
+            // A member can have returned while the user has answered.
+            List<String> current = name == null && !yes ? absentMembers(client) : names;
+            names.stream().filter(current::contains).forEach(each -> evict(client, each));
             return ExitCode.DONE.number();
         }
+    }
+
+    private List<String> absentMembers(RumorClient client) {
+        Health health = client.health()
+                .orElseThrow(() -> RumorException.of(
+                        ErrorCode.NEEDS_UPGRADE, "--absent-for needs a daemon of release 0.3; evict members by name"));
+        return health.absentFor().entrySet().stream()
+                .filter(each -> each.getValue().compareTo(absentFor) >= 0)
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private void evict(RumorClient client, String member) {
+        JsonObject result = new JsonObject().put("evicted", member);
+        if (client.evict(member, force)) {
+            stdio.out().println(json ? result : member + " was evicted");
+        } else {
+            stdio.out().println(json ? result.put("needs_majority", true) : member + NEEDS_MAJORITY);
+        }
+        stdio.out().flush();
+    }
+
+    private static Duration parseDuration(String text) {
+        return Quantity.parseDuration(text)
+                .orElseThrow(() -> new IllegalArgumentException("'" + text + "' is not a duration such as 30m or 1h"));
     }
 
     private String description(RumorClient client) {

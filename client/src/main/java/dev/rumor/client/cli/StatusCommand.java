@@ -1,5 +1,6 @@
 package dev.rumor.client.cli;
 
+import dev.rumor.client.Health;
 import dev.rumor.client.Receipts;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RumorClient;
@@ -7,7 +8,9 @@ import dev.rumor.client.Status;
 import dev.rumor.client.Versions;
 import dev.rumor.client.text.JsonFormat;
 import dev.rumor.client.text.Quantity;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
@@ -27,6 +30,8 @@ public final class StatusCommand implements Callable<Integer> {
         "With --json, prints an object with the keys name, cluster, origin, records, bytes, logs (an array of objects "
                 + "with origin, begin, stored and committed), members, connected, limits, version, ephemeral, "
                 + "keys (an object with count, max_count, bytes, max_bytes, memory, capacity, limited_by and problem), "
+                + "synchronised, out_of_contact_ms (only while no member is connected), clock_offsets_ms and "
+                + "absent_for_ms (objects by member), "
                 + "cluster_version and held_back_by (members that keep the cluster version from rising). With "
                 + "ID, the keys are id, stored (number of active members that have stored the record), active (number "
                 + "of active members) and missing (names of the others).",
@@ -63,7 +68,7 @@ public final class StatusCommand implements Callable<Integer> {
             if (record != null) {
                 print(client.receipts(record));
             } else {
-                print(client.status(), client.versions());
+                print(client.status(), client.versions(), client.health());
             }
         }
         stdio.out().flush();
@@ -97,15 +102,15 @@ public final class StatusCommand implements Callable<Integer> {
         return String.join(", ", first) + (more > 0 ? " and " + Quantity.number(more) + " more" : "");
     }
 
-    private void print(Status status, Versions versions) {
+    private void print(Status status, Versions versions, Optional<Health> health) {
         if (json) {
-            stdio.out().println(JsonFormat.status(status, versions));
+            stdio.out().println(JsonFormat.status(status, versions, health));
         } else {
-            printText(status, versions);
+            printText(status, versions, health);
         }
     }
 
-    private void printText(Status status, Versions versions) {
+    private void printText(Status status, Versions versions, Optional<Health> health) {
         Status.Limits limits = status.limits();
         Table table = new Table()
                 .row("name", status.name())
@@ -122,7 +127,10 @@ public final class StatusCommand implements Callable<Integer> {
                         "payload " + Quantity.bytes(limits.maxPayload()) + ", log "
                                 + Quantity.bytes(limits.retainBytes()) + " (" + Quantity.bytes(limits.retainHard())
                                 + " while members lack records)");
-        status.keys().ifPresent(keys -> addKeys(table, keys));
+        health.ifPresent(each -> {
+            addContact(table, each);
+            addKeys(table, each.keys());
+        });
         table.print(stdio.out());
         if (!status.logs().isEmpty()) {
             stdio.out().println("");
@@ -130,7 +138,27 @@ public final class StatusCommand implements Callable<Integer> {
         }
     }
 
-    private static void addKeys(Table table, Status.Keys keys) {
+    private static void addContact(Table table, Health health) {
+        if (!health.synchronised()) {
+            table.row("contact", "not synchronised: the node has never had the keys of its cluster");
+        } else if (health.outOfContact().isPresent()) {
+            table.row("contact", "none for " + seconds(health.outOfContact().get()) + ": the keys can be outdated");
+        }
+        List<String> clocks = health.clockOffsets().entrySet().stream()
+                .filter(each -> each.getValue().abs().toSeconds() > 0)
+                .map(each -> each.getKey() + " is " + seconds(each.getValue().abs())
+                        + (each.getValue().isNegative() ? " behind" : " ahead"))
+                .toList();
+        if (!clocks.isEmpty()) {
+            table.row("clocks", names(clocks.subList(0, Math.min(MAX_NAMED, clocks.size())), clocks.size()));
+        }
+    }
+
+    private static String seconds(Duration time) {
+        return Quantity.number(Math.round(time.toMillis() / 1e3)) + " s";
+    }
+
+    private static void addKeys(Table table, Health.Keys keys) {
         table.row(
                 "keys",
                 Quantity.number(keys.count()) + " of " + Quantity.number(keys.maxCount()) + ", "

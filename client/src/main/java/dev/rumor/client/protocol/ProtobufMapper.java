@@ -18,7 +18,6 @@ import dev.rumor.proto.client.v2.BroadcastReply;
 import dev.rumor.proto.client.v2.BroadcastRequest;
 import dev.rumor.proto.client.v2.Failure;
 import dev.rumor.proto.client.v2.Gap;
-import dev.rumor.proto.client.v2.KeyUsage;
 import dev.rumor.proto.client.v2.Limits;
 import dev.rumor.proto.client.v2.Log;
 import dev.rumor.proto.client.v2.MembersReply;
@@ -333,7 +332,7 @@ public final class ProtobufMapper {
     // --- Status
 
     public static StatusReply toProtobuf(Status status) {
-        StatusReply.Builder reply = StatusReply.newBuilder()
+        return StatusReply.newBuilder()
                 .setName(status.name())
                 .setCluster(status.cluster())
                 .setOrigin(status.origin())
@@ -345,9 +344,8 @@ public final class ProtobufMapper {
                 .setConnected(status.connected())
                 .setLimits(toProtobuf(status.limits()))
                 .setVersion(status.version())
-                .setEphemeral(status.ephemeral());
-        status.keys().ifPresent(keys -> reply.setKeys(toProtobuf(keys)));
-        return reply.build();
+                .setEphemeral(status.ephemeral())
+                .build();
     }
 
     public static Status fromProtobuf(StatusReply reply) {
@@ -362,33 +360,7 @@ public final class ProtobufMapper {
                 reply.getConnected(),
                 fromProtobuf(reply.getLimits()),
                 reply.getVersion(),
-                reply.getEphemeral(),
-                reply.hasKeys() ? Optional.of(fromProtobuf(reply.getKeys())) : Optional.empty());
-    }
-
-    private static KeyUsage toProtobuf(Status.Keys keys) {
-        return KeyUsage.newBuilder()
-                .setCount(keys.count())
-                .setMaxCount(keys.maxCount())
-                .setBytes(keys.bytes())
-                .setMaxBytes(keys.maxBytes())
-                .setMemory(keys.memory())
-                .setCapacity(keys.capacity())
-                .setLimitedBy(keys.limitedBy())
-                .setProblem(keys.problem())
-                .build();
-    }
-
-    private static Status.Keys fromProtobuf(KeyUsage keys) {
-        return new Status.Keys(
-                keys.getCount(),
-                keys.getMaxCount(),
-                keys.getBytes(),
-                keys.getMaxBytes(),
-                keys.getMemory(),
-                keys.getCapacity(),
-                keys.getLimitedBy(),
-                keys.getProblem());
+                reply.getEphemeral());
     }
 
     private static Log toProtobuf(Status.Log log) {

@@ -1,6 +1,7 @@
 package dev.rumor.client.text;
 
 import dev.rumor.client.Acknowledgement;
+import dev.rumor.client.Health;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.Member;
@@ -12,8 +13,11 @@ import dev.rumor.client.RecordRange;
 import dev.rumor.client.Release01Client;
 import dev.rumor.client.Status;
 import dev.rumor.client.Versions;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /// The JSON format of the public value types. The commands and the HTTP interface use the same format.
 public final class JsonFormat {
@@ -112,7 +116,7 @@ public final class JsonFormat {
         return Release01Client.addFields(json, receipts);
     }
 
-    public static JsonObject status(Status status, Versions versions) {
+    public static JsonObject status(Status status, Versions versions, Optional<Health> health) {
         JsonObject json = new JsonObject()
                 .put("name", status.name())
                 .put("cluster", status.cluster())
@@ -127,11 +131,25 @@ public final class JsonFormat {
                 .put("ephemeral", status.ephemeral())
                 .put("cluster_version", versions.cluster())
                 .put("held_back_by", versions.heldBackBy());
-        status.keys().ifPresent(keys -> json.put("keys", keys(keys)));
+        health.ifPresent(each -> addHealth(json, each));
         return Release01Client.addFields(json, status);
     }
 
-    private static JsonObject keys(Status.Keys keys) {
+    private static void addHealth(JsonObject json, Health health) {
+        json.put("synchronised", health.synchronised());
+        health.outOfContact().ifPresent(time -> json.put("out_of_contact_ms", time.toMillis()));
+        json.put("clock_offsets_ms", millis(health.clockOffsets()))
+                .put("absent_for_ms", millis(health.absentFor()))
+                .put("keys", keys(health.keys()));
+    }
+
+    private static JsonObject millis(Map<String, Duration> times) {
+        JsonObject json = new JsonObject();
+        times.forEach((member, time) -> json.put(member, time.toMillis()));
+        return json;
+    }
+
+    private static JsonObject keys(Health.Keys keys) {
         return new JsonObject()
                 .put("count", keys.count())
                 .put("max_count", keys.maxCount())

@@ -8,9 +8,11 @@ import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest.AskedCase;
 import dev.rumor.proto.client.v2.EvictReply;
 import dev.rumor.proto.client.v2.EvictRequest;
+import dev.rumor.proto.client.v2.HealthReport;
 import dev.rumor.proto.client.v2.LeaveReply;
 import dev.rumor.proto.client.v2.Member;
 import dev.rumor.proto.client.v2.MembersReply;
+import dev.rumor.proto.client.v2.StatusReply;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
@@ -89,6 +91,41 @@ class MembershipCommandsTest {
     }
 
     // --- evict
+
+    private void reportStatus(StatusReply.Builder status) {
+        daemon.on(
+                AskedCase.STATUS,
+                (request, connection) ->
+                        connection.reply(request, ClientReply.newBuilder().setStatus(status)));
+    }
+
+    @Test
+    void evictRemovesAllMembersThatAreAbsentForSomeTime() {
+        reportStatus(StatusReply.newBuilder()
+                .setHealth(HealthReport.newBuilder()
+                        .putAbsentForMs("n2", 3_599_000)
+                        .putAbsentForMs("n3", 3_600_000)
+                        .putAbsentForMs("n4", 9_000_000)));
+        assertThat(Cli.run(daemon, "", "evict", "--absent-for", "1d", "--yes"))
+                .isEqualTo(new Result(0, "", "rumor: no member has been absent for 24 h\n"));
+        assertThat(Cli.runOnTerminal(daemon, "y\n", "evict", "--absent-for", "1h"))
+                .isEqualTo(new Result(0, "n3 was evicted\nn4 was evicted\n", "Evict n3, n4? [y/N] "));
+        assertThat(evicted).extracting(EvictRequest::getName).containsExactly("n3", "n4");
+    }
+
+    @Test
+    void evictNeedsEitherANameOrADuration() {
+        assertThat(Cli.run(daemon, "", "evict", "--yes").err()).contains("either the NAME");
+        assertThat(Cli.run(daemon, "", "evict", "n3", "--absent-for", "1h", "--yes")
+                        .err())
+                .contains("either the NAME");
+        assertThat(Cli.run(daemon, "", "evict", "--absent-for", "soon", "--yes").err())
+                .contains("not a duration");
+        reportStatus(StatusReply.newBuilder());
+        assertThat(Cli.run(daemon, "", "evict", "--absent-for", "1h", "--yes").err())
+                .contains("release 0.3");
+        assertThat(evicted).isEmpty();
+    }
 
     @Test
     void yesSkipsTheQuestion() {

@@ -18,6 +18,7 @@ import com.google.protobuf.ByteString;
 import dev.rumor.client.FakeDaemon;
 import dev.rumor.client.cli.Cli.Result;
 import dev.rumor.proto.client.v2.ClientReply;
+import dev.rumor.proto.client.v2.HealthReport;
 import dev.rumor.proto.client.v2.KeyUsage;
 import dev.rumor.proto.client.v2.Limits;
 import dev.rumor.proto.client.v2.Log;
@@ -226,7 +227,7 @@ class QueryCommandsTest {
     }
 
     @Test
-    void statusShowsTheKeysAgainstTheirLimits() {
+    void statusShowsTheContactTheClocksAndTheKeysAgainstTheirLimits() {
         KeyUsage.Builder keys = KeyUsage.newBuilder()
                 .setCount(1_200)
                 .setMaxCount(1_000_000)
@@ -238,13 +239,22 @@ class QueryCommandsTest {
                 .setProblem("too small");
         daemon.on(
                 STATUS,
-                (request, connection) ->
-                        connection.reply(request, ClientReply.newBuilder().setStatus(status().setKeys(keys))));
+                (request, connection) -> connection.reply(
+                        request,
+                        ClientReply.newBuilder()
+                                .setStatus(status().setHealth(HealthReport.newBuilder()
+                                        .setSynchronised(true)
+                                        .setOutOfContactMs(90_000)
+                                        .putClockOffsetsMs("n2", -60_020)
+                                        .putClockOffsetsMs("n3", 5)
+                                        .setKeys(keys)))));
         assertThat(Cli.run(daemon, "", "status").out())
                 .contains(
                         " 1,200 of 1,000,000, 3 MiB of 512 MiB\n",
                         " 4 MiB of 28 MiB for keys, limited by n2\n",
-                        " too small\n");
+                        " too small\n",
+                        " none for 90 s: the keys can be outdated\n",
+                        " n2 is 60 s behind\n");
         assertThat(Cli.run(daemon, "", "status", "--json").out())
                 .contains("\"keys\":{\"count\":1200,\"max_count\":1000000,\"bytes\":3145728,\"max_bytes\":536870912,"
                         + "\"memory\":4194304,\"capacity\":29360128,\"limited_by\":\"n2\",\"problem\":\"too small\"}");

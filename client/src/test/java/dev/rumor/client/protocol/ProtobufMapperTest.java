@@ -3,6 +3,7 @@ package dev.rumor.client.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.client.Acknowledgement;
+import dev.rumor.client.Health;
 import dev.rumor.client.Member;
 import dev.rumor.client.ReadEvent;
 import dev.rumor.client.Receipts;
@@ -11,9 +12,11 @@ import dev.rumor.client.RecordId;
 import dev.rumor.client.RecordRange;
 import dev.rumor.client.Status;
 import dev.rumor.client.Wait;
+import dev.rumor.proto.client.v2.StatusReply;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -92,9 +95,20 @@ class ProtobufMapperTest {
                 true);
         assertThat(ProtobufMapper.fromProtobuf(ProtobufMapper.toProtobuf(status)))
                 .isEqualTo(status);
-        Optional<Status.Keys> keys = Optional.of(new Status.Keys(1, 2, 3, 4, 5, 6, "n2", "too small"));
-        Status withKeys = new Status("n1", "default", "", 0, 0, List.of(), 1, 0, status.limits(), "0.3.0", true, keys);
-        assertThat(ProtobufMapper.fromProtobuf(ProtobufMapper.toProtobuf(withKeys)))
-                .isEqualTo(withKeys);
+    }
+
+    @Test
+    void healthIsUnchanged() {
+        Health health = new Health(
+                true,
+                Optional.of(Duration.ZERO),
+                Map.of("n2", Duration.ofSeconds(-60)),
+                Map.of("n3", Duration.ofHours(1)),
+                new Health.Keys(1, 2, 3, 4, 5, 6, "n2", "too small"));
+        StatusReply reply = StatusReply.newBuilder()
+                .setHealth(HealthMapper.toProtobuf(health))
+                .build();
+        assertThat(HealthMapper.fromProtobuf(reply)).contains(health);
+        assertThat(HealthMapper.fromProtobuf(StatusReply.getDefaultInstance())).isEmpty();
     }
 }

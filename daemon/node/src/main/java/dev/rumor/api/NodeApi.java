@@ -15,6 +15,9 @@ public interface NodeApi {
     /// Empty if the node does not use security. All clients then have all rights.
     Optional<Authenticator> authenticator();
 
+    /// For how long no member is connected; empty if one is, or if the node is a cluster of its own.
+    Optional<Duration> outOfContact();
+
     /// The size of the largest payload or value, so that a front end need not receive a larger one.
     int maxPayload();
 }

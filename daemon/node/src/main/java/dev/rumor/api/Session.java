@@ -1,6 +1,7 @@
 package dev.rumor.api;
 
 import dev.rumor.client.Acknowledgement;
+import dev.rumor.client.Health;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.Member;
@@ -34,9 +35,6 @@ public interface Session {
 
     /// Whether [#ready] is complete.
     boolean isReady();
-
-    /// For how long no member is connected; empty if one is, or if the node is a cluster of its own.
-    Optional<Duration> outOfContact();
 
     /// Returns the current value. If the node has the keys and has reached `after`, the future is complete when
     /// this method returns, and the event loop of the node is not involved.
@@ -96,6 +94,7 @@ public interface Session {
             Status status,
             List<Member> members,
             Versions versions,
+            Health health,
             boolean isCaughtUp,
             List<String> lagging,
             Duration lag) {}

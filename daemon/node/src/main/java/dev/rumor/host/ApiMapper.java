@@ -3,6 +3,7 @@ package dev.rumor.host;
 import dev.rumor.api.NodeException;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.ErrorCode;
+import dev.rumor.client.Health;
 import dev.rumor.client.Member;
 import dev.rumor.client.Receipts;
 import dev.rumor.client.ReceivedRecord;
@@ -10,6 +11,7 @@ import dev.rumor.client.RecordId;
 import dev.rumor.client.RecordRange;
 import dev.rumor.client.Versions;
 import dev.rumor.client.Wait;
+import dev.rumor.client.protocol.HealthMapper;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Quorum;
 import dev.rumor.protocol.Settings;
@@ -19,10 +21,14 @@ import dev.rumor.protocol.message.Message;
 import dev.rumor.wire.MalformedException;
 import dev.rumor.wire.OriginCodec;
 import dev.rumor.wire.StoredRecord;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 
 /// Converts the types of `dev.rumor.protocol` to the public types of `dev.rumor.client`, and back.
 public final class ApiMapper {
@@ -90,9 +96,8 @@ public final class ApiMapper {
 
     /// Returns nothing if the node does not know which members have stored the record.
     static Optional<Receipts> receipts(Message.StatusAnswer answer, int activeMembers) {
-        int members = Math.max(activeMembers, answer.stored() + answer.missing().size()); // some may be joining
         return answer.isKnown()
-                ? Optional.of(new Receipts(answer.stored(), members, answer.missing()))
+                ? Optional.of(new Receipts(answer.stored(), activeMembers, answer.missing()))
                 : Optional.empty();
     }
 
@@ -132,8 +137,25 @@ public final class ApiMapper {
                         settings.retention().bytes(),
                         settings.retention().maxBytes()),
                 settings.software(),
-                settings.isEphemeral(),
-                state.keys());
+                settings.isEphemeral());
+    }
+
+    public static Health health(Status status, KeyValues keys, String name) {
+        Map<String, Duration> absentFor = new TreeMap<>();
+        for (Status.MemberStatus each : status.members()) {
+            if (each.reachability() == Status.Reachability.ABSENT) {
+                absentFor.merge(
+                        each.member().name(),
+                        Duration.ofMillis(each.absentNanos() / 1_000_000),
+                        BinaryOperator.minBy(Duration::compareTo));
+            }
+        }
+        return new Health(
+                keys.contact().isSynchronised(),
+                keys.outOfContact(),
+                HealthMapper.durations(keys.contact().clockOffsets()),
+                absentFor,
+                keys.usage(name));
     }
 
     public static Versions versions(NodeState state) {

@@ -2,10 +2,10 @@ package dev.rumor.host;
 
 import dev.rumor.api.NodeException;
 import dev.rumor.client.ErrorCode;
+import dev.rumor.client.Health;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
-import dev.rumor.client.Status;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.state.Change;
 import dev.rumor.state.Draft;
@@ -63,8 +63,8 @@ public final class KeyMapper {
         return new KeyEvent.Conflict(value(event.lost()), value(event.winner()));
     }
 
-    static Status.Keys usage(KeyUsage usage, String ownName, boolean isEphemeral) {
-        return new Status.Keys(
+    static Health.Keys usage(KeyUsage usage, String ownName, boolean isEphemeral) {
+        return new Health.Keys(
                 usage.keys(),
                 usage.limits().maxKeys(),
                 usage.bytes(),

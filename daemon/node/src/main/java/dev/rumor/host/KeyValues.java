@@ -3,6 +3,7 @@ package dev.rumor.host;
 import dev.rumor.api.NodeException;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.ErrorCode;
+import dev.rumor.client.Health;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.Wait;
@@ -217,7 +218,7 @@ public final class KeyValues {
                 : Optional.of(Duration.ofMillis(Math.max(0, System.currentTimeMillis() - since)));
     }
 
-    public dev.rumor.client.Status.Keys usage(String name) {
+    public Health.Keys usage(String name) {
         return KeyMapper.usage(replica.usage(), name, options.isEphemeral());
     }
 

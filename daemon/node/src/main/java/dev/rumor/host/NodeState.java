@@ -1,6 +1,7 @@
 package dev.rumor.host;
 
-import dev.rumor.client.Status.Keys;
+import dev.rumor.client.Health;
+import dev.rumor.client.Health.Keys;
 import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.Status;
 import java.util.List;
@@ -11,11 +12,15 @@ import java.util.Optional;
 /// @param records number of stored records
 /// @param laggingMembers the active members that have not stored all records of this node
 public record NodeState(
-        Settings settings, Status status, long records, List<String> laggingMembers, Optional<Keys> keys) {
+        Settings settings, Status status, long records, List<String> laggingMembers, Optional<Health> health) {
 
     /// A node without keys.
     public NodeState(Settings settings, Status status, long records, List<String> laggingMembers) {
         this(settings, status, records, laggingMembers, Optional.empty());
+    }
+
+    public Optional<Keys> keys() {
+        return health.map(Health::keys);
     }
 
     /// Whether the node accepts records.

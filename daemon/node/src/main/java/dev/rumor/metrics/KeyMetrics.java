@@ -1,6 +1,6 @@
 package dev.rumor.metrics;
 
-import dev.rumor.client.Status.Keys;
+import dev.rumor.client.Health.Keys;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,6 @@
 package dev.rumor.metrics;
 
+import dev.rumor.client.Health;
 import dev.rumor.host.CommitLag;
 import dev.rumor.host.NodeState;
 import dev.rumor.host.QueueLevel;
@@ -51,6 +52,7 @@ final class StatusMetrics {
                 "1 for a member that has lacked records of this node for some seconds; absent if there is none.");
         addMemberGauges();
         addRecordGauges();
+        addContactGauges();
         addQueue(
                 "log",
                 Unit.BYTES,
@@ -109,6 +111,35 @@ final class StatusMetrics {
                 "",
                 "Data directories whose records are stored on this node.",
                 s -> s.status().logs().size());
+    }
+
+    private void addContactGauges() {
+        addHealthGauge(
+                "synchronised",
+                "",
+                "1 if the node has ever had the keys of its cluster.",
+                h -> h.synchronised() ? 1 : 0);
+        addHealthGauge(
+                "out.of.contact",
+                "seconds",
+                "Time since a member was last connected; 0 if one is, or if the node is a cluster of its own.",
+                h -> h.outOfContact().orElse(Duration.ZERO).toMillis() / 1e3);
+        addHealthGauge(
+                "clock.offset",
+                "seconds",
+                "Largest difference between the clock of this node and that of a connected member.",
+                h -> h.clockOffsets().values().stream()
+                        .mapToDouble(offset -> offset.abs().toMillis() / 1e3)
+                        .max()
+                        .orElse(0));
+    }
+
+    private void addHealthGauge(String name, String unit, String description, ToDoubleFunction<Health> value) {
+        addGauge(
+                name,
+                unit,
+                description,
+                s -> s.health().map(value::applyAsDouble).orElse(Double.NaN));
     }
 
     private void addGauge(String name, String unit, String description, ToDoubleFunction<NodeState> value) {

@@ -5,6 +5,7 @@ import dev.rumor.host.NodeState;
 import dev.rumor.host.PeriodicChecks;
 import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.Status;
+import dev.rumor.protocol.cluster.Details;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
@@ -21,8 +22,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 
-/// Logs the changes that an operator must know about: members that became unreachable or reachable again, and a
-/// record log that is nearly full. Checks the node every five seconds and reports each change once.
+/// Logs the changes that an operator must know about: members that became unreachable or reachable again, a
+/// missing majority, and a record log that is nearly full. Checks the node every five seconds and reports each
+/// change once.
 final class HealthLog implements AutoCloseable {
 
     /// The number of members that are named in one check. The others are only counted, because all members
@@ -34,6 +36,7 @@ final class HealthLog implements AutoCloseable {
     private final Map<String, Instant> unreachableSince = new HashMap<>();
     private final KeyLimitLog keys;
     private boolean nearlyFull;
+    private boolean lacksMajority;
     private Future<?> timer;
 
     HealthLog(Logger log, InstantSource clock) {
@@ -49,6 +52,7 @@ final class HealthLog implements AutoCloseable {
     }
 
     void check(NodeState state) {
+        checkMajority(state);
         checkMembers(state);
         checkRecords(state);
         state.keys().ifPresent(keys::check);
@@ -78,10 +82,33 @@ final class HealthLog implements AutoCloseable {
     }
 
     private static String automaticRemoval(Status.MemberStatus member, Settings settings) {
-        return member.member().isEphemeral()
-                ? ""
-                : ", or wait until it is removed after " + Quantity.format(settings.forgetAfter())
-                        + " (--forget-after)";
+        Details details = member.member().details();
+        if (member.member().isEphemeral() || details.has(Details.TRANSIENT)) {
+            return "";
+        }
+        return ", or wait until it is removed after " + Quantity.format(settings.forgetAfter()) + " (--forget-after)";
+    }
+
+    /// The log can take days to fill, so this warning comes long before the first refused write.
+    private void checkMajority(NodeState state) {
+        List<Status.MemberStatus> active = state.status().members().stream()
+                .filter(each -> each.member().isActive())
+                .toList();
+        long absent = active.stream()
+                .filter(each -> each.reachability() == Status.Reachability.ABSENT)
+                .count();
+        boolean lackedMajority = lacksMajority;
+        lacksMajority = absent > 0 && 2 * absent >= active.size();
+        if (lacksMajority && !lackedMajority && state.settings().retention().whenFull() != Settings.WhenFull.TRIM) {
+            log.warn(
+                    "{} of {} active members are absent, so no majority stores new records, and this node refuses"
+                            + " writes when its log is full; start these members, or remove them with 'rumor evict"
+                            + " --absent-for DURATION'",
+                    absent,
+                    active.size());
+        } else if (lackedMajority && !lacksMajority) {
+            log.info("a majority of the members is present again");
+        }
     }
 
     private static void logLines(List<String> lines, String state, Consumer<String> level) {

@@ -1,6 +1,6 @@
 package dev.rumor.node;
 
-import dev.rumor.client.Status.Keys;
+import dev.rumor.client.Health.Keys;
 import dev.rumor.client.text.Quantity;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;

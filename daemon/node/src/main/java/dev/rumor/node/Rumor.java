@@ -9,6 +9,7 @@ import dev.rumor.api.Session;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.Address;
 import dev.rumor.client.ErrorCode;
+import dev.rumor.client.Health;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
@@ -298,6 +299,13 @@ public final class Rumor implements AutoCloseable {
     /// @throws RumorException if the node has stopped
     public Status status() {
         return await(session.overview()).status();
+    }
+
+    /// Returns how far you can rely on the keys of this node.
+    ///
+    /// @throws RumorException if the node has stopped
+    public Health health() {
+        return await(session.overview()).health();
     }
 
     /// Returns the versions of this node and of its cluster.

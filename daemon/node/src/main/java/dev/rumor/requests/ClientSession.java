@@ -73,11 +73,6 @@ sealed class ClientSession implements Session permits ApplicationSession {
     }
 
     @Override
-    public Optional<Duration> outOfContact() {
-        return parts.keys().outOfContact();
-    }
-
-    @Override
     public CompletableFuture<Optional<KeyValue>> get(String key, String after) {
         return query(answer -> keys.get(key, after, answer), keyLimit);
     }
@@ -133,6 +128,7 @@ sealed class ClientSession implements Session permits ApplicationSession {
                 ApiMapper.status(state),
                 ApiMapper.members(state),
                 ApiMapper.versions(state),
+                state.health().orElseThrow(),
                 state.status().isCaughtUp(),
                 state.laggingMembers(),
                 parts.commitLag().update(state)));

@@ -35,6 +35,11 @@ public record NodeRequests(
         return new ClientSession(this, client, maxWait);
     }
 
+    @Override
+    public Optional<Duration> outOfContact() {
+        return keys.outOfContact();
+    }
+
     public EmbeddedSession openEmbedded() {
         return new ApplicationSession(this);
     }

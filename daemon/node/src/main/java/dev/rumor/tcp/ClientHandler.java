@@ -191,7 +191,8 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
                 answer(id, session.versions(), result -> new Reply.Versions(id, result));
             }
             case Request.Members _ -> overview(id, result -> new Reply.Members(id, result.members()));
-            case Request.Status _ -> overview(id, result -> new Reply.Status(id, result.status()));
+            case Request.Status _ ->
+                overview(id, result -> new Reply.Status(id, result.status(), Optional.of(result.health())));
             case Request.Receipts receipts ->
                 answer(id, session.receipts(receipts.record()), result -> new Reply.Receipts(id, result));
             case Request.Leave leave -> answer(id, session.leave(leave.within()), name -> new Reply.Left(id, name));

@@ -608,12 +608,13 @@ public final class TcpHost implements NodeLoop {
 
     @Override
     public NodeState stateNow() {
+        Status status = node.status();
         return new NodeState(
                 node.settings(),
-                node.status(),
+                status,
                 store.recordCount(),
                 node.laggingMembers(),
-                Optional.of(keys.usage(options.name())));
+                Optional.of(ApiMapper.health(status, keys, options.name())));
     }
 
     /// The names are the values of the label `queue`. Dashboards use them, so they must not change.

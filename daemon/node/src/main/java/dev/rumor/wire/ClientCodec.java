@@ -8,6 +8,7 @@ import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.Wait;
+import dev.rumor.client.protocol.HealthMapper;
 import dev.rumor.client.protocol.ProtobufMapper;
 import dev.rumor.proto.client.v2.BroadcastRequest;
 import dev.rumor.proto.client.v2.ClientReply;
@@ -21,6 +22,7 @@ import dev.rumor.proto.client.v2.LeaveRequest;
 import dev.rumor.proto.client.v2.NewRecord;
 import dev.rumor.proto.client.v2.ReadRequest;
 import dev.rumor.proto.client.v2.ReceiptsRequest;
+import dev.rumor.proto.client.v2.StatusReply;
 import dev.rumor.proto.client.v2.WriteReply;
 import dev.rumor.proto.client.v2.WriteRequest;
 import dev.rumor.protocol.Settings;
@@ -264,7 +266,11 @@ public final class ClientCodec {
             case Reply.Records records -> message.setRead(ProtobufMapper.toProtobuf(records.batch()));
             case Reply.Versions versions -> message.setVersions(ProtobufMapper.toProtobuf(versions.versions()));
             case Reply.Members members -> message.setMembers(ProtobufMapper.membersToProtobuf(members.members()));
-            case Reply.Status status -> message.setStatus(ProtobufMapper.toProtobuf(status.status()));
+            case Reply.Status status -> {
+                StatusReply.Builder content = ProtobufMapper.toProtobuf(status.status()).toBuilder();
+                status.health().map(HealthMapper::toProtobuf).ifPresent(content::setHealth);
+                message.setStatus(content);
+            }
         }
         return message.build();
     }

@@ -2,6 +2,7 @@ package dev.rumor.wire;
 
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.ErrorCode;
+import dev.rumor.client.Health;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.Member;
 import dev.rumor.client.Wait;
@@ -98,5 +99,10 @@ public sealed interface Reply {
 
     record Members(long id, List<Member> members) implements Reply {}
 
-    record Status(long id, dev.rumor.client.Status status) implements Reply {}
+    record Status(long id, dev.rumor.client.Status status, Optional<Health> health) implements Reply {
+
+        public Status(long id, dev.rumor.client.Status status) {
+            this(id, status, Optional.empty());
+        }
+    }
 }

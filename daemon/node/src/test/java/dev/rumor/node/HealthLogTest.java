@@ -34,17 +34,20 @@ class HealthLogTest {
     void theLogNamesAtMostTenOfManyUnreachableMembers() {
         health.check(members(500, Reachability.ABSENT));
         health.check(members(500, Reachability.ABSENT));
-        assertThat(lines()).hasSize(11).last().isEqualTo("490 more members are unreachable");
+        assertThat(lines()).hasSize(12).last().isEqualTo("490 more members are unreachable");
+        assertThat(lines().getFirst())
+                .contains("500 of 500 active members are absent", "refuses writes", "--absent-for");
         log.list.clear();
         health.check(members(500, Reachability.CONNECTED));
-        assertThat(lines()).hasSize(11).last().isEqualTo("490 more members are reachable again");
+        assertThat(lines()).hasSize(12).last().isEqualTo("490 more members are reachable again");
+        assertThat(lines().getFirst()).isEqualTo("a majority of the members is present again");
     }
 
     @Test
     void aMemberThatLeftIsNotReportedAsReachable() {
         health.check(members(1, Reachability.ABSENT));
         health.check(members(0, Reachability.ABSENT));
-        assertThat(lines()).hasSize(1);
+        assertThat(lines()).filteredOn(line -> line.startsWith("n1 ")).hasSize(1);
     }
 
     private List<String> lines() {

@@ -8,8 +8,8 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import dev.rumor.client.Health;
 import dev.rumor.client.KeyChange;
-import dev.rumor.client.Status;
 import dev.rumor.client.Wait;
 import dev.rumor.state.Limits;
 import java.io.IOException;
@@ -48,8 +48,8 @@ class KeyCapacityTest {
         return settings;
     }
 
-    private static Status.Keys keys(Rumor node) {
-        return node.status().keys().orElseThrow();
+    private static Health.Keys keys(Rumor node) {
+        return node.health().keys();
     }
 
     private static void set(Rumor node, String prefix, int count) {
@@ -108,7 +108,7 @@ class KeyCapacityTest {
         set(large, "k", 2);
         assertThatThrownBy(() -> set(large, "more", 1)).hasMessageContaining("the member small has a capacity");
         assertThat(keys(large))
-                .isEqualTo(new Status.Keys(2, 1_000_000, 2_000_804, 512 * MIB, 2_097_924, 3 * MIB, "small", ""));
+                .isEqualTo(new Health.Keys(2, 1_000_000, 2_000_804, 512 * MIB, 2_097_924, 3 * MIB, "small", ""));
         large.delete("k0").join();
         set(large, "more", 1);
     }
@@ -158,7 +158,7 @@ class KeyCapacityTest {
         logger.addAppender(lines);
         KeyLimitLog log = new KeyLimitLog(logger);
         for (int memory : new int[] {50, 85, 90, 300, 300, 75, 10}) {
-            log.check(new Status.Keys(1, 100, 1, 100, memory, 100, "n2", memory > 200 ? "too small" : ""));
+            log.check(new Health.Keys(1, 100, 1, 100, memory, 100, "n2", memory > 200 ? "too small" : ""));
         }
         assertThat(lines.list)
                 .extracting(ILoggingEvent::getFormattedMessage)

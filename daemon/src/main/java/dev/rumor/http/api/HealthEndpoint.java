@@ -2,7 +2,6 @@ package dev.rumor.http.api;
 
 import dev.rumor.api.Session;
 import dev.rumor.client.ErrorCode;
-import dev.rumor.client.Status;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.http.ApiRequest;
 import dev.rumor.http.ApiResponse;
@@ -52,11 +51,11 @@ final class HealthEndpoint {
         if (node.status().origin().isEmpty()) {
             throw new HttpError(ErrorCode.NOT_READY, "the node is starting");
         }
-        String problem = node.status().keys().map(Status.Keys::problem).orElse("");
+        String problem = node.health().keys().problem();
         if (!problem.isEmpty()) {
             throw new HttpError(ErrorCode.NOT_READY, problem);
         }
-        boolean isAlone = session.outOfContact().isPresent();
+        boolean isAlone = sessions.node().outOfContact().isPresent();
         if (!session.isReady() && isJoining && node.members().size() == 1) {
             throw new HttpError(ErrorCode.NOT_READY, "the node has not reached any of its --seeds yet");
         }

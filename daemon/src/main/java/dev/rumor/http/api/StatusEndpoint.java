@@ -5,6 +5,7 @@ import dev.rumor.client.text.JsonFormat;
 import dev.rumor.http.ApiRequest;
 import dev.rumor.http.ApiResponse;
 import dev.rumor.http.HttpError;
+import java.util.Optional;
 
 /// The status of the node, its members, and the receipts of a record.
 final class StatusEndpoint {
@@ -20,7 +21,8 @@ final class StatusEndpoint {
                 sessions.of(request).overview(),
                 node -> ApiResponse.encoding(
                         (long) node.status().logs().size() * BatchStream.EVENT_BYTES,
-                        () -> ApiResponse.json(JsonFormat.status(node.status(), node.versions()))));
+                        () -> ApiResponse.json(
+                                JsonFormat.status(node.status(), node.versions(), Optional.of(node.health())))));
     }
 
     ApiResponse members(ApiRequest request) {

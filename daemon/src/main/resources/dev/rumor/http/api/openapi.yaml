@@ -10,6 +10,9 @@ info:
     A node that uses security answers 401 without valid credentials, and 403 if the client lacks a right. Lists and
     streams contain only the records and keys that the client may read. Other hosts must use HTTPS on the same port.
 
+    While no other member is connected, each response has the header `Rumor-Out-Of-Contact` with the number of seconds
+    since the last contact. A node that has never reached its cluster answers 503 instead of reporting absent keys.
+
     To protect the node from malicious web pages, requests with an unknown host name and writes from web pages of
     another origin are refused. A request without exactly one valid `Host` header is answered with 400.
   license:
@@ -483,8 +486,8 @@ paths:
       responses:
         "200":
           description: |
-            The node has caught up since it was started. Nodes without seeds and nodes with the option `--first` do not
-            wait for this.
+            The node has the keys of its cluster, and has caught up since it was started. A node that has once been
+            synchronised is also ready while no member is connected.
           content:
             text/plain; charset=utf-8:
               schema: { const: "ready\n" }
@@ -870,6 +873,20 @@ components:
           description: The members that keep the cluster version from rising.
           type: array
           items: { $ref: "#/components/schemas/Name" }
+        synchronised:
+          description: Whether this node has ever had the keys of its cluster.
+          type: boolean
+        out_of_contact_ms:
+          description: For how long no member is connected. Absent if one is, or if the node is a cluster of its own.
+          $ref: "#/components/schemas/Count"
+        clock_offsets_ms:
+          description: How far the clock of each connected member is ahead of the clock of this node, by name.
+          type: object
+          additionalProperties: { type: integer }
+        absent_for_ms:
+          description: For how long this node has known that a member is absent, by name.
+          type: object
+          additionalProperties: { $ref: "#/components/schemas/Count" }
         keys: { $ref: "#/components/schemas/KeyUsage" }
       additionalProperties: false
     KeyUsage:
