@@ -443,7 +443,11 @@ public final class KeyValues {
         @Override
         public void saveMap(Runnable done) {
             if (replica.isUnloaded()) {
-                afterReload = done;
+                Runnable earlier = afterReload == null ? () -> {} : afterReload;
+                afterReload = () -> {
+                    earlier.run();
+                    done.run();
+                };
             } else if (closeReason.isEmpty()) {
                 saver.saveNow(done);
             }

@@ -1,6 +1,9 @@
 package dev.rumor.state;
 
+import dev.rumor.protocol.Event;
+import dev.rumor.protocol.log.Gap;
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.log.Position;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,6 +35,9 @@ final class LogFollower {
         private long undecodable;
 
         private String problem = "";
+
+        /// The records that the node had skipped before its start.
+        private List<Gap> skipped = List.of();
 
         /// The memory that the next record needs in addition, if the log has stopped for that reason.
         private long missingMemory;
@@ -272,14 +278,28 @@ final class LogFollower {
     }
 
     /// Whether the map has applied all records that can be read and decoded.
-    boolean isCaughtUp() {
+    ///
+    /// @param acceptsSkipped whether it is enough to reach a gap that the node has had since before its start
+    boolean isCaughtUp(boolean acceptsSkipped) {
         // A starting node asks after each read, and would otherwise search thousands of logs each time.
-        return reads.values().stream().allMatch(this::isCaughtUp)
-                && logs.keySet().stream().allMatch(this::isCaughtUp);
+        return reads.values().stream().allMatch(origin -> isCaughtUp(origin, acceptsSkipped))
+                && logs.keySet().stream().allMatch(origin -> isCaughtUp(origin, acceptsSkipped));
     }
 
-    private boolean isCaughtUp(Origin origin) {
-        return map.applied(origin) >= available(origin) || isStopped(origin);
+    private boolean isCaughtUp(Origin origin, boolean acceptsSkipped) {
+        long applied = map.applied(origin);
+        return applied >= available(origin)
+                || isStopped(origin)
+                || acceptsSkipped && logs.get(origin).skipped.stream().anyMatch(gap -> gap.contains(applied + 1));
+    }
+
+    /// A node trims only changes that it has saved or never applied. Without a saved map, it may have lost the file.
+    void skippedBeforeStart(Event.StoredLog stored, boolean hasSavedMap) {
+        List<Gap> skipped = new ArrayList<>(stored.skipped());
+        if (hasSavedMap && stored.begin().number() > 0) {
+            skipped.add(new Gap(Position.START, stored.begin()));
+        }
+        logs.computeIfAbsent(stored.origin(), any -> new Log()).skipped = skipped;
     }
 
     void moved(Origin from, long after, Origin to) {

@@ -112,7 +112,7 @@ final class MemoryShortage {
             begin(excess);
         } else if (follower.missingMemory() > 0) {
             begin(map.entries().memory() + follower.missingMemory());
-        } else if (isTooSmall && !hasCopyFailed && !follower.isPaused() && follower.isCaughtUp()) {
+        } else if (isTooSmall && !hasCopyFailed && !follower.isPaused() && follower.isCaughtUp(false)) {
             isTooSmall = false;
             isUnloaded = false;
             pause = MIN_PAUSE_NANOS;

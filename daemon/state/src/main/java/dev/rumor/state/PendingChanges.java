@@ -1,7 +1,9 @@
 package dev.rumor.state;
 
 import dev.rumor.protocol.Event;
+import dev.rumor.protocol.log.Gap;
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.message.Message.Skipped;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
@@ -9,6 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Keeps the node from confirming records that the map has not applied. Usually the map applies a record before it
 /// is durable, and the node gets no event.
+///
+/// After a gap, the map must also be saved. A node that restarts alone serves the values up to the gap, and must not
+/// have confirmed later ones.
 @NullMarked
 final class PendingChanges {
 
@@ -18,6 +23,11 @@ final class PendingChanges {
 
     /// What the node knows about each log for which it waits.
     private final Map<Origin, Event.ChangesPending> pending = new TreeMap<>();
+
+    /// The gaps whose changes the saved map may lack.
+    private final Map<Origin, Skipped> unsaved = new TreeMap<>();
+
+    private boolean isSaving;
 
     PendingChanges(Replica.Host host, StateMap map, LogFollower follower) {
         this.host = host;
@@ -29,19 +39,43 @@ final class PendingChanges {
     Event.@Nullable ChangesPending before(Event.Stored stored) {
         Origin origin = stored.origin();
         long upTo = Math.min(stored.upTo().number(), follower.available(origin)); // a branch can have moved records
-        if (map.applied(origin) >= upTo) {
+        if (applied(origin) >= upTo) {
             return null;
         }
         follower.extended(origin, upTo); // repeats a read that has failed
         Event.ChangesPending known = pending.get(origin);
         Event.ChangesPending event =
-                new Event.ChangesPending(origin, map.applied(origin), Math.max(upTo, known == null ? 0 : known.upTo()));
+                new Event.ChangesPending(origin, applied(origin), Math.max(upTo, known == null ? 0 : known.upTo()));
         pending.put(origin, event);
         return event;
     }
 
+    private long applied(Origin origin) {
+        Skipped gap = unsaved.isEmpty() ? null : unsaved.get(origin);
+        return gap == null ? map.applied(origin) : Math.min(map.applied(origin), gap.after());
+    }
+
+    void skipped(Origin origin, Gap gap) {
+        unsaved.merge(origin, new Skipped(gap.after().number(), gap.upTo().number()), Skipped::with);
+    }
+
+    private void saveFilledGaps() {
+        Map<Origin, Skipped> filled = new TreeMap<>(unsaved);
+        filled.entrySet()
+                .removeIf(each -> map.applied(each.getKey()) < each.getValue().upTo());
+        if (!filled.isEmpty()) {
+            isSaving = true;
+            host.saveMap(() -> {
+                filled.forEach(unsaved::remove);
+                isSaving = false;
+                reportProgress();
+            });
+        }
+    }
+
     /// The node divides its log in the same way.
     void moved(Origin from, long after, Origin to) {
+        unsaved.remove(from);
         Event.ChangesPending known = pending.get(from);
         if (known != null) {
             pending.put(from, new Event.ChangesPending(from, 0, Math.min(after, known.upTo())));
@@ -51,14 +85,18 @@ final class PendingChanges {
 
     void forgotten(Origin origin) {
         pending.remove(origin);
+        unsaved.remove(origin);
     }
 
     void reportProgress() {
+        if (!unsaved.isEmpty() && !isSaving) {
+            saveFilledGaps();
+        }
         if (pending.isEmpty()) {
             return;
         }
         pending.replaceAll((origin, known) -> {
-            long applied = map.applied(origin);
+            long applied = applied(origin);
             if (applied > known.applied()) {
                 host.post(new Event.ChangesApplied(origin, applied));
             }

@@ -307,7 +307,10 @@ public final class Replica {
                 proceed();
             }
             case Effect.Deliver deliver -> extendLog(deliver.origin(), deliver.upTo());
-            case Effect.Skip skip -> extendLog(skip.origin(), skip.gap().upTo().number());
+            case Effect.Skip skip -> {
+                pending.skipped(skip.origin(), skip.gap());
+                extendLog(skip.origin(), skip.gap().upTo().number());
+            }
             case Effect.MoveRecords move -> moveLog(move.from(), move.after().number(), move.to());
             case Effect.Forget forget -> {
                 follower.forgotten(forget.origin());
@@ -336,8 +339,10 @@ public final class Replica {
         previous = started.origin().orElse(null);
         returning.start(started);
         started.entries().forEach(this::changeMembers);
+        boolean hasSavedMap = !map.versionVector().isEmpty();
         for (Event.StoredLog log : started.logs()) {
             Position end = log.runEnds().isEmpty() ? log.begin() : log.runEnds().getLast();
+            follower.skippedBeforeStart(log, hasSavedMap);
             follower.extended(log.origin(), end.number());
         }
     }
@@ -633,6 +638,11 @@ public final class Replica {
         return own != null && (lacksValues() || follower.hasGaps()) && !shortage.blocksCopies();
     }
 
+    /// A synchronised node that has stopped while it was catching up serves what it had, until a member can help.
+    private boolean isBehindAlone() {
+        return contact.isSynchronised() && !copier.hasLinks();
+    }
+
     private void proceed() {
         if (own == null) {
             return;
@@ -643,7 +653,7 @@ public final class Replica {
             copied();
         }
         shortage.check(copier.takeExcess());
-        if (!isLoaded && follower.isCaughtUp() && !follower.isPaused()) {
+        if (!isLoaded && follower.isCaughtUp(isBehindAlone()) && !follower.isPaused()) {
             isLoaded = true;
             publish(members.update(host.status()));
         }

@@ -120,6 +120,29 @@ class TrueAnswersScenarioTest {
         assertThat(host(1).replica().contact().outOfContactSince()).isBetween(lost, lost + 1_000);
     }
 
+    @Test
+    void aNodeThatWasCatchingUpIsReadyAloneToo() {
+        start(SimulationOptions.of(3, 1).withSettings(settings -> settings.withRetention(SMALL)));
+        set(0, "old", Lifetime.PERMANENT);
+        host(2).kill();
+        for (int k = 0; k < 100; k++) {
+            set(0, "key" + k, Lifetime.PERMANENT);
+        }
+        cluster.simulation.limitBandwidth(host(0), host(2), 3_000);
+        cluster.simulation.limitBandwidth(host(1), host(2), 3_000);
+        host(2).start();
+        for (int k = 0; k < 100_000 && cluster.effects(Effect.Skip.class).isEmpty(); k++) {
+            cluster.simulation.run(Duration.ofMillis(1));
+        }
+        cluster.simulation.partition((from, to) -> from != 2 && to != 2, "n3 isolated");
+        cluster.run(1);
+        restart(2);
+        cluster.run(5);
+        assertThat(get(2, "key99")).isNull();
+        assertThat(host(2).replica().isReady()).isTrue();
+        assertThat(get(2, "old")).isNotNull();
+    }
+
     // --- receipts
 
     /// The third member returns while it can reach only the second one, which has trimmed the record.
