@@ -140,12 +140,12 @@ public final class ReceiptChecker implements SimulationObserver {
                 .filter(member -> member.isActive() && active.contains(member.origin()))
                 .count());
         Violation.unless(
-                countHolders(id) >= needed,
+                countHolders(host, id) >= needed,
                 "%s confirms %s for the quorum %s, but only %d members have stored the record",
                 host,
                 id,
                 wait.quorum,
-                countHolders(id));
+                countHolders(host, id));
         if (wait.quorum.equals(Quorum.ALL)) {
             for (Member member : members) {
                 Violation.unless(
@@ -178,12 +178,12 @@ public final class ReceiptChecker implements SimulationObserver {
             return;
         }
         Violation.unless(
-                countHolders(id) >= answer.stored(),
+                countHolders(host, id) >= answer.stored(),
                 "%s answers that %d members have stored %s, but only %d have",
                 host,
                 answer.stored(),
                 id,
-                countHolders(id));
+                countHolders(host, id));
         if (isOwnAnswer) {
             Status status = host.status();
             for (MemberStatus each : status.members()) {
@@ -204,8 +204,12 @@ public final class ReceiptChecker implements SimulationObserver {
         return all;
     }
 
-    private int countHolders(RecordId id) {
-        return holders(id).size();
+    /// A directory that has just rejoined can be in the member list with both of its origins.
+    private long countHolders(SimulatedHost host, RecordId id) {
+        long members = host.status().members().stream()
+                .filter(each -> hasStored(each.member(), id))
+                .count();
+        return Math.max(holders(id).size(), members);
     }
 
     private boolean hasStored(Member member, RecordId id) {

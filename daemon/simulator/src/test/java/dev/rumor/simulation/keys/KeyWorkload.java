@@ -38,7 +38,7 @@ public final class KeyWorkload {
         }
         writers = new KeyWriters(random.split(), keys);
         KeyHistory history = new KeyHistory(simulation);
-        Holders holders = new Holders(history);
+        Holders holders = new Holders(simulation, history);
         Strangers strangers = new Strangers(simulation);
         Lifetimes lifetimes = new Lifetimes(simulation, history, holders, strangers);
         readiness = new ReadinessChecker(simulation);
@@ -55,7 +55,7 @@ public final class KeyWorkload {
                         new WaitAllChecker(simulation, history, lifetimes))
                 .forEach(simulation::observe);
         for (int k = 0; k < WATCHERS; k++) {
-            watchers.add(new RoamingWatcher(simulation, random.split(), steps));
+            watchers.add(new RoamingWatcher(simulation, holders, random.split(), steps));
         }
         watchers.forEach(simulation::observe);
     }

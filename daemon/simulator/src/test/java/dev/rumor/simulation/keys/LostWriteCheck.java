@@ -30,7 +30,7 @@ final class LostWriteCheck {
             KeyEntry entry = simulation.host(0).replica().map().get(key);
             KeyWrite current = entry == null ? null : history.find(entry);
             for (KeyWrite write : history.of(key)) {
-                if (write.isAcknowledged && survives(write) && (current == null || current.original != write)) {
+                if (write.isAcknowledged && holders.survives(write) && (current == null || current.original != write)) {
                     if (current == null) {
                         checkAbsent(write);
                     } else {
@@ -40,10 +40,6 @@ final class LostWriteCheck {
                 }
             }
         }
-    }
-
-    private boolean survives(KeyWrite write) {
-        return simulation.hosts().stream().anyMatch(host -> holders.holds(host, write));
     }
 
     /// A node that returns repeats its deletions. Such a deletion can win a conflict, which the nodes then report.
@@ -100,8 +96,10 @@ final class LostWriteCheck {
                 lastWrites(write));
     }
 
-    private static boolean replacesKnowingly(KeyWrite other, KeyWrite write) {
-        return other.isOfClient()
+    /// A node that has removed a tombstone assumes that it has received all older writes. This is wrong only for
+    /// the writes of a node that is not a member.
+    private boolean replacesKnowingly(KeyWrite other, KeyWrite write) {
+        return (other.isOfClient() || strangers.hasWritten(write))
                 && other.isNewerThan(write)
                 && (other.disk == write.disk
                         || other.follows(write)

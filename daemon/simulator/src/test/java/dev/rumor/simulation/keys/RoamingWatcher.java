@@ -25,6 +25,7 @@ final class RoamingWatcher implements SimulationObserver {
     private static final long WAIT_NANOS = Duration.ofSeconds(5).toNanos();
 
     private final Simulation simulation;
+    private final Holders holders;
     private final SplittableRandom random;
 
     /// The watcher moves in one of this number of steps.
@@ -45,8 +46,9 @@ final class RoamingWatcher implements SimulationObserver {
     private long connectedAt;
     private String lastResume = "";
 
-    RoamingWatcher(Simulation simulation, SplittableRandom random, int steps) {
+    RoamingWatcher(Simulation simulation, Holders holders, SplittableRandom random, int steps) {
         this.simulation = simulation;
+        this.holders = holders;
         this.random = random;
         this.stepsPerMove = 2 + random.nextInt(30);
         this.remainingSteps = random.nextInt(2 * steps);
@@ -149,6 +151,8 @@ final class RoamingWatcher implements SimulationObserver {
                 String seen = view.getOrDefault(entry.key(), "nothing");
                 differences.compute(entry.key(), (_, _) -> value.equals(seen) ? null : seen + " instead of " + value);
             }
+            // The copy continues with higher numbers, so the cursor seems to be part of its log.
+            differences.keySet().removeIf(holders::hasLostBranch);
             Violation.unless(differences.isEmpty(), "a watcher has %s; it %s", differences, lastResume);
         }
         return isLive;
