@@ -92,8 +92,8 @@ public final class LocalWrites {
     ///
     /// The others have removed tombstones without waiting for its old records, so these would have different
     /// effects on different nodes. The new records decide for all: each key gets the value that it has here.
-    /// Records that are newer than all removed tombstones are not repeated. They have the same effect everywhere,
-    /// and a new record could undo a later deletion that has not arrived here.
+    /// Deletions, and values that are newer than all removed tombstones, are not repeated. They have the same
+    /// effect everywhere, and a new record could undo a later write that has not arrived here.
     ///
     /// Before this call, the map must have merged the snapshot of another member.
     ///
@@ -102,12 +102,11 @@ public final class LocalWrites {
         TreeMap<String, Draft> drafts = new TreeMap<>();
         long removedTimestamp = map.progress().removedTimestamp();
         for (StateRecord record : unsent.values()) {
-            if (record.timestamp() > removedTimestamp) {
-                continue;
-            }
             for (Change change : record.changes()) {
                 KeyEntry entry = map.find(change.key());
-                if (entry == null || entry.isTombstone()) {
+                if (change.value() == null || record.timestamp() > removedTimestamp) {
+                    drafts.remove(change.key()); // this change replaces the earlier ones on every node
+                } else if (entry == null || entry.isTombstone()) {
                     drafts.put(change.key(), Draft.delete(change.key()));
                 } else if (unsent.containsKey(entry.version().id())) {
                     drafts.put(change.key(), Draft.repeat(entry));

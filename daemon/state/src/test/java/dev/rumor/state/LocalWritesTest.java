@@ -74,6 +74,9 @@ class LocalWritesTest {
             Logged write = a.put(key, "a");
             unsent.put(write.id(), write.record());
         }
+        for (Logged write : List.of(a.put("gone", "a"), a.delete("gone"))) {
+            unsent.put(write.id(), write.record());
+        }
         b.now += 1;
         b.put("newer", "b");
         b.delete("deleted");
