@@ -165,7 +165,7 @@ final class CopyVerifier {
 
     /// Advances the map if the awaited records have arrived, and returns whether it did.
     boolean tryAdvance() {
-        if (waiting != null && waiting.hasAwaitedRecords()) {
+        if (waiting != null && waiting.hasAwaitedRecords(this::position)) {
             map.advance(waiting.progress());
             waiting = null;
             return true;
@@ -182,6 +182,13 @@ final class CopyVerifier {
     /// Whether equal entries do not suffice, because the map was emptied and must skip the records of its log.
     boolean needsProgress() {
         return follower.isPaused();
+    }
+
+    /// The map must apply an awaited record first if it can. Otherwise it would skip an older write of the same key,
+    /// and the node would confirm that write without having either of them.
+    private long position(Origin origin) {
+        boolean isBlocked = follower.isPaused() || follower.isStopped(origin) || follower.gaps().contains(origin);
+        return isBlocked ? follower.available(origin) : Math.min(follower.available(origin), map.applied(origin));
     }
 
     boolean isWaiting() {

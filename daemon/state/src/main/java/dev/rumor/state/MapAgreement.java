@@ -167,8 +167,9 @@ final class MapAgreement {
         return isComplete;
     }
 
-    boolean hasAwaitedRecords() {
-        return awaited.entrySet().stream().allMatch(each -> lastRecord.applyAsLong(each.getKey()) >= each.getValue());
+    /// @param position returns the record up to which this node has a log
+    boolean hasAwaitedRecords(ToLongFunction<Origin> position) {
+        return awaited.entrySet().stream().allMatch(each -> position.applyAsLong(each.getKey()) >= each.getValue());
     }
 
     /// A key that differs although both members claim to have applied its newest write, or null.
