@@ -95,14 +95,15 @@ final class CopyVerifier {
     }
 
     /// A write is lost if both members have passed its record and lack it. If only one has, that member may lie,
-    /// and the other one may be slow. New members never pass the trimmed records of a former member.
+    /// and the other one may be slow. New members never pass the trimmed records of a former member. In a
+    /// larger cluster, a third member can have replaced the write, so it needs the time to answer too.
     private void findLostWrites(List<KeyEntry> unshared, MapProgress first, MapProgress second) {
 
         Set<Origin> members = new TreeSet<>();
         host.status().members().forEach(each -> members.add(each.member().origin()));
         for (KeyEntry entry : unshared) {
             StateRecordId id = entry.version().id();
-            if (first.includes(id) && second.includes(id)) {
+            if (first.includes(id) && second.includes(id) && members.size() <= 3) {
                 lost.add(entry);
             } else if (first.includes(id) || second.includes(id) || !members.contains(id.origin())) {
                 suspect(entry);
@@ -184,10 +185,12 @@ final class CopyVerifier {
         return follower.isPaused();
     }
 
-    /// The map must apply an awaited record first if it can. Otherwise it would skip an older write of the same key,
-    /// and the node would confirm that write without having either of them.
+    /// The map must apply an awaited record first if it can. Otherwise it would skip an older write of the same
+    /// key, and the node would confirm that write without having either of them.
     private long position(Origin origin) {
-        boolean isBlocked = follower.isPaused() || follower.isStopped(origin) || follower.gaps().contains(origin);
+        boolean isBlocked = follower.isPaused()
+                || follower.isStopped(origin)
+                || follower.gaps().contains(origin);
         return isBlocked ? follower.available(origin) : Math.min(follower.available(origin), map.applied(origin));
     }
 

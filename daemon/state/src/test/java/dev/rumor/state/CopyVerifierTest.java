@@ -221,6 +221,10 @@ class CopyVerifierTest {
         Stream.of(honest, attacker).forEach(each -> each.map.skip(writer.origin, writer.map.applied(writer.origin)));
         connect(honest, attacker);
         runSeconds(1);
-        assertThat(repeated).containsExactly("key");
+        assertThat(repeated)
+                .as("while the writer may still report a newer value")
+                .isEmpty();
+        runSeconds(59);
+        assertThat(repeated).containsOnly("key");
     }
 }
