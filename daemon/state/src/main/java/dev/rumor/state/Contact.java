@@ -190,6 +190,13 @@ public final class Contact {
         }
     }
 
+    /// Values expire by the corrected clock at once, and must not return after a restart.
+    void saveClock() {
+        if (clock.correction() != saved.clockCorrectionMillis()) {
+            save(() -> {});
+        }
+    }
+
     private ClusterNotes notes() {
         return new ClusterNotes(
                 synchronisation.hasSavedMap() ? Synchronised.YES : Synchronised.NO,

@@ -507,7 +507,10 @@ public final class Replica {
                     contact.received(link, refusal);
                     copier.received(link, refusal);
                 }
-                case SyncMessage.Time time -> clock.received(link, time);
+                case SyncMessage.Time time -> {
+                    clock.received(link, time);
+                    contact.saveClock();
+                }
             }
         } catch (InvalidStateException e) {
             host.undecodable("cannot compare the keys with " + copier.member(link) + ": " + e.getMessage());
