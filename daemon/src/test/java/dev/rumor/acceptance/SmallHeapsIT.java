@@ -1,10 +1,5 @@
 package dev.rumor.acceptance;
 
-import java.util.stream.Stream;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Function;
-import java.util.Iterator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -20,9 +15,14 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -53,11 +53,14 @@ class SmallHeapsIT {
         medium = start("medium", 256, ports.get(1), seeds);
         small = start("small", 128, ports.get(2), seeds, "--http", "127.0.0.1:" + smallHttpPort);
         daemons.forEach(DaemonProcess::awaitReady);
-        await().until(() -> keys(medium).limitedBy().equals("small") && keys(large).limitedBy().equals("medium"));
+        await().until(() -> keys(medium).limitedBy().equals("small")
+                && keys(large).limitedBy().equals("medium"));
     }
 
     private DaemonProcess start(String name, int heapMib, int port, List<Integer> seeds, String... options) {
-        daemons.add(new DaemonProcess(directory, name, port, seeds, options).withHeap(heapMib).start());
+        daemons.add(new DaemonProcess(directory, name, port, seeds, options)
+                .withHeap(heapMib)
+                .start());
         return daemons.getLast();
     }
 
@@ -92,7 +95,8 @@ class SmallHeapsIT {
             for (int round = 0; round < (bytes == MIB ? 4 : 1); round++) {
                 stallReader("application/x-ndjson");
                 stallReader("text/event-stream");
-                assertThat(write(small, written.iterator(), set, new CopyOnWriteArrayList<>())).isEmpty();
+                assertThat(write(small, written.iterator(), set, new CopyOnWriteArrayList<>()))
+                        .isEmpty();
             }
             awaitKeys(large, written);
 
@@ -104,7 +108,8 @@ class SmallHeapsIT {
                 awaitProblem(small, "too small");
             }
 
-            assertThat(write(large, written.iterator(), KeyChange::delete, new CopyOnWriteArrayList<>())).isEmpty();
+            assertThat(write(large, written.iterator(), KeyChange::delete, new CopyOnWriteArrayList<>()))
+                    .isEmpty();
             await().until(() -> daemons.stream()
                     .map(SmallHeapsIT::keys)
                     .allMatch(each -> each.problem().isEmpty() && each.count() == 0 && each.memory() < MIB));
@@ -117,8 +122,10 @@ class SmallHeapsIT {
         DaemonProcess alone = start("alone", 1024, DaemonProcess.freePorts(1).getFirst(), List.of());
         alone.awaitReady();
         List<List<String>> written = new CopyOnWriteArrayList<>();
-        Iterator<List<String>> names = IntStream.range(0, 80).mapToObj(k -> List.of("k" + k)).iterator();
-        assertThat(write(alone, names, key -> KeyChange.set(key, value(MIB)), written)).isEmpty();
+        Iterator<List<String>> names =
+                IntStream.range(0, 80).mapToObj(k -> List.of("k" + k)).iterator();
+        assertThat(write(alone, names, key -> KeyChange.set(key, value(MIB)), written))
+                .isEmpty();
 
         restart(alone, 128);
         awaitProblem(alone, "restart it with a heap of at least");
@@ -140,7 +147,9 @@ class SmallHeapsIT {
 
     /// The daemon may still be starting.
     private static void awaitProblem(DaemonProcess daemon, String text) {
-        await().ignoreExceptions().failFast(() -> assertHadEnoughMemory(daemon)).until(() -> keys(daemon).problem().contains(text));
+        await().ignoreExceptions()
+                .failFast(() -> assertHadEnoughMemory(daemon))
+                .until(() -> keys(daemon).problem().contains(text));
     }
 
     private static byte[] value(int bytes) {

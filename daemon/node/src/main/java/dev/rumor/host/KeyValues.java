@@ -100,7 +100,8 @@ public final class KeyValues {
 
     private static final int MAX_READ_BYTES = 256 << 10;
 
-    /// Writes are refused while the earlier ones that the map has not applied need more memory than this.
+    /// Writes are refused while the values that the map has not applied need more memory than this. Clients that
+    /// [#isBehind] can pause never reach the limit.
     private static final long MAX_UNAPPLIED_MEMORY =
             Math.max(16 << 20, Runtime.getRuntime().maxMemory() / 8);
 
@@ -596,7 +597,7 @@ public final class KeyValues {
     /// @return a task that stops waiting without calling the callback
     public Runnable write(List<KeyChange> changes, Wait wait, Callback<Acknowledgement> callback) {
         CompletableFuture<Runnable> cancel = new CompletableFuture<>();
-        if (replica.unappliedMemory() > MAX_UNAPPLIED_MEMORY) {
+        if (replica.unappliedValueMemory() > MAX_UNAPPLIED_MEMORY) {
             callback.failed(new NodeException(
                     ErrorCode.OVERLOADED,
                     "this node is overloaded: the limit is " + MAX_UNAPPLIED_MEMORY + " bytes of unfinished writes"));

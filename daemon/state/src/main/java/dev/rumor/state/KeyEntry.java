@@ -90,6 +90,11 @@ public record KeyEntry(
         return cost(key, value, attributes) + (value == null ? 0 : unusedBytes(value.length));
     }
 
+    /// @param value null for a deleted key
+    static long memory(byte[] value) {
+        return value == null ? 0 : value.length + unusedBytes(value.length);
+    }
+
     /// An array never crosses the end of a region, and one of more than half a region gets whole regions. A value
     /// of 1 MiB therefore occupies 2 MiB.
     private static long unusedBytes(int length) {

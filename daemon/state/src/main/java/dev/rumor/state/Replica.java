@@ -261,6 +261,11 @@ public final class Replica {
         return writes.limits().unfinishedMemory();
     }
 
+    /// The part of [#unappliedMemory] that values occupy.
+    public long unappliedValueMemory() {
+        return writes.limits().unfinishedValueMemory();
+    }
+
     public Contact contact() {
         return contact;
     }

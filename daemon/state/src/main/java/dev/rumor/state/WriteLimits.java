@@ -14,7 +14,8 @@ final class WriteLimits {
     /// A record that the map has not applied yet.
     ///
     /// @param memory that of the record itself
-    private record Unfinished(Growth growth, long memory) {}
+    /// @param valueMemory the part of it that its values occupy
+    private record Unfinished(Growth growth, long memory, long valueMemory) {}
 
     private final StateMap map;
     private final Limits limits;
@@ -24,6 +25,7 @@ final class WriteLimits {
 
     private Growth reserved = Growth.NONE;
     private long unfinishedMemory;
+    private long unfinishedValueMemory;
     private long ownCapacity;
 
     /// The names of the other members, by capacity.
@@ -99,14 +101,17 @@ final class WriteLimits {
     void reserve(StateRecord record) {
         Growth growth = Growth.NONE;
         long memory = 0;
+        long valueMemory = 0;
         for (Change change : record.changes()) {
             growth = growth.plus(Growth.of(change, record.attributes(), map.find(change.key())));
             memory += KeyEntry.memory(change.key(), change.value(), Attributes.NONE);
+            valueMemory += KeyEntry.memory(change.value());
         }
         finish(record); // timestamps repeat at their upper limit
-        unfinished.put(record.timestamp(), new Unfinished(growth.withoutShrinking(), memory));
+        unfinished.put(record.timestamp(), new Unfinished(growth.withoutShrinking(), memory, valueMemory));
         reserved = reserved.plus(growth.withoutShrinking());
         unfinishedMemory += memory;
+        unfinishedValueMemory += valueMemory;
     }
 
     void finish(StateRecord record) {
@@ -114,11 +119,16 @@ final class WriteLimits {
         if (finished != null) {
             reserved = reserved.minus(finished.growth());
             unfinishedMemory -= finished.memory();
+            unfinishedValueMemory -= finished.valueMemory();
         }
     }
 
     /// The memory of the records that the map has not applied yet.
     long unfinishedMemory() {
         return unfinishedMemory;
+    }
+
+    long unfinishedValueMemory() {
+        return unfinishedValueMemory;
     }
 }
