@@ -15,7 +15,7 @@ import org.jspecify.annotations.NullMarked;
 /// @param hasTooSmall whether a present member cannot hold the keys
 /// @param hasUnloaded whether a member can have keys on its disk that it cannot send
 /// @param heldMemory the memory of the keys at a present member that has all of them; 0 if no member states it, and
-///     [#UNKNOWN] if the cluster version allows no statement
+///     [#UNKNOWN] if a member of release 0.2 has them
 /// @param mustStateMemory whether this node is one of the few members that state the memory of their keys
 @NullMarked
 record MemberCapacities(
@@ -71,9 +71,9 @@ record MemberCapacities(
             }
             heldMemory = Math.max(heldMemory, number(details, MEMORY));
             holders += each.member().isActive() ? 1 : 0;
+            // Release 0.2 applies every change. A later one can be too small, and cannot state it in this cluster.
             hasOlderHolder |= each.member().isActive()
-                    && status.clusterVersion().equals(ClusterVersion.V0_2)
-                    && !status.heldBackBy().isEmpty();
+                    && ClusterVersion.supportedBy(each.member().software()).equals(ClusterVersion.V0_2);
         }
         return new MemberCapacities(
                 byCapacity,

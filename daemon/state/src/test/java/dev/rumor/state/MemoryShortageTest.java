@@ -41,6 +41,7 @@ class MemoryShortageTest {
         Replica replica;
         Details details = Details.NONE;
         boolean isAbsent;
+        String software = "0.3.0";
         long unloadedMemory;
         long maxMemory;
 
@@ -144,7 +145,8 @@ class MemoryShortageTest {
         public Status status() {
             List<Status.MemberStatus> members = nodes.stream()
                     .map(each -> new Status.MemberStatus(
-                            new Member(each.origin, 1, true, 0, false, List.of(), "0.3.0").withDetails(each.details),
+                            new Member(each.origin, 1, true, 0, false, List.of(), each.software)
+                                    .withDetails(each.details),
                             each.isAbsent ? Reachability.ABSENT : Reachability.CONNECTED))
                     .toList();
             return hasOldVersion
@@ -255,6 +257,7 @@ class MemoryShortageTest {
     void a_small_member_also_recovers_while_the_cluster_version_allows_no_details() {
         hasOldVersion = true;
         Node large = new Node("large", LARGE);
+        large.software = "0.1.0";
         Node small = new Node("small", SMALL);
         large.put("k", 100, 1_000);
         run(200);
@@ -263,6 +266,22 @@ class MemoryShortageTest {
         run(200);
         assertThat(small.replica.isReady()).isTrue();
         assertThat(nodes).allSatisfy(each -> assertThat(each.keys()).hasSize(5));
+    }
+
+    @Test
+    void small_members_do_not_rely_on_each_other_while_the_cluster_version_allows_no_details() {
+        hasOldVersion = true;
+        List.of("a", "b", "c").forEach(name -> new Node(name, SMALL).software = "0.3.0 (held at 0.2)");
+        isPartitioned = true;
+        nodes.forEach(each -> each.put(each.origin.name(), 14, 1_000));
+        isPartitioned = false;
+        nodes.forEach(Node::deliver);
+        run(200);
+        assertThat(nodes).allSatisfy(each -> {
+            assertThat(each.replica.isTooSmall()).isTrue();
+            assertThat(each.replica.reliesOnOthers()).isFalse();
+            assertThat(each.keys()).contains(each.origin.name() + 13);
+        });
     }
 
     @ParameterizedTest
