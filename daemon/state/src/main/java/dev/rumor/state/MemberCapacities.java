@@ -12,6 +12,7 @@ import org.jspecify.annotations.NullMarked;
 /// What the other members state about their memory.
 ///
 /// @param byCapacity the names of the members that limit the writes of this node
+/// @param byMaxMemory those of them that state [#MAX_MEMORY]
 /// @param hasTooSmall whether a present member cannot hold the keys
 /// @param hasUnloaded whether a member can have keys on its disk that it cannot send
 /// @param heldMemory the memory of the keys at a present member that has all of them; 0 if no member states it, and
@@ -20,6 +21,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record MemberCapacities(
         TreeMap<Long, String> byCapacity,
+        TreeMap<Long, String> byMaxMemory,
         boolean hasTooSmall,
         boolean hasUnloaded,
         long heldMemory,
@@ -27,6 +29,9 @@ record MemberCapacities(
 
     /// The detail with [Limits#capacity], in bytes.
     static final String CAPACITY = "key-capacity";
+
+    /// The detail with [Limits#maxMemory], in bytes. Members state it only if it is less than twice their capacity.
+    static final String MAX_MEMORY = "key-max-memory";
 
     /// The detail with the memory of a complete map, in bytes. Members state it only while one of them is too
     /// small.
@@ -39,13 +44,14 @@ record MemberCapacities(
 
     static final long UNKNOWN = -1;
 
-    static final MemberCapacities NONE = new MemberCapacities(new TreeMap<>(), false, false, 0, false);
+    static final MemberCapacities NONE = new MemberCapacities(new TreeMap<>(), new TreeMap<>(), false, false, 0, false);
 
     /// Each statement goes to all members, so only some of them state their memory.
     private static final int STATING_MEMBERS = 3;
 
     static MemberCapacities of(Status status, List<String> ignored) {
         TreeMap<Long, String> byCapacity = new TreeMap<>();
+        TreeMap<Long, String> byMaxMemory = new TreeMap<>();
         boolean hasTooSmall = false;
         boolean hasUnloaded = false;
         boolean hasOlderHolder = false;
@@ -69,6 +75,9 @@ record MemberCapacities(
             if (number(details, CAPACITY) > 0 && !ignored.contains(each.member().name())) {
                 byCapacity.putIfAbsent(number(details, CAPACITY), each.member().name());
             }
+            if (number(details, MAX_MEMORY) > 0 && !ignored.contains(each.member().name())) {
+                byMaxMemory.putIfAbsent(number(details, MAX_MEMORY), each.member().name());
+            }
             heldMemory = Math.max(heldMemory, number(details, MEMORY));
             holders += each.member().isActive() ? 1 : 0;
             // Release 0.2 applies every change. A later one can be too small, and cannot state it in this cluster.
@@ -77,6 +86,7 @@ record MemberCapacities(
         }
         return new MemberCapacities(
                 byCapacity,
+                byMaxMemory,
                 hasTooSmall,
                 hasUnloaded,
                 hasOlderHolder ? UNKNOWN : heldMemory,

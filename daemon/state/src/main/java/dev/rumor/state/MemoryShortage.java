@@ -135,6 +135,9 @@ final class MemoryShortage {
         long capacity = Math.min(limits.capacity(), host.diskCapacity());
         writeLimits.setCapacities(capacity, others.byCapacity());
         state(MemberCapacities.CAPACITY, capacity == Limits.UNLIMITED ? "" : Long.toString(capacity));
+        writeLimits.setMaxMemories(others.byMaxMemory());
+        boolean hasLittleRoom = capacity < Limits.UNLIMITED && limits.maxMemory() < 2 * capacity;
+        state(MemberCapacities.MAX_MEMORY, hasLittleRoom ? Long.toString(limits.maxMemory()) : "");
         boolean statesMemory = isComplete && !isTooSmall && others.mustStateMemory();
         state(
                 MemberCapacities.MEMORY,

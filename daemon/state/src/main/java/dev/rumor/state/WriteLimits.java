@@ -31,6 +31,9 @@ final class WriteLimits {
     /// The names of the other members, by capacity.
     private TreeMap<Long, String> capacities = new TreeMap<>();
 
+    /// The names of the other members that cannot hold twice their capacity, by [Limits#maxMemory].
+    private TreeMap<Long, String> maxMemories = new TreeMap<>();
+
     WriteLimits(StateMap map, Limits limits) {
         this.map = map;
         this.limits = limits;
@@ -40,6 +43,10 @@ final class WriteLimits {
     void setCapacities(long own, TreeMap<Long, String> others) {
         ownCapacity = own;
         capacities = others;
+    }
+
+    void setMaxMemories(TreeMap<Long, String> others) {
+        maxMemories = others;
     }
 
     /// The smallest capacity, and the name of its member; an empty name for this node. A member cannot hold a map
@@ -76,7 +83,6 @@ final class WriteLimits {
         return findProblemOfMemory(growth.memory(), ofUnknownKeys, entries.memory() + total.memory());
     }
 
-    /// The deletion of an unknown key adds a tombstone. These can use half of the capacity in addition.
     private String findProblemOfMemory(long growth, long ofUnknownKeys, long memory) {
         Map.Entry<Long, String> smallest = smallest();
         long capacity = smallest.getKey();
@@ -89,12 +95,25 @@ final class WriteLimits {
                             + "they would need " + memory + "; " + SOLUTION + ", give " + member + " a larger heap "
                             + "(-Xmx) or disk, or start this node with --ignore-capacity-of " + member;
         }
-        if (ofUnknownKeys > 0 && growth + ofUnknownKeys > 0 && memory + ofUnknownKeys > capacity + capacity / 2) {
-            return (member.isEmpty() ? "this node" : "the member " + member) + " has no memory to remember the "
-                    + "deletion of a key that does not exist; its capacity is " + capacity + " bytes; " + SOLUTION
-                    + ", and start or remove the absent members";
+        return ofUnknownKeys > 0 && growth + ofUnknownKeys > 0 ? findProblemOfTombstones(memory + ofUnknownKeys) : "";
+    }
+
+    /// The deletion of an unknown key adds a tombstone. These can use half of the capacity in addition, but must
+    /// leave each member room for the writes that always pass.
+    private String findProblemOfTombstones(long memory) {
+        Map.Entry<Long, String> other = maxMemories.firstEntry();
+        Map.Entry<Long, String> tightest =
+                other != null && other.getKey() < limits.maxMemory() ? other : Map.entry(limits.maxMemory(), "");
+        Map.Entry<Long, String> smallest = smallest();
+        long ofMaxMemory = tightest.getKey() - tightest.getKey() / 16;
+        long limit = Math.min(ofMaxMemory, smallest.getKey() + smallest.getKey() / 2);
+        if (memory <= limit) {
+            return "";
         }
-        return "";
+        String member = (limit == ofMaxMemory ? tightest : smallest).getValue();
+        return (member.isEmpty() ? "this node" : "the member " + member) + " has no memory to remember the deletion "
+                + "of a key that does not exist; its limit is " + limit + " bytes; " + SOLUTION
+                + ", and start or remove the absent members";
     }
 
     /// The record counts against the limits until [#finish], because clients can write faster than the disk.

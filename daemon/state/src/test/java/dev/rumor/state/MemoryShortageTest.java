@@ -31,6 +31,7 @@ class MemoryShortageTest {
     private boolean isSecure;
     private boolean isPartitioned;
     private boolean hasOldVersion;
+    private int maxMemoryEighths = 16;
     private long nanos;
 
     private final class Node implements Replica.Host {
@@ -55,7 +56,8 @@ class MemoryShortageTest {
         }
 
         void start(StateMap map, long capacity, String... ignored) {
-            Limits limits = new Limits(100_000, 1 << 30, 10_000, capacity, 2 * capacity, List.of(ignored));
+            long memory = capacity * maxMemoryEighths / 8;
+            Limits limits = new Limits(100_000, 1 << 30, 10_000, capacity, memory, List.of(ignored));
             details = Details.NONE;
             replica = new Replica(this, map, limits, Duration.ofSeconds(30));
             nodes.forEach(each -> replica.effectPerformed(new Effect.Deliver(each.origin, 0, each.log.size())));
@@ -282,6 +284,25 @@ class MemoryShortageTest {
             assertThat(each.replica.reliesOnOthers()).isFalse();
             assertThat(each.keys()).contains(each.origin.name() + 13);
         });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void deletions_of_unknown_keys_make_no_member_too_small(boolean isWriterLarge) {
+        maxMemoryEighths = 9;
+        Node writer = new Node("writer", isWriterLarge ? LARGE : SMALL);
+        new Node("small", SMALL);
+        new Node("absent", SMALL).isAbsent = true;
+        run(6);
+        writer.put("k", 14, 1_000);
+        String refusal = "";
+        for (int k = 0; k < 100 && refusal.isEmpty(); k++) {
+            refusal = writer.write(Draft.delete("unknown" + k));
+            assertThat(nodes).noneMatch(each -> each.replica.isTooSmall());
+        }
+        assertThat(refusal).contains(isWriterLarge ? "the member small" : "this node", "does not exist");
+        writer.delete("k", 14);
+        assertThat(nodes).allSatisfy(each -> assertThat(each.keys()).isEmpty());
     }
 
     @ParameterizedTest
