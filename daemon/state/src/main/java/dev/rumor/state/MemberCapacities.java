@@ -75,8 +75,10 @@ record MemberCapacities(
             if (number(details, CAPACITY) > 0 && !ignored.contains(each.member().name())) {
                 byCapacity.putIfAbsent(number(details, CAPACITY), each.member().name());
             }
-            if (number(details, MAX_MEMORY) > 0 && !ignored.contains(each.member().name())) {
-                byMaxMemory.putIfAbsent(number(details, MAX_MEMORY), each.member().name());
+            if (number(details, MAX_MEMORY) > 0
+                    && !ignored.contains(each.member().name())) {
+                byMaxMemory.putIfAbsent(
+                        number(details, MAX_MEMORY), each.member().name());
             }
             heldMemory = Math.max(heldMemory, number(details, MEMORY));
             holders += each.member().isActive() ? 1 : 0;
