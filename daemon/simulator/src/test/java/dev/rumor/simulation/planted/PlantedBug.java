@@ -13,7 +13,7 @@ record PlantedBug(String description, long seed, String file, String original, S
             // The author of these bugs had not read the checks of the swarm.
             new PlantedBug(
                     "a comparison that excludes the newest records counts as a receipt for them",
-                    3,
+                    1,
                     "protocol/AntiEntropy.java",
                     "return digest.vector() == logs.vectorHash(Long.MAX_VALUE);",
                     "return isEqual;"),
@@ -31,7 +31,7 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "log.delivered = Math.min(log.delivered, upTo.number());"),
             new PlantedBug(
                     "a removed member returns to the member list",
-                    128,
+                    102,
                     "protocol/Membership.java",
                     "if (removals.containsKey(member.origin()) || index < 0",
                     "if (index < 0"),
@@ -75,8 +75,8 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "a member that has just become active counts as if it had stored all committed records",
                     13,
                     "protocol/ReceiptTable.java",
-                    "<= log.committedVersion ? log.committed : 0;",
-                    "<= log.committedVersion ? log.committed : log.committed;"),
+                    "isIncluded ? log.committed : 0;",
+                    "isIncluded || member.isActive() ? log.committed : 0;"),
             new PlantedBug(
                     "a node trims records that only a majority has stored",
                     11,
@@ -104,7 +104,7 @@ record PlantedBug(String description, long seed, String file, String original, S
             // The author of these bugs had read the checks.
             new PlantedBug(
                     "a node does not move the records of a diverged log",
-                    6,
+                    10,
                     "protocol/Branches.java",
                     "logs.move(branch);",
                     "logs.get(branch.target());"),
@@ -122,7 +122,7 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "known.hello.process() == link.hello.process()"),
             new PlantedBug(
                     "a node appends an early run that it has stored in the meantime",
-                    103,
+                    39,
                     "protocol/Logs.java",
                     "if (next.previous().equals(log.received())) {",
                     "if (next.previous().number() >= 0) {"),
@@ -140,7 +140,7 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "written = gap.upTo().equals(written) ? gap.upTo() : written;"),
             new PlantedBug(
                     "a node replaces damaged records in any order, and forgets those that are still missing",
-                    240,
+                    380,
                     "protocol/OriginLog.java",
                     "run.previous().equals(repairs.getOrDefault(gap.after(), gap.after()))",
                     "run.previous().number() >= gap.after().number()"),
@@ -152,7 +152,7 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "if (removal != null && isLeaving) {"),
             new PlantedBug(
                     "a node acknowledges new records when it has repaired old ones",
-                    52,
+                    176,
                     "protocol/Publisher.java",
                     "|| event.upTo().number() < first",
                     "|| event.upTo().number() < 0"),
@@ -166,8 +166,8 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "a member that stores records of a full log removes them before others have them",
                     53,
                     "protocol/Retention.java",
-                    "case REFUSE -> committed(log);",
-                    "case REFUSE -> log.majority;"),
+                    "isFull ? removableWhenFull(log) : committed(log),",
+                    "isFull ? removableWhenFull(log) : logs.isFull() ? log.majority : committed(log),"),
             new PlantedBug(
                     "a node considers all its records sent after it has sent a part of them",
                     5,
@@ -190,7 +190,7 @@ record PlantedBug(String description, long seed, String file, String original, S
             // The replicated map.
             new PlantedBug(
                     "a deleted key is forgotten before all members have sent their older writes",
-                    518,
+                    12,
                     "state/StateMap.java",
                     "complete = Math.min(complete, progressOf(each.getKey()).timestamp());",
                     // The map also keeps no tombstone for watchers, as when it is near its limits.
@@ -209,7 +209,7 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "lastTimestamp = Math.min(StateRecord.MAX_TIMESTAMP, wall);"),
             new PlantedBug(
                     "a node deletes the keys that another member has not received yet",
-                    74,
+                    16,
                     "state/StateMap.java",
                     "&& other.mayHaveRemoved(own.version())) {",
                     "&& true) {"),
