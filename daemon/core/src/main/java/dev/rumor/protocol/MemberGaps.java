@@ -14,7 +14,7 @@ final class MemberGaps {
 
     private Skipped own = Skipped.NONE;
 
-    /// Only the collector of the log has these, and only while it has some of the records itself.
+    /// In a tree, only the collector has these. A node keeps them while it has some of the records itself.
     private Map<Origin, Skipped> others = Collections.emptyMap();
 
     private long skippedByAny;

@@ -151,7 +151,8 @@ final class ReceiptCollector {
         if (skipped.isEmpty()) {
             return;
         }
-        if (routes.collects(log.origin)) {
+        // Without a tree, any member becomes the collector when the origin is absent.
+        if (routes.collects(log.origin) || !routes.isForwarding()) {
             log.memberGaps.add(member, skipped, log.positions.begin().number(), membership);
         } else {
             log.memberGaps.addUnknown(skipped.upTo());
