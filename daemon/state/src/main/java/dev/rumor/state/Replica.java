@@ -590,7 +590,10 @@ public final class Replica {
                 makeRoom();
             } else if (isComplete() && !keepsTombstones(status)) {
                 announce();
-                map.removeTombstones(host.nanos(), usesLessThan(2) ? RESUME_NANOS : 0);
+                // The records behind a gap can be older than a tombstone, even if their writer was removed.
+                if (!follower.hasGaps()) {
+                    map.removeTombstones(host.nanos(), usesLessThan(2) ? RESUME_NANOS : 0);
+                }
             }
         }
     }
