@@ -117,8 +117,8 @@ final class CommitAnnouncer {
     void sendMajorities(Link link) {
         List<Commit> commits = new ArrayList<>();
         for (OriginLog log : logs.all()) {
-            if (log.majority > log.committed && canAnnounce(log)) {
-                commits.add(commits(log).getLast());
+            if (canAnnounce(log)) {
+                addIncomplete(log, commits);
             }
         }
         if (!commits.isEmpty()) {
@@ -131,12 +131,20 @@ final class CommitAnnouncer {
     }
 
     private static List<Commit> commits(OriginLog log) {
-        Commit all = complete(log, log.committedPosition());
-        if (log.majority <= log.committed) {
-            return List.of(all);
+        List<Commit> commits = new ArrayList<>();
+        commits.add(complete(log, log.committedPosition()));
+        addIncomplete(log, commits);
+        return commits;
+    }
+
+    private static void addIncomplete(OriginLog log, List<Commit> commits) {
+        if (log.majority > log.committed) {
+            Position majority = log.positionAt(log.majority);
+            commits.add(new Commit(log.origin, majority, log.majorityMembers, 0, false, log.memberGaps.skippedByAny()));
         }
-        Position majority = log.positionAt(log.majority);
-        return List.of(all, new Commit(log.origin, majority, log.majorityMembers, 0, false, all.skippedByAny()));
+        if (log.withoutSmall != null && log.withoutSmall.upTo().number() > log.committed) {
+            commits.add(log.withoutSmall);
+        }
     }
 
     private static Commit complete(OriginLog log, Position upTo) {

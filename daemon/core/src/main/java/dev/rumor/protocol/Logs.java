@@ -7,7 +7,6 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Positions;
 import dev.rumor.protocol.log.Run;
-import dev.rumor.protocol.message.Message;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -228,7 +227,7 @@ final class Logs {
     private boolean isNeededForCommit(Origin origin) {
         OriginLog log = logs.get(origin);
         return log != null
-                && (log.announcements.stream().anyMatch(Message.Commit::isComplete)
+                && (log.announcements.stream().anyMatch(each -> each.isComplete() || each.excludesSmall())
                         || log.stored().number() > log.committed
                                 && log.newestReceipt > log.received().number());
     }

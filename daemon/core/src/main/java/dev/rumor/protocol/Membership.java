@@ -15,8 +15,10 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /// The member list as this node knows it. All nodes merge the same entries, so all lists become equal.
 final class Membership {
@@ -68,6 +70,9 @@ final class Membership {
     /// started.
     private final Map<Origin, Integer> activeSince = new LinkedHashMap<>();
 
+    /// The members that state [Details#TOO_SMALL].
+    private final Set<Origin> tooSmall = new LinkedHashSet<>();
+
     private final List<Entry> unsent = new ArrayList<>();
     private long sendAt = Context.NEVER;
     private long hash;
@@ -99,6 +104,15 @@ final class Membership {
                     .forEach(entry -> context.add(new Effect.DeleteEntry(entry)));
         }
         activeSince.clear();
+        members.forEach(this::updateTooSmall);
+    }
+
+    private void updateTooSmall(Entry entry) {
+        if (entry instanceof Member member && member.details().has(Details.TOO_SMALL)) {
+            tooSmall.add(entry.origin());
+        } else if (entry instanceof Member || entry instanceof Removal) {
+            tooSmall.remove(entry.origin());
+        }
     }
 
     // --- changes
@@ -127,6 +141,7 @@ final class Membership {
         if (merged == null) {
             return;
         }
+        updateTooSmall(merged);
         long millis = changedMillis(merged);
         recent.add(new Change(merged, millis));
         if (recent.size() > MAX_RECENT) {
@@ -413,6 +428,15 @@ final class Membership {
     boolean isAbsent(Member member) {
         Absence absence = absences.get(member.origin());
         return absence != null && absence.version() >= member.version();
+    }
+
+    boolean hasTooSmall() {
+        return !tooSmall.isEmpty();
+    }
+
+    /// Whether the member is present, but cannot confirm changes of keys.
+    boolean isTooSmall(Member member) {
+        return tooSmall.contains(member.origin()) && !isAbsent(member);
     }
 
     /// Whether a client that waits for all members also waits for this one.

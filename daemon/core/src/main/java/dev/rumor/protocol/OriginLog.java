@@ -65,6 +65,9 @@ final class OriginLog {
     /// The number of members that have stored the records up to [#majority].
     int majorityMembers;
 
+    /// The newest commit [without the members that are too small][Message.Commit#excludesSmall], or null.
+    Message.Commit withoutSmall;
+
     /// The highest number in a receipt that this node has collected.
     long newestReceipt;
 
@@ -182,6 +185,13 @@ final class OriginLog {
         return committedHash == activeHash ? committed : closedAt;
     }
 
+    /// All of these active members have stored the records up to this number, unless they were too small.
+    long storedWithoutSmall(int activeHash) {
+        return withoutSmall != null && withoutSmall.activeHash() == activeHash
+                ? withoutSmall.upTo().number()
+                : 0;
+    }
+
     Position committedPosition() {
         return lastCommit.number() == committed ? lastCommit : positionAt(committed);
     }
@@ -278,6 +288,7 @@ final class OriginLog {
         delivered = Math.min(delivered, after.number());
         committed = Math.min(committed, after.number());
         majority = Math.min(majority, after.number());
+        withoutSmall = null;
         return rest;
     }
 

@@ -108,8 +108,13 @@ final class ReceiptCollector {
         }
     }
 
-    /// A joining member for which a client waits can have become absent.
+    /// A joining member for which a client waits can have become absent, and any member can have become too small.
     void membersChanged() {
+        if (membership.hasTooSmall()) {
+            logs.all().stream()
+                    .filter(log -> routes.collects(log.origin) && needsReceipts(log))
+                    .forEach(changed::add);
+        }
         for (OriginLog log : waits.logs()) {
             if (routes.collects(log.origin)) {
                 changed.add(log);
@@ -236,6 +241,9 @@ final class ReceiptCollector {
     }
 
     private void evaluate(OriginLog log) {
+        if (membership.hasTooSmall()) {
+            evaluateWithoutSmall(log);
+        }
         if (log.waits == 0 && log.committedVersion == membership.activeVersion() && !table.hasEnoughReceipts(log)) {
             scheduleQuery(log);
             return;
@@ -256,6 +264,41 @@ final class ReceiptCollector {
         commitMajority(log, stored.get(stored.size() - majority), majority, true);
         waits.confirm(log, stored);
         scheduleQuery(log);
+    }
+
+    private void evaluateWithoutSmall(OriginLog log) {
+        int activeHash = membership.activeHash();
+        long known = Math.max(log.committedBy(activeHash), log.storedWithoutSmall(activeHash));
+        long upTo = Long.MAX_VALUE;
+        int members = 0;
+        int small = 0;
+        for (Member member : membership.all()) {
+            if (member.isActive() && membership.isTooSmall(member)) {
+                small++;
+            } else if (member.isActive()) {
+                members++;
+                upTo = Math.min(upTo, table.storedBy(member, log));
+                if (upTo <= known) {
+                    return;
+                }
+            }
+        }
+        if (members > 0 && small > 0 && members + small >= membership.activeMembers()) {
+            commitWithoutSmall(log, new Commit(log.origin, log.positionAt(upTo), members, activeHash, false), true);
+        }
+    }
+
+    private void commitWithoutSmall(OriginLog log, Commit commit, boolean isAnnounced) {
+        Commit known = log.withoutSmall;
+        int activeHash = membership.activeHash();
+        if (known == null
+                || commit.upTo().number() > known.upTo().number()
+                || commit.activeHash() == activeHash && known.activeHash() != activeHash) {
+            log.withoutSmall = commit;
+            if (isAnnounced) {
+                announcer.schedule(log);
+            }
+        }
     }
 
     /// All active members have stored the records up to this number. If these are not the active members that
@@ -315,6 +358,8 @@ final class ReceiptCollector {
         long upTo = commit.upTo().number();
         if (commit.isComplete()) {
             commitAll(log, upTo, commit.members(), commit.activeHash(), routes.isForwarding());
+        } else if (commit.excludesSmall()) {
+            commitWithoutSmall(log, commit, routes.isForwarding());
         } else {
             commitMajority(log, upTo, commit.members(), routes.isForwarding());
         }
@@ -325,7 +370,8 @@ final class ReceiptCollector {
     private static List<Commit> newest(List<Commit> known, Commit commit) {
         List<Commit> newest = new ArrayList<>(known);
         known.stream()
-                .filter(each -> each.isComplete() == commit.isComplete())
+                .filter(each ->
+                        each.isComplete() == commit.isComplete() && each.excludesSmall() == commit.excludesSmall())
                 .skip(1)
                 .forEach(newest::remove);
         newest.add(commit);

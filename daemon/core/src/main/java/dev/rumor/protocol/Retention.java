@@ -112,7 +112,7 @@ final class Retention {
             graceUntil = context.now() + GRACE_NANOS;
             freedBeforeGrace = freedBytes;
         }
-        if (isTrimming || limits.whenFull() == Settings.WhenFull.REFUSE) {
+        if (isTrimming || limits.whenFull() == Settings.WhenFull.REFUSE && !membership.hasTooSmall()) {
             return;
         }
         if (context.now() >= graceUntil || context.now() < slowUntil) {
@@ -191,7 +191,12 @@ final class Retention {
         return log.committedBy(membership.activeHash());
     }
 
+    /// Members that are too small confirm nothing, and the deletions that help them need room in the log.
     private long removableWhenFull(OriginLog log) {
+        return Math.max(removableBySetting(log), log.storedWithoutSmall(membership.activeHash()));
+    }
+
+    private long removableBySetting(OriginLog log) {
         return switch (limits.whenFull()) {
             case MAJORITY -> Math.max(log.majority, committed(log));
             case REFUSE -> committed(log);

@@ -135,6 +135,25 @@ class KeyCapacityTest {
     }
 
     @Test
+    void deletionsPassAFullLogAndHelpASmallMember() throws IOException {
+        Map<String, String> log = Map.of("retain-bytes", "2MiB", "retain-hard", "8MiB", "ignore-capacity-of", "small");
+        Rumor large = nodes.start("large", log);
+        Map<String, String> settings = durable("seeds", TestNodes.address(large), "key-capacity", "1MiB");
+        settings.putAll(log);
+        Rumor small = nodes.start("small", settings);
+        await().until(() -> nodes.all().stream().allMatch(each -> TestNodes.seesCompleteCluster(each, 2)));
+        set(large, "k", 3);
+        await().until(() -> keys(small).problem().contains("too small"));
+
+        set(large, "k", 14);
+        for (int k = 1; k < 14; k++) {
+            large.delete("k" + k).join();
+        }
+        await().atMost(Duration.ofMinutes(1)).until(() -> keys(small).problem().isEmpty());
+        assertThat(small.list("")).hasSize(1);
+    }
+
+    @Test
     void aSavedMapThatIsTooLargeRemainsUntilTheNodeHasMoreMemory() throws IOException {
         try (Rumor first = nodes.start("n1", durable())) {
             set(first, "k", 10);

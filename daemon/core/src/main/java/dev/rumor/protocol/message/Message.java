@@ -220,14 +220,21 @@ public sealed interface Message {
     /// Several members have stored all records of an origin up to a position.
     ///
     /// @param members number of these members
-    /// @param activeHash a hash of these members; 0 if they are a majority
-    /// @param isComplete whether these are all active members; otherwise, they are a majority
+    /// @param activeHash a hash of the active members; 0 if the members are a majority
+    /// @param isComplete whether these are all active members; otherwise, they are a majority, or see
+    ///     [#excludesSmall]
     /// @param skippedByAny some member may have got a gap in place of the records up to this number. They count as
     ///     committed, because nobody has to keep them for this member, but not as stored by it
     record Commit(Origin origin, Position upTo, int members, int activeHash, boolean isComplete, long skippedByAny) {
 
         public Commit(Origin origin, Position upTo, int members, int activeHash, boolean isComplete) {
             this(origin, upTo, members, activeHash, isComplete, 0);
+        }
+
+        /// Whether these are all active members except those that are too small for the keys. Such a commit
+        /// confirms nothing to clients, and only lets a full log remove records.
+        public boolean excludesSmall() {
+            return !isComplete && activeHash != 0;
         }
     }
 

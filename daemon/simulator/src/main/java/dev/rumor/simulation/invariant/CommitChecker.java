@@ -3,6 +3,9 @@ package dev.rumor.simulation.invariant;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Quorum;
 import dev.rumor.protocol.Settings;
+import dev.rumor.protocol.cluster.Details;
+import dev.rumor.protocol.cluster.Entry;
+import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
@@ -10,9 +13,11 @@ import dev.rumor.protocol.message.Message;
 import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.invariant.ReferenceModel.BroadcastRun;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 /// Checks the statements of nodes about records that several members have stored: commits, the confirmations of
 /// clients, and the records that a node removes because all members have stored them.
@@ -31,15 +36,28 @@ final class CommitChecker {
     /// For each removed origin, the number up to which all members have stored its log.
     private final Map<Origin, Long> closed = new HashMap<>();
 
+    /// The members that have stated at some time that they are too small.
+    private final Set<Origin> tooSmall = new HashSet<>();
+
     CommitChecker(Simulation simulation, ReferenceModel model, DirectoryHistory directories) {
         this.simulation = simulation;
         this.model = model;
         this.directories = directories;
     }
 
+    void entrySaved(Entry entry) {
+        if (entry instanceof Member member && member.details().has(Details.TOO_SMALL)) {
+            tooSmall.add(member.origin());
+        }
+    }
+
     // --- guarantees
 
     void commitsAreCorrect(ProcessHistory process, Message.Commit commit) {
+        if (commit.excludesSmall()) {
+            Violation.unless(!tooSmall.isEmpty(), "%s excludes small members, but there are none", process.host);
+            return; // it only allows trims, which are checked
+        }
         // Other members repeat the statement of the collector, even if they know fewer active members.
         Map<Origin, Position> known = commit.isComplete() ? committed : storedByMajority;
         if (commit.upTo().number()
@@ -119,11 +137,17 @@ final class CommitChecker {
             boolean isStored = candidates.stream()
                     .anyMatch(run -> active.stream().allMatch(each -> directories.hasStored(each, run))
                             || model.isInUndetectedBranch(run)
-                            || isMajorityEnough && isReached(process, run, Quorum.MAJORITY));
+                            || isMajorityEnough && isReached(process, run, Quorum.MAJORITY)
+                            || isFull(process, retention) && isStoredWithoutSmall(active, run));
             if (!isStored && !candidates.isEmpty()) {
                 throw violation(process, candidates.getFirst(), "trims");
             }
         }
+    }
+
+    private boolean isStoredWithoutSmall(List<Origin> active, BroadcastRun run) {
+        return active.stream().anyMatch(each -> directories.hasStored(each, run))
+                && active.stream().allMatch(each -> tooSmall.contains(each) || directories.hasStored(each, run));
     }
 
     /// A node makes room before the log reaches its maximum.

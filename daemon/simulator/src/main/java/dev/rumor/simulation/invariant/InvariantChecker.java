@@ -398,6 +398,7 @@ public final class InvariantChecker implements SimulationObserver {
             directories.addRemoved(removal.origin());
             committedRecords.closedLogsAreCommitted(process, removal);
         }
+        committedRecords.entrySaved(entry);
         process.members().put(entry);
     }
 

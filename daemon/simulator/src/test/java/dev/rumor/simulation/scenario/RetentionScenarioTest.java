@@ -7,6 +7,7 @@ import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Quorum;
 import dev.rumor.protocol.Settings;
+import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -85,6 +87,58 @@ class RetentionScenarioTest {
         assertAllAcknowledged(cluster);
         cluster.awaitConvergence();
         assertThat(cluster.effects(Effect.Skip.class).isEmpty()).isEqualTo(seconds == 2);
+    }
+
+    /// Members state details only from the cluster version 0.3 on.
+    private static TestCluster startedWithDetails(SimulationOptions options) {
+        TestCluster cluster = new TestCluster(options);
+        cluster.simulation.hosts().forEach(host -> host.install("0.3.0"));
+        cluster.simulation.start();
+        cluster.run(10);
+        return cluster;
+    }
+
+    /// The member stores the records of the first host, but confirms none of them.
+    private static void makeTooSmall(TestCluster cluster, int host) {
+        cluster.host(host).handle(new Event.ChangesPending(cluster.host(0).origin(), 1, Long.MAX_VALUE));
+        cluster.host(host).handle(new Event.DetailChanged(Details.TOO_SMALL, "loaded"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"MAJORITY, 3, 2, 72", "REFUSE, 3, 1, 72", "MAJORITY, 5, 3, 2", "REFUSE, 5, 1, 2"})
+    void membersThatAreTooSmallDoNotBlockAFullLog(Settings.WhenFull mode, int hosts, int small, int minMembers) {
+        SimulationOptions options = options(hosts, 1, 10_000, 50_000, mode);
+        TestCluster cluster = startedWithDetails(options.withSettings(
+                settings -> options.configure().apply(settings).withTree(new Settings.Tree(minMembers, 2))));
+        cluster.host(0).broadcast(1, 1);
+        cluster.run(10);
+        for (int k = 1; k <= small; k++) {
+            makeTooSmall(cluster, k);
+        }
+        cluster.run(1);
+        long all = cluster.broadcastEach(cluster.host(0), 1, Quorum.ALL);
+        long majority = cluster.broadcastEach(cluster.host(0), 1, Quorum.MAJORITY);
+        cluster.run(1);
+        burst(cluster.host(0));
+        cluster.run(60);
+        assertAllAcknowledged(cluster);
+        assertThat(cluster.confirmedAfter(all)).isNull();
+        assertThat(cluster.confirmedAfter(majority) == null).isEqualTo(small > hosts / 2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aLogThatRefusesStillWaitsForAbsentMembersIfOneIsTooSmall(int absent) {
+        TestCluster cluster = startedWithDetails(options(4, 1, 10_000, 50_000, Settings.WhenFull.REFUSE));
+        cluster.host(0).broadcast(1, 1);
+        cluster.run(10);
+        makeTooSmall(cluster, 1);
+        cluster.run(1);
+        cluster.host(absent).powerOff();
+        cluster.run(30);
+        burst(cluster.host(0));
+        cluster.run(20);
+        assertThat(cluster.effects(Effect.Reject.class)).isNotEmpty();
     }
 
     @Test
