@@ -10,7 +10,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 
 /// The time at which values expire: the median of the clocks of this node and of the connected members. A wrong
-/// clock therefore neither shortens nor extends a lifetime. Of two clocks, the later one counts.
+/// clock therefore neither shortens nor extends a lifetime.
+///
+/// If the clocks form two equal groups, nobody knows which is right, and a jump would end values early. A node then
+/// keeps its time, and a new node takes that of its cluster.
 ///
 /// A node measures each clock with a request and its answer (Cristian, "Probabilistic Clock Synchronization",
 /// 1989).
@@ -36,6 +39,9 @@ final class ClusterClock {
         private long base;
 
         private long correction;
+
+        /// Whether this node takes the time of this member if there is no majority.
+        private boolean isLeading;
 
         private Peer(String name) {
             this.name = name;
@@ -80,18 +86,35 @@ final class ClusterClock {
     }
 
     private void recompute() {
-        ownBase = host.wallMillis() - monotonic();
-        List<Long> offsets = new ArrayList<>(offsets().values());
-        if (!offsets.isEmpty()) {
-            offsets.add(0L);
-            offsets.sort(null);
-            long median = offsets.get(offsets.size() / 2);
-            median = Math.abs(median) < TOLERANCE_MILLIS ? 0 : median;
-            if (median == 0 && correction != 0 || Math.abs(median - correction) >= TOLERANCE_MILLIS / 2) {
-                correction = median;
-                hasChanged = true;
-            }
+        long step = host.wallMillis() - monotonic() - ownBase;
+        ownBase += step;
+        long next = nextCorrection(Math.abs(step) > TOLERANCE_MILLIS ? correction - step : correction);
+        next = Math.abs(next) < TOLERANCE_MILLIS ? 0 : next;
+        if (next == 0 && correction != 0 || Math.abs(next - correction) >= TOLERANCE_MILLIS / 2) {
+            correction = next;
+            hasChanged = true;
         }
+    }
+
+    /// @param steady the correction with which the time continues without a jump
+    private long nextCorrection(long steady) {
+        List<Long> offsets = new ArrayList<>(offsets().values());
+        if (offsets.isEmpty()) { // a step towards the time of the cluster is a repair
+            return Math.clamp(steady, Math.min(0, correction), Math.max(0, correction));
+        }
+        offsets.add(0L);
+        offsets.sort(null);
+        long lower = offsets.get((offsets.size() - 1) / 2);
+        long upper = offsets.get(offsets.size() / 2);
+        if (upper - lower <= 2 * TOLERANCE_MILLIS) {
+            return upper;
+        }
+        long preferred = peers.values().stream()
+                .filter(peer -> peer.isLeading && peer.hasSample)
+                .mapToLong(peer -> peer.base + peer.correction - ownBase)
+                .max()
+                .orElse(steady);
+        return Math.clamp(preferred, lower, upper);
     }
 
     /// How far the clock of each connected member is ahead of the clock of this node, in milliseconds.
@@ -137,7 +160,9 @@ final class ClusterClock {
         host.send(link, new SyncMessage.Time(number, isAnswer, host.wallMillis(), correction).encode());
     }
 
-    void received(long link, SyncMessage.Time time) {
+    /// @param isNew whether this node still waits for its first synchronisation
+    /// @param isPeerNew the same for the member; of two new nodes, the later one leads
+    void received(long link, SyncMessage.Time time, boolean isNew, boolean isPeerNew) {
         Peer peer = peers.get(link);
         if (peer == null) {
             return;
@@ -159,6 +184,7 @@ final class ClusterClock {
             peer.isMeasured = true;
         }
         peer.correction = time.correctionMillis();
+        peer.isLeading = isNew && (!isPeerNew || peer.base > ownBase);
         recompute();
         announceChange();
     }

@@ -97,12 +97,17 @@ public final class Contact {
 
     void linked(long link, String member) {
         links.put(link, member);
+        if (isWaiting()) { // precedes the time, which means less if the sender is new
+            host.send(link, Synchronisation.UNSYNCHRONISED.encode());
+        }
         if (newer.contains(link)) {
             clock.linked(link, member);
         }
-        if (isWaiting()) {
-            host.send(link, Synchronisation.UNSYNCHRONISED.encode());
-        }
+    }
+
+    void received(long link, SyncMessage.Time time) {
+        String member = links.get(link);
+        clock.received(link, time, isWaiting(), member != null && synchronisation.isUnsynchronised(member));
     }
 
     private void unlinked(long link) {
@@ -112,7 +117,7 @@ public final class Contact {
         if (member != null) {
             contactMillis = host.wallMillis();
             if (!links.containsValue(member)) {
-                synchronisation.unlinked(member);
+                synchronisation.removeUnsynchronised(member);
             }
         }
     }
@@ -123,6 +128,14 @@ public final class Contact {
         String member = links.get(link);
         if (member != null && refusal.equals(Synchronisation.UNSYNCHRONISED)) {
             synchronisation.addUnsynchronised(member);
+        }
+    }
+
+    /// A member that was new when it connected can have synchronised since, so this is not a new cluster.
+    void answered(long link) {
+        String member = links.get(link);
+        if (member != null && newer.contains(link)) {
+            synchronisation.removeUnsynchronised(member);
         }
     }
 

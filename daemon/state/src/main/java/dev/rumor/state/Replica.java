@@ -219,7 +219,7 @@ public final class Replica {
         if (shortage.isTooSmall()) { // clients must be able to delete keys, even if all members are too small
             return own != null && !shortage.isUnloaded() && !follower.isBehind(own);
         }
-        return isLoaded && (!isIncomplete || contact.isSynchronised() && !copier.hasLinks());
+        return isLoaded && (!isIncomplete || !copier.hasLinks());
     }
 
     /// Whether this node has finished a copy that it needed.
@@ -507,13 +507,16 @@ public final class Replica {
                             canAnswer ? MapSync.answer(request, map) : new SyncMessage.NotReady(request.number());
                     host.send(link, answer.encode());
                 }
-                case SyncMessage.Answer answer -> isCopied = copier.received(link, answer, events);
+                case SyncMessage.Answer answer -> {
+                    contact.answered(link);
+                    isCopied = copier.received(link, answer, events);
+                }
                 case SyncMessage.NotReady refusal -> {
                     contact.received(link, refusal);
                     copier.received(link, refusal);
                 }
                 case SyncMessage.Time time -> {
-                    clock.received(link, time);
+                    contact.received(link, time);
                     contact.saveClock();
                 }
             }
@@ -649,11 +652,6 @@ public final class Replica {
         return own != null && (lacksValues() || follower.hasGaps()) && !shortage.blocksCopies();
     }
 
-    /// A synchronised node that has stopped while it was catching up serves what it had, until a member can help.
-    private boolean isBehindAlone() {
-        return contact.isSynchronised() && !copier.hasLinks();
-    }
-
     private void proceed() {
         if (own == null) {
             return;
@@ -664,7 +662,8 @@ public final class Replica {
             copied();
         }
         shortage.check(copier.takeExcess());
-        if (!isLoaded && follower.isCaughtUp(isBehindAlone()) && !follower.isPaused()) {
+        // A node that has stopped while it was catching up continues with what it had, until a member can help.
+        if (!isLoaded && follower.isCaughtUp(!copier.hasLinks()) && !follower.isPaused()) {
             isLoaded = true;
             publish(members.update(host.status()));
         }

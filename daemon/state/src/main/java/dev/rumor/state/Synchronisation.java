@@ -107,8 +107,12 @@ final class Synchronisation {
         unsynchronised.add(member);
     }
 
-    void unlinked(String member) {
+    void removeUnsynchronised(String member) {
         unsynchronised.remove(member);
+    }
+
+    boolean isUnsynchronised(String member) {
+        return unsynchronised.contains(member);
     }
 
     /// Whether this node and its seeds form a new cluster. It must know their entries, so that it waits for them.

@@ -2,6 +2,7 @@ package dev.rumor.simulation.scenario;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
@@ -366,14 +367,56 @@ class TrueAnswersScenarioTest {
 
     @Test
     void aLifetimeIsRefusedWhileMembersDisagreeAboutTheTime() {
-        start(SimulationOptions.of(3, 1));
-        host(2).setClockOffset(Duration.ofSeconds(60));
+        start(SimulationOptions.of(2, 1));
+        host(1).kill();
+        host(1).setClockOffset(Duration.ofSeconds(60));
+        host(1).start();
+        cluster.run(10);
+        assertThat(host(0).replica().findProblemOfLifetime(30_000)).contains(host(1).name(), "synchronise the clocks");
+        assertThat(host(0).replica().findProblemOfLifetime(3_600_000)).isEmpty();
+        host(1).setClockOffset(Duration.ZERO);
         cluster.run(10);
         assertThat(host(0).replica().findProblemOfLifetime(30_000)).isEmpty();
-        cluster.disconnect(1, 2);
+    }
+
+    @Test
+    void aFastClockEndsNoValuesWhenItIsTheOnlyOtherOne() {
+        start(SimulationOptions.of(3, 1));
+        set(0, "key", Lifetime.until(host(0).replica().clusterMillis() + 600_000));
+        host(1).kill();
+        host(2).setClockOffset(Duration.ofHours(1));
         cluster.run(120);
-        assertThat(host(0).replica().findProblemOfLifetime(30_000)).contains(host(2).name(), "synchronise the clocks");
-        assertThat(host(0).replica().findProblemOfLifetime(3_600_000)).isEmpty();
+        restart(0);
+        cluster.run(10);
+        assertThat(List.of(0, 2)).allMatch(host -> get(host, "key") != null);
+        assertThat(host(0).replica().findProblemOfLifetime(30_000)).isEmpty();
+    }
+
+    @Test
+    void aClockThatIsRepairedWithoutContactEndsNoValues() {
+        start(SimulationOptions.of(3, 1));
+        host(2).setClockOffset(Duration.ofHours(-1));
+        cluster.run(10);
+        set(0, "key", Lifetime.until(host(0).replica().clusterMillis() + 600_000));
+        host(0).kill();
+        host(1).kill();
+        cluster.run(30);
+        host(2).setClockOffset(Duration.ZERO);
+        cluster.run(10);
+        assertThat(get(2, "key")).isNotNull();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {-60, 60})
+    void aSecondMemberAgreesAboutTheTimeFromItsStart(int offsetSeconds) {
+        create(SimulationOptions.of(2, 1).joining());
+        host(1).setClockOffset(Duration.ofSeconds(offsetSeconds));
+        host(0).start();
+        cluster.run(10);
+        host(1).start();
+        cluster.run(20);
+        assertThat(host(1).replica().clusterMillis())
+                .isCloseTo(host(0).replica().clusterMillis(), within(500L));
     }
 
     // --- members that stop
