@@ -7,6 +7,7 @@ import dev.rumor.state.LoggedRecord;
 import dev.rumor.state.Snapshot;
 import dev.rumor.state.StateMap;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -54,7 +55,10 @@ final class StateSaver {
     /// A request that waits for the current save.
     private Runnable afterSave = () -> {};
 
-    private Runnable afterCurrentSave = () -> {};
+    /// The tasks that wait for the success of the current save, and those that need a later one.
+    private final List<Runnable> afterCurrentSave = new ArrayList<>();
+
+    private final List<Runnable> afterNextSave = new ArrayList<>();
 
     /// The size of the records between the last save and the current one.
     private long savingBytes;
@@ -97,14 +101,16 @@ final class StateSaver {
     void saveIfLogIsIncomplete() {
         if (!isSaving
                 && !isPaused()
-                && (!isRestorable() || map.versionVector().size() > saved.size() + MAX_UNSAVED_ORIGINS)) {
+                && (!afterNextSave.isEmpty()
+                        || !isRestorable()
+                        || map.versionVector().size() > saved.size() + MAX_UNSAVED_ORIGINS)) {
             save();
         }
     }
 
     /// Like [#saveIfLogIsIncomplete], but without a pause.
     ///
-    /// @param done runs when the current content of the map is saved, or could not be saved
+    /// @param done runs when the current content of the map is saved; a failed save is repeated
     void saveNow(Runnable done) {
         if (isRestorable()) {
             done.run();
@@ -115,14 +121,8 @@ final class StateSaver {
 
     /// Like [#saveNow], but also if the log has all changes.
     void saveAgain(Runnable done) {
-        if (isSaving) {
-            Runnable earlier = afterCurrentSave;
-            afterCurrentSave = () -> {
-                earlier.run();
-                saveAgain(done);
-            };
-        } else {
-            afterCurrentSave = done;
+        afterNextSave.add(done);
+        if (!isSaving) {
             save();
         }
     }
@@ -184,6 +184,8 @@ final class StateSaver {
 
     private void save() {
         isSaving = true;
+        afterCurrentSave.addAll(afterNextSave);
+        afterNextSave.clear();
         savingBytes = unsavedBytes;
         saving = unsaved;
         unsaved = new TreeMap<>();
@@ -202,12 +204,23 @@ final class StateSaver {
             }
             isSaving = false;
             saving = new TreeMap<>();
-            Runnable next = afterSave;
-            afterSave = () -> {};
-            next.run();
-            next = afterCurrentSave;
-            afterCurrentSave = () -> {};
-            next.run();
+            runWaitingTasks(isSaved);
         });
+    }
+
+    private void runWaitingTasks(boolean isSaved) {
+        List<Runnable> tasks = List.copyOf(afterCurrentSave);
+        afterCurrentSave.clear();
+        Runnable trim = afterSave;
+        afterSave = () -> {};
+        trim.run();
+        if (!isSaved) {
+            afterNextSave.addAll(0, tasks);
+            return;
+        }
+        tasks.forEach(Runnable::run);
+        if (!afterNextSave.isEmpty() && !isSaving) {
+            save();
+        }
     }
 }

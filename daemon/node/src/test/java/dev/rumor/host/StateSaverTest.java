@@ -155,4 +155,18 @@ class StateSaverTest {
         saver.saveIfLogIsIncomplete();
         assertThat(saves).hasSize(1);
     }
+
+    @Test
+    void aWaitingTaskRunsOnlyAfterASaveHasSucceeded() {
+        List<String> done = new ArrayList<>();
+        saver.saveAgain(() -> done.add("first"));
+        saver.saveAgain(() -> done.add("second"));
+        saves.remove().accept(false);
+        assertThat(saves).isEmpty();
+        nanos += Duration.ofMinutes(1).toNanos();
+        saver.saveIfLogIsIncomplete();
+        assertThat(done).isEmpty();
+        saves.remove().accept(true);
+        assertThat(done).containsExactly("first", "second");
+    }
 }
