@@ -8,6 +8,7 @@ import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.text.Quantity;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -80,7 +81,8 @@ public final class EvictCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if ((name == null) == (absentFor == null)) {
-            throw new ParameterException(spec.commandLine(), "give either the NAME of a member or --absent-for");
+            throw new ParameterException(
+                    spec.commandLine(), name == null ? "evict needs NAME" : "evict takes either NAME or --absent-for");
         }
         if (!yes && !stdio.isInteractive()) {
             throw new ParameterException(spec.commandLine(), "not a terminal; use --yes to confirm");
@@ -96,9 +98,32 @@ public final class EvictCommand implements Callable<Integer> {
             }
             // A member can have returned while the user has answered.
             List<String> current = name == null && !yes ? absentMembers(client) : names;
-            names.stream().filter(current::contains).forEach(each -> evict(client, each));
+            if (name == null) {
+                return evictAll(client, names.stream().filter(current::contains).toList());
+            }
+            evict(client, name);
             return ExitCode.DONE.number();
         }
+    }
+
+    /// The removal of a stopped member can restore the majority that the removal of a crashed one needs.
+    private int evictAll(RumorClient client, List<String> names) {
+        Map<String, String> refused = new LinkedHashMap<>();
+        for (String member : names) {
+            try {
+                evict(client, member);
+            } catch (RumorException failure) {
+                if (failure.code() == ErrorCode.UNREACHABLE || failure.code() == ErrorCode.OUTCOME_UNKNOWN) {
+                    throw failure;
+                }
+                refused.put(member, member + " was not evicted: " + failure.getMessage());
+            }
+        }
+        if (!refused.isEmpty() && refused.size() < names.size()) {
+            return evictAll(client, List.copyOf(refused.keySet()));
+        }
+        refused.values().forEach(stdio::printError);
+        return (refused.isEmpty() ? ExitCode.DONE : ExitCode.FAILED).number();
     }
 
     private List<String> absentMembers(RumorClient client) {

@@ -2,12 +2,14 @@ package dev.rumor.client.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rumor.client.ErrorCode;
 import dev.rumor.client.FakeDaemon;
 import dev.rumor.client.cli.Cli.Result;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest.AskedCase;
 import dev.rumor.proto.client.v2.EvictReply;
 import dev.rumor.proto.client.v2.EvictRequest;
+import dev.rumor.proto.client.v2.Failure;
 import dev.rumor.proto.client.v2.HealthReport;
 import dev.rumor.proto.client.v2.LeaveReply;
 import dev.rumor.proto.client.v2.Member;
@@ -114,11 +116,41 @@ class MembershipCommandsTest {
     }
 
     @Test
+    void evictTriesARefusedMemberAgainAfterTheOthers() {
+        reportStatus(StatusReply.newBuilder()
+                .setHealth(HealthReport.newBuilder()
+                        .putAbsentForMs("n2", 1_000)
+                        .putAbsentForMs("n3", 1_000)
+                        .putAbsentForMs("n4", 1_000)));
+        daemon.on(AskedCase.EVICT, (request, connection) -> {
+            String name = request.getEvict().getName();
+            if (name.equals("n2") || name.equals("n3") && evicted.isEmpty()) {
+                connection.reply(
+                        request,
+                        ClientReply.newBuilder()
+                                .setFailure(Failure.newBuilder()
+                                        .setCode(Failure.Code.CODE_REFUSED)
+                                        .setError(ErrorCode.NOT_READY.label())
+                                        .setText("no majority")));
+            } else {
+                evicted.add(request.getEvict());
+                connection.reply(
+                        request,
+                        ClientReply.newBuilder()
+                                .setEvict(EvictReply.newBuilder().setName(name)));
+            }
+        });
+        assertThat(Cli.run(daemon, "", "evict", "--absent-for", "1s", "--yes"))
+                .isEqualTo(
+                        new Result(1, "n4 was evicted\nn3 was evicted\n", "rumor: n2 was not evicted: no majority\n"));
+    }
+
+    @Test
     void evictNeedsEitherANameOrADuration() {
-        assertThat(Cli.run(daemon, "", "evict", "--yes").err()).contains("either the NAME");
+        assertThat(Cli.run(daemon, "", "evict", "--yes").err()).contains("evict needs NAME");
         assertThat(Cli.run(daemon, "", "evict", "n3", "--absent-for", "1h", "--yes")
                         .err())
-                .contains("either the NAME");
+                .contains("either NAME or --absent-for");
         assertThat(Cli.run(daemon, "", "evict", "--absent-for", "soon", "--yes").err())
                 .contains("not a duration");
         reportStatus(StatusReply.newBuilder());
