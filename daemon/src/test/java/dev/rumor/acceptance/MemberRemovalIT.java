@@ -67,6 +67,22 @@ class MemberRemovalIT {
     }
 
     @Test
+    void theLastEphemeralHolderEndsWithAnErrorAfterTheOtherOneHasVanished() throws Exception {
+        List<Integer> ports = DaemonProcess.freePorts(2);
+        for (int k = 0; k < ports.size(); k++) {
+            daemons.add(new DaemonProcess(directory, "n" + (k + 1), ports.get(k), ports, "--ephemeral").start());
+        }
+        daemons.forEach(DaemonProcess::awaitReady);
+        DaemonProcess last = daemons.getFirst();
+        run(last, 0, "set", "key", "value", "--wait", "all", "--within", "1m");
+        daemons.getLast().kill();
+        await("its absence").until(() -> run(last, 0, "members").toString().contains("absent"));
+        last.signal("TERM");
+        assertThat(last.exitCode()).isEqualTo(1);
+        assertThat(last.log()).anyMatch(line -> line.contains("they may be lost"));
+    }
+
+    @Test
     void aLeavingMemberHandsOverItsRecordsAndExits() {
         startThree();
         DaemonProcess n1 = daemons.get(0);

@@ -10,6 +10,7 @@ import dev.rumor.ProgramSettings;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyWatch;
+import dev.rumor.client.RecordId;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.Wait;
@@ -96,6 +97,8 @@ class UnjoinedNodeTest {
         for (FrontEnd each : frontEnds) {
             String own = "own/" + frontEnds.indexOf(each);
             each.write(KeyChange.set(own, VALUE), Wait.local());
+            RecordId id = node.rumor().broadcast("", VALUE).join();
+            requests.add(() -> each.receipts(id));
             assertThat(each.get(own)).contains("value");
             requests.add(() -> each.get("unknown"));
             requests.add(() -> each.list(""));
@@ -113,7 +116,7 @@ class UnjoinedNodeTest {
             assertThat(watched.get()).contains("has not synchronised", "trying again");
         }
         frontEnds.forEach(FrontEnd::close);
-        assertThat(node.rumor().status().records()).isEqualTo(3);
+        assertThat(node.rumor().status().records()).isEqualTo(6);
         assertThat(get(node, "/ready").statusCode()).isEqualTo(503);
     }
 

@@ -110,14 +110,14 @@ public final class Subscriptions {
     }
 
     private Map<Origin, Long> decode(String cursor) throws MalformedException {
-        return Format1Cursor.matches(cursor)
-                ? Format1Cursor.decode(cursor, cursorCodec.cluster(), logs.newest(), knownNames)
-                : retired()
-                        .expand(cursorCodec.decode(cursor))
-                        .orElseThrow(() -> new NodeException(
-                                ErrorCode.NOT_READY,
-                                "the node has not received the list of removed members that the cursor needs; try"
-                                        + " again, or use another node"));
+        if (Format1Cursor.matches(cursor)) {
+            return Format1Cursor.decode(cursor, cursorCodec.cluster(), logs.newest(), knownNames);
+        }
+        String problem = "the node has not received the list of removed members that the cursor needs; try again,"
+                + " or use another node; if all nodes have lost their data, read without a cursor";
+        return retired()
+                .expand(cursorCodec.decode(cursor))
+                .orElseThrow(() -> new NodeException(ErrorCode.NOT_READY, problem));
     }
 
     /// A node never receives the records that all members had deleted before it joined. A new reader starts after

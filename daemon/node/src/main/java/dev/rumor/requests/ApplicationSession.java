@@ -30,6 +30,9 @@ final class ApplicationSession extends ClientSession implements EmbeddedSession 
 
     private static final Duration NO_LIMIT = Duration.ofDays(36_500);
 
+    /// Memory that a change of a key uses in addition to its key and value.
+    private static final int CHANGE_BYTES = 400;
+
     private static final Principal APPLICATION = new Principal() {
         @Override
         public Rights rights() {
@@ -84,9 +87,10 @@ final class ApplicationSession extends ClientSession implements EmbeddedSession 
     public CompletableFuture<Written> write(List<KeyChange> changes, Wait wait) {
         long bytes = 0;
         for (KeyChange change : changes) {
-            bytes += change.key().length() + (change.value() == null ? 0 : change.value().length);
+            bytes += CHANGE_BYTES + change.key().length() + (change.value() == null ? 0 : change.value().length);
         }
-        return inWindow(bytes, wait, () -> super.write(changes, wait));
+        // A large value can occupy twice its size, and the window must fill before the node refuses writes.
+        return inWindow(2 * bytes, wait, () -> super.write(changes, wait));
     }
 
     @Override

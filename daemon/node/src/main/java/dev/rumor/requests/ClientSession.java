@@ -119,7 +119,7 @@ sealed class ClientSession implements Session permits ApplicationSession {
 
     @Override
     public CompletableFuture<Receipts> receipts(RecordId id) {
-        return query(answer -> records.receipts(id, answer), maxWait);
+        return query(answer -> records.receipts(id, answer, keys), maxWait);
     }
 
     @Override

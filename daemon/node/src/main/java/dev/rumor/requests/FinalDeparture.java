@@ -42,18 +42,27 @@ record FinalDeparture(NodeRequests parts) {
         return left;
     }
 
-    /// The logs whose newest records no other member is known to have. A member has its own records. A node that is
-    /// a cluster of its own has nobody to give them to.
+    /// The logs whose newest records no other member is known to have. A member has its own records. The only
+    /// member of a cluster has nobody to give them to.
     private CompletableFuture<List<Origin>> findLastCopies() {
         Status status = parts.node().stateNow().status();
         boolean isSynchronised = parts.keys().contact().isSynchronised();
+        boolean isLastHolder = status.members().stream().noneMatch(FinalDeparture::keepsRecords);
         List<Origin> lost = new ArrayList<>();
         List<CompletableFuture<?>> questions = new ArrayList<>();
+        if (isSynchronised
+                && status.members().size() == 1
+                && status.logs().stream().anyMatch(log -> !log.origin().equals(status.origin()))) {
+            parts.log()
+                    .warn("this node is the last member of its cluster, so no other node keeps the records and keys");
+        }
         for (Status.LogStatus log : status.logs()) {
             boolean hasOtherWriter = status.members().stream()
                     .anyMatch(each -> each.member().origin().equals(log.origin())
                             && each.reachability() != Status.Reachability.SELF);
             if (!isSynchronised && status.members().size() == 1) {
+                lost.add(log.origin());
+            } else if (isLastHolder && status.members().size() > 1) {
                 lost.add(log.origin());
             } else if (!hasOtherWriter && log.committed() < log.stored().number()) {
                 Answer<Optional<Receipts>> answer = new Answer<>(parts.node());
@@ -67,6 +76,13 @@ record FinalDeparture(NodeRequests parts) {
         }
         return CompletableFuture.allOf(questions.toArray(CompletableFuture<?>[]::new))
                 .thenApply(done -> lost);
+    }
+
+    /// An ephemeral member that is absent has probably lost the records that it had confirmed.
+    private static boolean keepsRecords(Status.MemberStatus other) {
+        return other.reachability() != Status.Reachability.SELF
+                && (other.reachability() != Status.Reachability.ABSENT
+                        || !other.member().isEphemeral());
     }
 
     private CompletableFuture<Void> close(List<Origin> lost) {

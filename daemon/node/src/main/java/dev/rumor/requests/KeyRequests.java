@@ -65,6 +65,17 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait) {
         whenReadable("", answer, () -> answer.succeeded(true));
     }
 
+    /// Runs the action when the node knows the members of its cluster.
+    void whenSynchronised(Answer<?> answer, Runnable action) {
+        answer.runOnLoop(() -> {
+            if (keys().contact().isSynchronised()) {
+                action.run();
+            } else {
+                whenReadable("", answer, action);
+            }
+        });
+    }
+
     Optional<KeyValue> find(String key) {
         return Optional.ofNullable(keys().map().get(key)).map(KeyMapper::value);
     }
@@ -117,11 +128,12 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait) {
     }
 
     /// Runs on the event loop.
-    private void failWithoutCluster(Duration limit, Answer<?> answer) {
+    private Future<?> failWithoutCluster(Duration limit, Answer<?> answer) {
         Runnable check = () -> keys().whyNotReady().ifPresent(answer::failed);
         Future<?> timer =
                 parts.node().loop().scheduleWithFixedDelay(check, limit.toMillis(), 1_000, TimeUnit.MILLISECONDS);
         answer.whenComplete((result, failure) -> timer.cancel(false));
+        return timer;
     }
 
     private Map<Origin, Long> position(String after) {
@@ -252,8 +264,11 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait) {
                                 each.expected().isPresent() || !each.ttl().isZero());
         answer.runOnLoop(() -> {
             if (needsCluster && !keys().isReadable(Map.of())) {
-                failWithoutCluster(wait.isLocal() ? MAX_CLUSTER_WAIT : wait.within(), answer);
-                await(Map.of(), maxWait, NO_KEYS, answer, () -> whenWritable(answer, write));
+                Future<?> timer = failWithoutCluster(wait.isLocal() ? MAX_CLUSTER_WAIT : wait.within(), answer);
+                await(Map.of(), maxWait, NO_KEYS, answer, () -> {
+                    timer.cancel(false);
+                    whenWritable(answer, write);
+                });
             } else {
                 whenWritable(answer, write);
             }
@@ -264,8 +279,11 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait) {
         if (keys().acceptsWrites()) {
             write.run();
         } else {
-            failWithoutCluster(MAX_CLUSTER_WAIT, answer);
-            await(keys()::whenWritable, maxWait, NO_KEYS, answer, write);
+            Future<?> timer = failWithoutCluster(MAX_CLUSTER_WAIT, answer);
+            await(keys()::whenWritable, maxWait, NO_KEYS, answer, () -> {
+                timer.cancel(false); // "not ready" promises that nothing was stored
+                write.run();
+            });
         }
     }
 }

@@ -89,11 +89,12 @@ record RecordRequests(NodeRequests parts, Principal client) {
         return ApiMapper.record(record);
     }
 
-    void receipts(RecordId id, Answer<Receipts> answer) {
+    void receipts(RecordId id, Answer<Receipts> answer, KeyRequests keys) {
         Origin origin = Checks.origin(id);
         Consumer<Optional<Receipts>> received = known -> answer.succeeded(
                 known.orElseThrow(() -> notKnown("this node does not know which members have stored ", id)));
-        answer.runOnLoop(() -> parts.handler().requestReceipts(origin, id.number(), answer.then(received)));
+        keys.whenSynchronised(
+                answer, () -> parts.handler().requestReceipts(origin, id.number(), answer.then(received)));
     }
 
     private static NodeException notKnown(String text, RecordId id) {

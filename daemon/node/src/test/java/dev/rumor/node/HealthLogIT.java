@@ -52,12 +52,13 @@ class HealthLogIT {
             first.broadcast("", new byte[3_000]).join();
         }
         awaitLine("WARN n2 is unreachable; .*'rumor evict n2'");
+        awaitLine("WARN 1 of 2 active members are absent, .*");
         awaitLine("WARN the record log is [56][0-9] % full: n2 lacks records, .*'rumor evict n2'\\.");
 
         nodes.start("n2", first);
         awaitLine("INFO n2 is reachable again; it was unreachable since [0-9-]+T[0-9:]+Z");
         awaitLine("INFO the record log is only [0-9]+ % full again");
-        assertThat(lines()).filteredOn(line -> line.startsWith("WARN")).hasSize(2);
+        assertThat(lines()).filteredOn(line -> line.startsWith("WARN")).hasSize(3);
     }
 
     private void awaitLine(String pattern) {
