@@ -70,10 +70,15 @@ final class LostWriteCheck {
     /// A repeated write is newer than the original, but must not undo a deletion of this value. A member that
     /// rejoins cannot wait for all others before it sets its while-up values again, so these can win a reported
     /// conflict.
-    private static boolean undoes(KeyWrite current, KeyWrite write) {
+    private boolean undoes(KeyWrite current, KeyWrite write) {
         return write.isDeletion()
                 && write.follows(current.original)
-                && !(current.change.lifetime().isWhileUp() && write.isReported);
+                && !(current.change.lifetime().isWhileUp() && hasLostConflict(write));
+    }
+
+    private boolean hasLostConflict(KeyWrite write) {
+        return history.of(write.key()).stream()
+                .anyMatch(other -> other.isReported && (other == write || other.follows(write)));
     }
 
     /// Tombstones cannot wait forever for a node that is not a member. If an older write of such a node arrives
