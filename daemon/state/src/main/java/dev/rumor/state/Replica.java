@@ -359,9 +359,10 @@ public final class Replica {
         unapplied.values().forEach(writes::finish); // they belong to the previous origin
         unapplied.clear();
         Status status = host.status();
-        isRejoining = previous != null && !previous.equals(origin);
+        boolean hasNewOrigin = previous != null && !previous.equals(origin);
+        isRejoining = hasNewOrigin || returning.origins().size() > 1; // a restart can interrupt a rejoin
         isIncomplete = !isActive(status) || isRejoining;
-        if (isRejoining) {
+        if (hasNewOrigin) {
             copier.restart(); // the answers before the removal do not count
             Origin former = previous;
             returned = status.logs().stream()
