@@ -31,7 +31,7 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "log.delivered = Math.min(log.delivered, upTo.number());"),
             new PlantedBug(
                     "a removed member returns to the member list",
-                    102,
+                    262,
                     "protocol/Membership.java",
                     "if (removals.containsKey(member.origin()) || index < 0",
                     "if (index < 0"),
@@ -49,7 +49,7 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "return written;"),
             new PlantedBug(
                     "the records of the remaining continuation are never delivered after a branch was moved",
-                    6,
+                    10,
                     "protocol/OriginLog.java",
                     "delivered = Math.min(delivered, after.number());",
                     "delivered = Math.max(delivered, after.number());"),
@@ -190,7 +190,7 @@ record PlantedBug(String description, long seed, String file, String original, S
             // The replicated map.
             new PlantedBug(
                     "a deleted key is forgotten before all members have sent their older writes",
-                    12,
+                    57,
                     "state/StateMap.java",
                     "complete = Math.min(complete, progressOf(each.getKey()).timestamp());",
                     // The map also keeps no tombstone for watchers, as when it is near its limits.
