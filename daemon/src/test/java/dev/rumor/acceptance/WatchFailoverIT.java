@@ -15,9 +15,10 @@ class WatchFailoverIT {
     @TempDir
     private Path directory;
 
-    /// The second daemon lacks a change that the watcher has seen, and receives it later.
+    /// At the first move, the next daemon has all changes. At the second one, it lacks a change that the watcher has
+    /// seen, and cannot know whether it will receive it.
     @Test
-    void aWatchContinuesAtAnotherDaemonWithoutMissingOrRepeatingAChange() {
+    void aWatchContinuesAtAnotherDaemonAndRepeatsChangesOnlyAfterAReset() {
         List<Integer> ports = DaemonProcess.freePorts(2);
         try (DaemonProcess first = new DaemonProcess(directory, "n1", ports.get(0), List.of());
                 DaemonProcess second = new DaemonProcess(directory, "n2", ports.get(1), ports)) {
@@ -28,14 +29,19 @@ class WatchFailoverIT {
             }
             try (Program watch =
                     Program.startCommand(directory, "watch", "--node", first.address() + "," + second.address())) {
-                second.kill();
-                set(first, "b", watch);
+                await("the first value").until(() -> watch.outputLines().contains("a  on"));
                 first.kill();
-                second.start().awaitReady();
-                set(second, "c", watch);
+                set(second, "b", watch);
+                assertThat(watch.outputLines()).containsExactly("a  on", "b  on");
+                assertThat(watch.errorLines()).noneMatch(line -> line.contains("reset:"));
+
+                second.kill();
                 first.start().awaitReady();
-                set(first, "d", watch);
-                assertThat(watch.outputLines()).containsExactly("a  on", "b  on", "c  on", "d  on");
+                await("the reset").until(() -> watch.errorLines().toString().contains("reset:"));
+                set(first, "c", watch);
+                second.start().awaitReady();
+                set(second, "d", watch);
+                assertThat(watch.outputLines()).containsExactly("a  on", "b  on", "a  on", "c  on", "b  on", "d  on");
             }
         }
     }

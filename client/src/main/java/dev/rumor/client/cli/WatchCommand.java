@@ -88,6 +88,9 @@ public final class WatchCommand implements Callable<Integer> {
         } else if (event instanceof KeyEvent.Conflict conflict) {
             stdio.out().flush();
             printConflict(conflict);
+        } else if (event instanceof KeyEvent.Reset) {
+            stdio.out().flush();
+            stdio.printError("reset: all current values follow, and other keys no longer exist");
         }
     }
 
