@@ -49,7 +49,9 @@ public final class DaemonProcess implements AutoCloseable {
         this.name = name;
         this.port = port;
         options = new ArrayList<>(List.of("daemon", "--name", name, "--listen", address()));
-        options.addAll(List.of("--data-dir", dataDirectory().toString()));
+        if (!List.of(more).contains("--ephemeral")) {
+            options.addAll(List.of("--data-dir", dataDirectory().toString()));
+        }
         if (!seeds.isEmpty()) {
             options.add("--seeds");
             options.add(String.join(
