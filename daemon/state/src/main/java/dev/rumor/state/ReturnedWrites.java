@@ -57,10 +57,15 @@ final class ReturnedWrites {
         }
     }
 
-    /// The map has the values. Those of all records can be larger than the heap.
+    /// The map has the values. Those of all records can be larger than the heap. A value becomes empty and not
+    /// null, because [LocalWrites#repeat] treats a deletion differently.
     private static StateRecord withoutValues(StateRecord record) {
         List<Change> changes = record.changes().stream()
-                .map(each -> new Change(each.key(), null, Lifetime.PERMANENT, new Writes(0, List.of())))
+                .map(each -> new Change(
+                        each.key(),
+                        each.value() == null ? null : new byte[0],
+                        Lifetime.PERMANENT,
+                        new Writes(0, List.of())))
                 .toList();
         return new StateRecord(record.timestamp(), changes);
     }
