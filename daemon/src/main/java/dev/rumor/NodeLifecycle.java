@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /// Waits until the nodes of this process have started or ended, and stops them on a signal. After a signal, the
-/// process exits with code 0, unless a node has taken records with it.
+/// process exits with code 0, unless a node could not hand over its records.
 final class NodeLifecycle {
 
     private final List<DaemonNode> nodes;

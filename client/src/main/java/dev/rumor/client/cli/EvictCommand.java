@@ -96,9 +96,9 @@ public final class EvictCommand implements Callable<Integer> {
                 stdio.printError("cancelled: " + all + (names.size() == 1 ? " was" : " were") + " not evicted");
                 return ExitCode.FAILED.number();
             }
-            // A member can have returned while the user has answered.
-            List<String> current = name == null && !yes ? absentMembers(client) : names;
             if (name == null) {
+                // A member can return while the command waits for the confirmation.
+                List<String> current = yes ? names : absentMembers(client);
                 return evictAll(client, names.stream().filter(current::contains).toList());
             }
             evict(client, name);

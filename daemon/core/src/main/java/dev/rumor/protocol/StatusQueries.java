@@ -101,7 +101,6 @@ final class StatusQueries {
         return new Message.StatusAnswer(query, true, stored, missing);
     }
 
-    /// A member becomes active only after it has received the committed records, or gaps in their place.
     /// A member that has become active after a commit can lack its records.
     private boolean isCommittedByAll(OriginLog log, long number) {
         return number <= log.committed && log.committedHash == membership.activeHash();

@@ -131,8 +131,10 @@ public final class KeyValues {
     /// Changes of the map that wait for a save, see [OldSnapshots].
     private final List<Runnable> waitingForSave = new ArrayList<>();
 
-    /// What to do after the map has been saved again; null unless it is [unloaded][Replica#isUnloaded].
-    private Runnable afterReload;
+    /// The tasks that wait for the next save of an [unloaded][Replica#isUnloaded] map.
+    private final List<Runnable> afterReload = new ArrayList<>();
+
+    private boolean wasUnloaded;
 
     /// Empty unless this node is too small.
     private volatile String shortage = "";
@@ -444,11 +446,8 @@ public final class KeyValues {
         @Override
         public void saveMap(Runnable done) {
             if (replica.isUnloaded()) {
-                Runnable earlier = afterReload == null ? () -> {} : afterReload;
-                afterReload = () -> {
-                    earlier.run();
-                    done.run();
-                };
+                wasUnloaded = true;
+                afterReload.add(done);
             } else if (closeReason.isEmpty()) {
                 saver.saveNow(done);
             }
@@ -508,11 +507,12 @@ public final class KeyValues {
         shortage = KeyMemory.describeProblem(replica.usage(), options.isEphemeral());
         watchers.setSuspended(replica.isTooSmall(), map().snapshot());
         if (replica.isUnloaded()) {
-            afterReload = afterReload == null ? () -> {} : afterReload;
-        } else if (afterReload != null && closeReason.isEmpty()) {
-            Runnable done = afterReload;
-            afterReload = null;
-            saver.saveAgain(done); // the saved map can be too large for the next start
+            wasUnloaded = true;
+        } else if (wasUnloaded && closeReason.isEmpty()) {
+            wasUnloaded = false;
+            List<Runnable> tasks = List.copyOf(afterReload);
+            afterReload.clear();
+            saver.saveAgain(() -> tasks.forEach(Runnable::run)); // the saved map can be too large for the next start
         }
     }
 

@@ -17,7 +17,7 @@ final class MachineLimits {
         long available = KeyMemory.maxMemory(heapBytes, isEphemeral);
         long derived = KeyMemory.capacity(heapBytes, isEphemeral);
         long maxBytes = config.get(NodeSettings.MAX_KEYS_BYTES);
-        // A user who has set a limit gets it as far as the heap allows.
+        // An explicit --max-keys-bytes raises the capacity, but not above the memory that the heap offers.
         long wanted = config.isSet(NodeSettings.MAX_KEYS_BYTES) ? Math.min(maxBytes, available / 9 * 8) : 0;
         long capacity = config.find(NodeSettings.KEY_CAPACITY).orElse(Math.max(derived, wanted));
         return new Limits(

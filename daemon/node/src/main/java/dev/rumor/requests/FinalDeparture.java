@@ -47,11 +47,14 @@ record FinalDeparture(NodeRequests parts) {
     private CompletableFuture<List<Origin>> findLastCopies() {
         Status status = parts.node().stateNow().status();
         boolean isSynchronised = parts.keys().contact().isSynchronised();
-        boolean isLastHolder = status.members().stream().noneMatch(FinalDeparture::keepsRecords);
+        boolean isOnlyMember = status.members().size() == 1;
+        boolean lacksRecipient = isOnlyMember
+                ? !isSynchronised
+                : status.members().size() > 1 && status.members().stream().noneMatch(FinalDeparture::keepsRecords);
         List<Origin> lost = new ArrayList<>();
         List<CompletableFuture<?>> questions = new ArrayList<>();
         if (isSynchronised
-                && status.members().size() == 1
+                && isOnlyMember
                 && status.logs().stream().anyMatch(log -> !log.origin().equals(status.origin()))) {
             parts.log()
                     .warn("this node is the last member of its cluster, so no other node keeps the records and keys");
@@ -60,9 +63,7 @@ record FinalDeparture(NodeRequests parts) {
             boolean hasOtherWriter = status.members().stream()
                     .anyMatch(each -> each.member().origin().equals(log.origin())
                             && each.reachability() != Status.Reachability.SELF);
-            if (!isSynchronised && status.members().size() == 1) {
-                lost.add(log.origin());
-            } else if (isLastHolder && status.members().size() > 1) {
+            if (lacksRecipient) {
                 lost.add(log.origin());
             } else if (!hasOtherWriter && log.committed() < log.stored().number()) {
                 Answer<Optional<Receipts>> answer = new Answer<>(parts.node());

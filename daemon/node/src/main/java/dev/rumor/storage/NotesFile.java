@@ -10,7 +10,6 @@ import java.util.TreeSet;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 
@@ -50,7 +49,7 @@ final class NotesFile {
             ByteBuffer content = ByteBuffer.allocate((int) file.size());
             file.read(content, 0);
             byte[] bytes = new byte[content.capacity() - Integer.BYTES];
-            if (content.flip().get(bytes).getInt() != checksum(bytes)) {
+            if (content.flip().get(bytes).getInt() != Block.checksum(ByteBuffer.wrap(bytes))) {
                 throw new IOException("checksum mismatch");
             }
             return ClusterNotes.decode(bytes);
@@ -78,19 +77,13 @@ final class NotesFile {
             file.write(
                     ByteBuffer.allocate(bytes.length + Integer.BYTES)
                             .put(bytes)
-                            .putInt(checksum(bytes))
+                            .putInt(Block.checksum(ByteBuffer.wrap(bytes)))
                             .flip(),
                     0);
             file.sync();
         }
         disk.rename(TEMPORARY_NAME, NAME);
         disk.sync();
-    }
-
-    private static int checksum(byte[] bytes) {
-        CRC32C sum = new CRC32C();
-        sum.update(bytes);
-        return (int) sum.getValue();
     }
 
     void close(Duration timeout) {

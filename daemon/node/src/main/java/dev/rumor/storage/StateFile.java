@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Iterator;
 import java.util.function.BooleanSupplier;
-import java.util.zip.CRC32C;
 
 /// The saved map of keys and values. It consists of the chunks of a [Snapshot], each with its length and checksum.
 ///
@@ -50,8 +49,9 @@ final class StateFile {
                 }
                 byte[] chunk = chunks.next();
                 requireSpace(HEADER_BYTES + chunk.length, position);
-                ByteBuffer header =
-                        ByteBuffer.allocate(HEADER_BYTES).putInt(chunk.length).putInt(checksum(chunk));
+                ByteBuffer header = ByteBuffer.allocate(HEADER_BYTES)
+                        .putInt(chunk.length)
+                        .putInt(Block.checksum(ByteBuffer.wrap(chunk)));
                 file.write(header.flip(), position);
                 file.write(ByteBuffer.wrap(chunk), position + HEADER_BYTES);
                 position += HEADER_BYTES + chunk.length;
@@ -75,12 +75,6 @@ final class StateFile {
         }
     }
 
-    private static int checksum(byte[] chunk) {
-        CRC32C sum = new CRC32C();
-        sum.update(chunk);
-        return (int) sum.getValue();
-    }
-
     /// The memory that the map needs if [#load] has found it too large, or 0.
     long unloadedMemory() {
         return unloadedMemory;
@@ -101,7 +95,7 @@ final class StateFile {
                 ByteBuffer header = read(file, position, HEADER_BYTES);
                 byte[] chunk =
                         read(file, position + HEADER_BYTES, header.getInt()).array();
-                if (checksum(chunk) != header.getInt()) {
+                if (Block.checksum(ByteBuffer.wrap(chunk)) != header.getInt()) {
                     throw new IOException("checksum mismatch at byte " + position);
                 }
                 snapshot = reader.read(chunk);

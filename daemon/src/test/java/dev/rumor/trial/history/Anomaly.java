@@ -6,8 +6,8 @@ import java.util.stream.Stream;
 
 /// An answer or a state that Rumor must never produce.
 ///
-/// @param key the affected key; empty if there is none
-/// @param watcher the affected watcher; empty if there is none
+/// @param key the name of the key, or an empty string if the anomaly concerns no key
+/// @param watcher the name of the watcher, or an empty string if the anomaly concerns no watcher
 /// @param time when the client received the wrong answer; [Instant#MAX] for a wrong state after the round
 record Anomaly(Kind kind, String key, String watcher, Instant time, String text) {
 

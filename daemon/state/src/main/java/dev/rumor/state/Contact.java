@@ -97,7 +97,7 @@ public final class Contact {
 
     void linked(long link, String member) {
         links.put(link, member);
-        if (isWaiting()) { // precedes the time, which means less if the sender is new
+        if (isWaiting()) { // the peer must know this when it receives the time
             host.send(link, Synchronisation.UNSYNCHRONISED.encode());
         }
         if (newer.contains(link)) {
@@ -108,6 +108,10 @@ public final class Contact {
     void received(long link, SyncMessage.Time time) {
         String member = links.get(link);
         clock.received(link, time, isWaiting(), member != null && synchronisation.isUnsynchronised(member));
+        // Values expire by the corrected clock at once, and must not return after a restart.
+        if (clock.correction() != saved.clockCorrectionMillis()) {
+            save(() -> {});
+        }
     }
 
     private void unlinked(long link) {
@@ -174,7 +178,7 @@ public final class Contact {
         }
     }
 
-    /// Otherwise, a crash could leave a synchronised directory without the keys.
+    /// Saves the map before the notes, so that a crash cannot leave a synchronised directory without the keys.
     private void synchronise() {
         if (isWaiting()) {
             synchronisation.saving();
@@ -199,13 +203,6 @@ public final class Contact {
                 || !notes.hidden().equals(saved.hidden())
                 || Math.abs(notes.contactMillis() - saved.contactMillis()) >= (links.isEmpty() ? 1 : SAVE_MILLIS);
         if (hasOtherMembers && hasChanged) {
-            save(() -> {});
-        }
-    }
-
-    /// Values expire by the corrected clock at once, and must not return after a restart.
-    void saveClock() {
-        if (clock.correction() != saved.clockCorrectionMillis()) {
             save(() -> {});
         }
     }

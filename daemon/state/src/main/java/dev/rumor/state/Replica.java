@@ -87,7 +87,7 @@ public final class Replica {
 
         /// Save the map unless the log contains all its changes.
         ///
-        /// @param done runs during the call or later, also if the map could not be saved
+        /// @param done runs during the call or later, when the map is saved
         default void saveMap(Runnable done) {
             done.run();
         }
@@ -516,10 +516,7 @@ public final class Replica {
                     contact.received(link, refusal);
                     copier.received(link, refusal);
                 }
-                case SyncMessage.Time time -> {
-                    contact.received(link, time);
-                    contact.saveClock();
-                }
+                case SyncMessage.Time time -> contact.received(link, time);
             }
         } catch (InvalidStateException e) {
             host.undecodable("cannot compare the keys with " + copier.member(link) + ": " + e.getMessage());
@@ -663,7 +660,7 @@ public final class Replica {
             copied();
         }
         shortage.check(copier.takeExcess());
-        // A node that has stopped while it was catching up continues with what it had, until a member can help.
+        // Without a link, the node cannot fill an old gap. It serves the keys that precede the gap.
         if (!isLoaded && follower.isCaughtUp(!copier.hasLinks()) && !follower.isPaused()) {
             isLoaded = true;
             publish(members.update(host.status()));
