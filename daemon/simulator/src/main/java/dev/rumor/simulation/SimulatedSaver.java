@@ -29,6 +29,7 @@ final class SimulatedSaver {
 
     private long unsavedBytes;
     private boolean isSaving;
+    private boolean isQuietSinceTrim;
 
     SimulatedSaver(SimulatedHost host, Simulation simulation, SimulatedProcess process, StateMap map) {
         this.host = host;
@@ -42,14 +43,22 @@ final class SimulatedSaver {
     /// @param firstChange the first record of the run that changes the map, or [Long#MAX_VALUE]
     void applied(Run run, long firstChange) {
         unsavedBytes += run.cost();
+        isQuietSinceTrim = false;
         unsaved.merge(run.origin(), firstChange, Math::min);
     }
 
     /// Does not remove records whose changes are not saved.
     Effect.Trim limit(Effect.Trim trim) {
-        if (unsavedBytes > trim.maxBytes() / 4 || trim.maxAgeMillis() > 0 && unsavedBytes > 0) {
+        // A full log gets no further records that would make a save due.
+        boolean isBlocked = isQuietSinceTrim && !withoutUnsaved(trim).equals(trim);
+        if (isBlocked || unsavedBytes > trim.maxBytes() / 4 || trim.maxAgeMillis() > 0 && unsavedBytes > 0) {
             save();
         }
+        isQuietSinceTrim = true;
+        return withoutUnsaved(trim);
+    }
+
+    private Effect.Trim withoutUnsaved(Effect.Trim trim) {
         return trim.limitedTo(origin -> unsaved.getOrDefault(origin, Long.MAX_VALUE) - 1);
     }
 
