@@ -149,7 +149,7 @@ final class AntiEntropy {
     private void sendChanges() {
         nextChanges = Context.NEVER;
         List<Message.Stored> stored = new ArrayList<>();
-        changed.forEach(log -> stored.add(stored(log)));
+        changed.forEach(log -> stored.add(log.toStored()));
         changed.clear();
         context.send(routes.vectorLinks(), new Message.Vector(stored, false, false, false));
     }
@@ -166,23 +166,11 @@ final class AntiEntropy {
         List<Message.Stored> stored = new ArrayList<>();
         for (OriginLog log : logs.all()) {
             if (log.isInVector()) {
-                stored.add(stored(log));
+                stored.add(log.toStored());
             }
         }
         Member own = membership.get(settings.name());
         return new Message.Vector(stored, true, isAnswerRequired, own != null && own.isActive());
-    }
-
-    private static Message.Stored stored(OriginLog log) {
-        return new Message.Stored(
-                log.origin,
-                log.stored(),
-                log.committedPosition(),
-                log.committedMembers,
-                log.committedHash,
-                log.confirmed(),
-                log.memberGaps.own(),
-                log.memberGaps.skippedByAny());
     }
 
     // --- rounds
@@ -320,7 +308,7 @@ final class AntiEntropy {
             if (log == null || log.received().number() < each.upTo().number()) {
                 missing.put(each.origin(), each.upTo().number());
             } else if (!log.isInVector() && log.stored().number() > each.upTo().number()) {
-                closed.add(stored(log));
+                closed.add(log.toStored());
             }
             fetcher.offered(link, each.origin(), each.upTo());
         }

@@ -12,12 +12,23 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class MemberGaps {
 
+    /// A member has stated that these are all of its gaps up to a number.
+    private record Report(Skipped skipped, long upTo) {
+
+        Report with(Report other) {
+            return new Report(skipped.with(other.skipped), Math.max(upTo, other.upTo));
+        }
+    }
+
     private Skipped own = Skipped.NONE;
 
     /// In a tree, only the collector has these. A node keeps them while it has some of the records itself.
-    private Map<Origin, Skipped> others = Collections.emptyMap();
+    private Map<Origin, Report> others = Collections.emptyMap();
 
     private long skippedByAny;
+
+    /// Up to this number, any member that has not reported its gaps to this node can have one.
+    private long skippedByUnknown;
 
     Skipped own() {
         return own;
@@ -30,40 +41,58 @@ final class MemberGaps {
 
     void addOwn(long after, long upTo) {
         own = own.with(new Skipped(after, upTo));
-        addUnknown(own.upTo());
+        addKnown(own.upTo());
+    }
+
+    /// A member has skipped records up to this number, and reports this itself.
+    void addKnown(long upTo) {
+        skippedByAny = Math.max(skippedByAny, upTo);
     }
 
     /// Some member has skipped records up to this number.
     void addUnknown(long upTo) {
-        skippedByAny = Math.max(skippedByAny, upTo);
+        addKnown(upTo);
+        skippedByUnknown = Math.max(skippedByUnknown, upTo);
     }
 
+    /// @param upTo the member has stored the other records up to this number
     /// @param begin the log of this node begins after this number
-    void add(Origin member, Skipped skipped, long begin, Membership membership) {
-        addUnknown(skipped.upTo());
-        if (skipped.upTo() > begin && membership.get(member) != null && !skipped.equals(others.get(member))) {
-            others = new LinkedHashMap<>(others);
-            others.values().removeIf(each -> each.upTo() <= begin);
-            others.merge(member, skipped, Skipped::with);
+    void add(Origin member, Skipped skipped, long upTo, long begin) {
+        addKnown(skipped.upTo());
+        if (skippedByAny <= begin) {
+            others = Collections.emptyMap();
+        } else if (skipped.upTo() > begin || skippedByUnknown > begin) {
+            others = others.isEmpty() ? new LinkedHashMap<>() : others;
+            others.merge(member, new Report(skipped, upTo), Report::with);
         }
     }
 
-    /// Whether this node knows which members have skipped this record.
-    boolean isKnown(long number, long begin) {
-        return number > skippedByAny
-                || number > begin
-                        && (own.upTo() >= skippedByAny
-                                || others.values().stream().anyMatch(each -> each.upTo() >= skippedByAny));
+    /// Forgets the reports of removed members.
+    void retain(Membership membership) {
+        if (!others.isEmpty()) {
+            others.keySet().removeIf(member -> membership.get(member) == null);
+        }
+    }
+
+    /// Whether this node would know it if the member had skipped this record.
+    boolean isKnown(Origin member, long number, long begin) {
+        if (number > skippedByAny) {
+            return true;
+        }
+        Report report = others.get(member);
+        return number > begin && (number > skippedByUnknown || report != null && report.upTo >= number);
     }
 
     boolean isSkippedBy(Origin member, long number) {
-        return others.getOrDefault(member, Skipped.NONE).contains(number);
+        Report report = others.get(member);
+        return report != null && report.skipped.contains(number);
     }
 
     /// The last records of the log move to another one, which has the same numbers.
     void copyTo(MemberGaps branch) {
         branch.own = own;
-        branch.others = others;
+        branch.others = new LinkedHashMap<>(others);
+        branch.skippedByUnknown = skippedByUnknown;
         branch.skippedByAny = skippedByAny;
     }
 }

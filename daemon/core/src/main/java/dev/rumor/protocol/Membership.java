@@ -439,11 +439,6 @@ final class Membership {
         return tooSmall.contains(member.origin()) && !isAbsent(member);
     }
 
-    /// Whether a client that waits for all members also waits for this one.
-    boolean isAwaited(Member member) {
-        return member.isActive() || !isAbsent(member) && !member.details().has(Details.TOO_SMALL);
-    }
-
     /// The highest version of this member that was announced as absent, or 0.
     long absentVersion(Origin origin) {
         Absence absence = absences.get(origin);

@@ -69,9 +69,9 @@ public final class Node implements Links.Listener, Routing.Listener {
         ReceiptTable table = new ReceiptTable(directory, membership);
         this.receiptSender = new ReceiptSender(context, directory, logs, routes, membership, table);
         this.announcer = new CommitAnnouncer(context, directory, logs, routes);
-        this.waits = new QuorumWaits(context, membership, table);
+        this.waits = new QuorumWaits(context, membership, table, links::isAwaited);
         this.receipts = new ReceiptCollector(context, logs, routes, membership, table, receiptSender, announcer, waits);
-        this.statusQueries = new StatusQueries(context, logs, routes, membership, table);
+        this.statusQueries = new StatusQueries(context, logs, routes, membership, table, links::isAwaited);
         this.antiEntropy = new AntiEntropy(context, settings, random, logs, membership, fetcher, routes);
         this.branches = new Branches(context, directory, logs, membership, waits);
         this.retention = new Retention(context, settings, logs, membership, routes);
@@ -189,6 +189,7 @@ public final class Node implements Links.Listener, Routing.Listener {
     public void unlinked(Link link) {
         fetcher.unlinked(link);
         departures.unlinked(link);
+        receipts.unlinked();
         routes.unlinked(link);
     }
 
@@ -309,14 +310,7 @@ public final class Node implements Links.Listener, Routing.Listener {
         if (vector.isAnswerRequired() && !vector.isComplete()) {
             receiptSender.queried(vector.stored());
         }
-        Member member = membership.get(link.hello.origin());
-        if (member != null) {
-            receipts.received(member, vector.stored());
-        }
-        receipts.receivedCommits(vector.stored().stream()
-                .map(each -> new Message.Commit(
-                        each.origin(), each.committed(), each.members(), each.activeHash(), true, each.skippedByAny()))
-                .toList());
+        receipts.receivedVector(link.hello.origin(), vector.stored());
         announcer.sendCommits(link, vector.stored());
         if (vector.isComplete() && (vector.isAnswerRequired() || !link.isPositionKnown)) {
             announcer.sendMajorities(link);
@@ -483,9 +477,9 @@ public final class Node implements Links.Listener, Routing.Listener {
         if (member.name().equals(settings.name())) {
             return Status.Reachability.SELF;
         }
-        if (links.to(member.name()) != null) {
-            return Status.Reachability.CONNECTED;
+        if (links.isAbsent(member)) {
+            return Status.Reachability.ABSENT;
         }
-        return membership.isAbsent(member) ? Status.Reachability.ABSENT : Status.Reachability.INDIRECT;
+        return links.to(member.name()) != null ? Status.Reachability.CONNECTED : Status.Reachability.INDIRECT;
     }
 }

@@ -202,6 +202,19 @@ final class OriginLog {
         return number > 0 && number != closedAt;
     }
 
+    /// The entry of this log in the version vector.
+    Message.Stored toStored() {
+        return new Message.Stored(
+                origin,
+                stored(),
+                committedPosition(),
+                committedMembers,
+                committedHash,
+                confirmed(),
+                memberGaps.own(),
+                memberGaps.skippedByAny());
+    }
+
     /// The contribution of this log to the hash of the version vector.
     long vectorHash() {
         Position upTo = stored();

@@ -1,5 +1,6 @@
 package dev.rumor.protocol;
 
+import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -7,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -18,11 +20,18 @@ final class QuorumWaits {
     ///
     /// @param known the members at the time of the request, if it waits for all of them. Those that join later do
     ///     not count, because some member of a large cluster may always be joining
-    private record Wait(long request, OriginLog log, long number, Quorum quorum, Set<Origin> known) {}
+    private record Wait(long request, OriginLog log, long number, Quorum quorum, Members known) {}
+
+    /// The member list at one time.
+    private record Members(Set<Origin> origins, int activeHash, int activeVersion) {
+
+        static final Members NONE = new Members(Collections.emptySet(), 0, 0);
+    }
 
     private final Context context;
     private final Membership membership;
     private final ReceiptTable table;
+    private final Predicate<Member> isAwaited;
 
     private final Map<Long, Wait> waits = new LinkedHashMap<>();
 
@@ -31,8 +40,9 @@ final class QuorumWaits {
 
     private int listVersion = -1;
 
-    QuorumWaits(Context context, Membership membership, ReceiptTable table) {
+    QuorumWaits(Context context, Membership membership, ReceiptTable table, Predicate<Member> isAwaited) {
         this.table = table;
+        this.isAwaited = isAwaited;
         this.context = context;
         this.membership = membership;
     }
@@ -45,20 +55,20 @@ final class QuorumWaits {
             context.add(new Effect.Confirm(request));
             return false;
         }
-        Set<Origin> known = quorum.kind() == Quorum.Kind.ALL ? currentMembers() : Collections.emptySet();
+        Members known = quorum.kind() == Quorum.Kind.ALL ? currentMembers() : Members.NONE;
         waits.put(request, new Wait(request, log, number, quorum, known));
         log.waits++;
         log.urgentUpTo = number;
         return true;
     }
 
-    private Set<Origin> currentMembers() {
+    private Members currentMembers() {
         if (listVersion != membership.listVersion()) {
             listVersion = membership.listVersion();
             members = new TreeSet<>();
             membership.all().forEach(member -> members.add(member.origin()));
         }
-        return members;
+        return new Members(members, membership.activeHash(), membership.activeVersion());
     }
 
     /// The last records of a log have moved to another one, with the clients that wait for them.
@@ -123,20 +133,17 @@ final class QuorumWaits {
         long holders = membership.all().stream()
                 .filter(member -> member.isActive() && table.hasStored(member, log, wait.number))
                 .count();
-        return isCollector
-                && log.memberGaps.isKnown(wait.number, log.positions.begin().number())
-                && holders >= wait.quorum.size(membership.activeMembers());
+        return isCollector && holders >= wait.quorum.size(membership.activeMembers());
     }
 
     /// In a tree, the origin has no receipts. It waits until these members are active and a commit includes them.
     /// An active member is joining again if it has lost its newest entry in a crash.
     private boolean isReachedByJoining(Wait wait) {
-        return wait.known.isEmpty()
+        return wait.known.origins.isEmpty()
                 || membership.activeMembers() >= membership.all().size()
                 || membership.all().stream()
-                        .filter(member -> !member.isActive() && wait.known.contains(member.origin()))
-                        .allMatch(member ->
-                                !membership.isAwaited(member) || table.hasStored(member, wait.log, wait.number));
+                        .filter(member -> !member.isActive() && wait.known.origins.contains(member.origin()))
+                        .allMatch(member -> !isAwaited.test(member) || table.hasStored(member, wait.log, wait.number));
     }
 
     private boolean isReached(Wait wait, @Nullable List<Long> stored) {
@@ -150,6 +157,15 @@ final class QuorumWaits {
         OriginLog log = wait.log;
         boolean isCommitted = size <= log.committedMembers && log.committed >= wait.number;
         boolean isMajority = size <= log.majorityMembers && log.majority >= wait.number;
-        return isCommitted || isMajority && wait.quorum.kind() != Quorum.Kind.ALL;
+        return wait.quorum.kind() == Quorum.Kind.ALL
+                ? isCommitted && includesKnownMembers(log.committedHash, wait.known)
+                : isCommitted || isMajority;
+    }
+
+    /// A commit can count enough members, but other ones than those for which the client waits.
+    private boolean includesKnownMembers(int committedHash, Members known) {
+        return committedHash == membership.activeHash()
+                || committedHash == known.activeHash
+                        && known.origins.stream().allMatch(each -> membership.activeSince(each) <= known.activeVersion);
     }
 }

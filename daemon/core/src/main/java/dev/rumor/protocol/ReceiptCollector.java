@@ -42,6 +42,7 @@ final class ReceiptCollector {
 
     private long queryAt = Context.NEVER;
     private int activeVersion;
+    private boolean hasLostLink;
 
     ReceiptCollector(
             Context context,
@@ -115,6 +116,16 @@ final class ReceiptCollector {
                     .filter(log -> routes.collects(log.origin) && needsReceipts(log))
                     .forEach(changed::add);
         }
+        checkWaits();
+    }
+
+    /// Clients do not wait for an absent joining member any longer, unless a new link replaces this one.
+    void unlinked() {
+        hasLostLink = true;
+    }
+
+    private void checkWaits() {
+        hasLostLink = false;
         for (OriginLog log : waits.logs()) {
             if (routes.collects(log.origin)) {
                 changed.add(log);
@@ -138,8 +149,8 @@ final class ReceiptCollector {
             if (child != null && log != null && receipt.member().equals(receipt.origin())) {
                 log.linkToOrigin = child;
             }
-            if (log != null) {
-                addGap(log, receipt.member(), receipt.skipped());
+            if (child != null && log != null) {
+                addGaps(log, receipt.member(), receipt.skipped(), receipt.upTo());
             }
             if (log == null || !table.add(log, receipt, child)) {
                 continue;
@@ -152,28 +163,57 @@ final class ReceiptCollector {
         }
     }
 
-    private void addGap(OriginLog log, Origin member, Message.Skipped skipped) {
-        if (skipped.isEmpty()) {
+    private void addGaps(OriginLog log, Origin member, Message.Skipped skipped, Position upTo) {
+        if (skipped.isEmpty() && log.memberGaps.skippedByAny() == 0) {
             return;
         }
         // Without a tree, any member becomes the collector when the origin is absent.
-        if (routes.collects(log.origin) || !routes.isForwarding()) {
-            log.memberGaps.add(member, skipped, log.positions.begin().number(), membership);
+        if ((routes.collects(log.origin) || !routes.isForwarding()) && membership.get(member) != null) {
+            log.memberGaps.add(
+                    member, skipped, upTo.number(), log.positions.begin().number());
         } else {
             log.memberGaps.addUnknown(skipped.upTo());
         }
     }
 
-    /// A peer has sent its version vector. This replaces receipts that were lost.
-    void received(Member member, List<Message.Stored> vector) {
+    /// Another collector may have seen gaps that no member has reported to this node.
+    private static void addGaps(OriginLog log, Commit commit) {
+        boolean isNew = commit.isComplete()
+                && (commit.upTo().number() > log.committed
+                        || commit.upTo().number() == log.committed && commit.activeHash() != log.committedHash);
+        if (isNew || commit.skippedByAny() > log.memberGaps.skippedByAny()) {
+            log.memberGaps.addUnknown(commit.skippedByAny());
+        }
+    }
+
+    /// A peer has sent its version vector. This replaces receipts and commits that were lost.
+    void receivedVector(Origin peer, List<Message.Stored> vector) {
+        List<Commit> commits = new ArrayList<>();
+        for (Message.Stored each : vector) {
+            Commit commit = new Commit(
+                    each.origin(), each.committed(), each.members(), each.activeHash(), true, each.skippedByAny());
+            commits.add(commit);
+            OriginLog log = logs.getOrCreate(each.origin());
+            if (log != null) {
+                log.memberGaps.addKnown(each.skipped().upTo());
+                addGaps(log, commit);
+                addGaps(log, peer, each.skipped(), each.confirmed());
+            }
+        }
+        Member member = membership.get(peer);
+        if (member != null) {
+            inferReceipts(member, vector);
+        }
+        receivedCommits(commits);
+    }
+
+    private void inferReceipts(Member member, List<Message.Stored> vector) {
         List<Receipt> message = new ArrayList<>();
         for (Message.Stored each : vector) {
             Receipt known = table.newest(member.origin(), each.origin());
             // After a branch, the known receipt can be one for records that were moved.
             OriginLog log = logs.get(each.origin());
-            if (log != null) {
-                addGap(log, member.origin(), each.skipped());
-            }
+
             if (known != null
                     && log != null
                     && (!routes.trustsForwardedReceipts() || logs.isMoved(log.origin, known.upTo()))
@@ -201,7 +241,7 @@ final class ReceiptCollector {
             OriginLog log = logs.get(entry.origin());
             if (entry instanceof Removal removal && log != null && removal.storedUpTo() > log.committed) {
                 Position upTo = log.positionAt(removal.storedUpTo());
-                received(member, List.of(new Message.Stored(log.origin, upTo, Position.START, 0, 0)));
+                inferReceipts(member, List.of(new Message.Stored(log.origin, upTo, Position.START, 0, 0)));
             }
         }
     }
@@ -217,17 +257,21 @@ final class ReceiptCollector {
                 vector.add(new Message.Stored(log.origin, log.stored(), Position.START, 0, 0));
             }
         }
-        received(member, vector);
+        inferReceipts(member, vector);
     }
 
     // --- commits
 
     /// Determines which records of the changed logs are committed. Called after each event.
     void finish() {
+        if (hasLostLink) {
+            checkWaits();
+        }
         if (activeVersion != membership.activeVersion()) {
             activeVersion = membership.activeVersion();
             table.activeMembersChanged();
             for (OriginLog log : logs.all()) {
+                log.memberGaps.retain(membership);
                 if (routes.collects(log.origin)) {
                     changed.add(log);
                 }
@@ -339,7 +383,7 @@ final class ReceiptCollector {
         for (Commit commit : commits) {
             OriginLog log = logs.getOrCreate(commit.origin());
             if (log != null) {
-                log.memberGaps.addUnknown(commit.skippedByAny());
+                addGaps(log, commit);
             }
             if (log != null && commit.upTo().number() > log.received().number()) {
                 log.announcements = newest(log.announcements, commit);
@@ -390,7 +434,7 @@ final class ReceiptCollector {
                     Member member = membership.get(link.hello.origin());
                     if (member == null || table.storedBy(member, log) < log.expected) {
                         messages.computeIfAbsent(link, any -> new ArrayList<>())
-                                .add(new Message.Stored(log.origin, log.stored(), Position.START, 0, 0));
+                                .add(log.toStored().withoutCommit());
                     }
                 }
             }

@@ -227,7 +227,21 @@ final class ReceiptTable {
 
     /// Whether this node knows that the member has stored this record itself, and not a gap in its place.
     boolean hasStored(Member member, OriginLog log, long number) {
-        return storedBy(member, log) >= number && !isSkippedBy(member, log, number);
+        return storedBy(member, log) >= number && !isSkippedBy(member, log, number) && knowsGaps(member, log, number);
+    }
+
+    /// Whether this node would know it if the member had skipped this record. A commit does not say who has a gap.
+    boolean knowsGaps(Member member, OriginLog log, long number) {
+        Origin origin = member.origin();
+        if (directory.isOwn(origin)
+                || log.memberGaps.isKnown(origin, number, log.positions.begin().number())) {
+            return true;
+        }
+        LogReceipts others = receipts.get(log.origin);
+        Receipt receipt = others == null || others.inferred.contains(origin) ? null : others.newest.get(origin);
+        return receipt != null
+                && receipt.upTo().number() >= number
+                && !receipt.skipped().contains(number);
     }
 
     long storedBy(Member member, OriginLog log) {

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -33,16 +34,24 @@ final class StatusQueries {
     private final Routing routes;
     private final Membership membership;
     private final ReceiptTable table;
+    private final Predicate<Member> isAwaited;
 
     private final Map<Long, Question> questions = new LinkedHashMap<>();
     private long lastQuestion;
 
-    StatusQueries(Context context, Logs logs, Routing routes, Membership membership, ReceiptTable table) {
+    StatusQueries(
+            Context context,
+            Logs logs,
+            Routing routes,
+            Membership membership,
+            ReceiptTable table,
+            Predicate<Member> isAwaited) {
         this.context = context;
         this.logs = logs;
         this.routes = routes;
         this.membership = membership;
         this.table = table;
+        this.isAwaited = isAwaited;
     }
 
     /// Finds out which members have stored a record. If this node does not know it, it asks the collector.
@@ -82,23 +91,33 @@ final class StatusQueries {
         boolean isCollected = routes.collects(origin);
         if (log == null
                 || !isCollected && (!isCommittedByAll(log, number) || number <= log.memberGaps.skippedByAny())
-                || !log.memberGaps.isKnown(number, log.positions.begin().number())) {
+                || number
+                        <= Math.min(
+                                log.memberGaps.skippedByAny(),
+                                log.positions.begin().number())) {
             return new Message.StatusAnswer(query, false, 0, List.of());
         }
         List<String> missing = new ArrayList<>();
         int stored = 0;
         for (Member member : membership.all()) {
             // The origin stores a record before it sends the record.
-            boolean isStored = member.origin().equals(origin)
-                    || table.hasStored(member, log, number)
-                    || member.isActive() && isCommittedByAll(log, number) && !table.isSkippedBy(member, log, number);
+            boolean isOrigin = member.origin().equals(origin);
+            boolean isStored = isOrigin || isPast(member, log, number) && !table.isSkippedBy(member, log, number);
+            if (isStored && !isOrigin && !table.knowsGaps(member, log, number)) {
+                return new Message.StatusAnswer(query, false, 0, List.of());
+            }
             if (isStored) {
                 stored += member.isActive() ? 1 : 0;
-            } else if (membership.isAwaited(member) && missing.size() < MAX_NAMES) {
+            } else if (isAwaited.test(member) && missing.size() < MAX_NAMES) {
                 missing.add(member.name());
             }
         }
         return new Message.StatusAnswer(query, true, stored, missing);
+    }
+
+    /// Whether the member has stored or skipped the record.
+    private boolean isPast(Member member, OriginLog log, long number) {
+        return table.storedBy(member, log) >= number || member.isActive() && isCommittedByAll(log, number);
     }
 
     /// A member that has become active after a commit can lack its records.

@@ -154,11 +154,12 @@ class RegressionTest {
         Branch branch = new Branch(origin, written);
         send(new Message.Entries(List.of(branch), false));
         connect(); // the node has closed the connection, because it has a new origin
+        int members = (int) (Hash.of(origin) + Hash.of(PEER));
         Run other = TestHost.run(origin, Position.START, written.number() + 1, 1, 5);
         send(new Message.Runs(new Message.Delivery(false, false), List.of(other)));
-        send(new Message.Commits(List.of(new Message.Commit(origin, other.end(), 2, 1, true))));
+        send(new Message.Commits(List.of(new Message.Commit(origin, other.end(), 2, members, true))));
         assertThat(host.effects(Effect.Confirm.class)).isEmpty();
-        send(new Message.Commits(List.of(new Message.Commit(branch.target(), written, 2, 1, true))));
+        send(new Message.Commits(List.of(new Message.Commit(branch.target(), written, 2, members, true))));
         assertThat(host.effects(Effect.Confirm.class)).hasSize(1);
     }
 

@@ -1,0 +1,161 @@
+package dev.rumor.protocol;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rumor.protocol.cluster.Absence;
+import dev.rumor.protocol.cluster.Entry;
+import dev.rumor.protocol.cluster.Member;
+import dev.rumor.protocol.cluster.Removal;
+import dev.rumor.protocol.log.Hash;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.log.Position;
+import dev.rumor.protocol.log.Run;
+import dev.rumor.protocol.message.Message;
+import dev.rumor.protocol.message.Message.Skipped;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/// Confirmations and status answers count only the members that are known to have stored the record.
+class ReceiptsTest {
+
+    // The tag of a peer is also the number of its link.
+    private static final Origin A = new Origin("a", 1);
+    private static final Origin B = new Origin("b", 2);
+    private static final Origin C = new Origin("c", 3);
+
+    private TestHost host = TestHost.started("writer");
+
+    private void connect(Origin peer) {
+        host.handle(new Event.Connected(peer.tag(), false));
+        send(peer, new Message.Hello("test", Message.PROTOCOL, peer, peer.tag(), 1, false, 0, ""));
+    }
+
+    private void send(Origin peer, Message message) {
+        host.handle(new Event.Received(peer.tag(), message));
+    }
+
+    private void merge(Entry... entries) {
+        send(A, new Message.Entries(List.of(entries), false));
+    }
+
+    private static Member active(Origin origin) {
+        return new Member(origin, 2, true, 1, false, List.of(origin.name() + ":1"), "");
+    }
+
+    private static Member joining(Origin origin) {
+        return new Member(origin, 1, false, 1, false, List.of(origin.name() + ":1"), "");
+    }
+
+    private void startWith(Entry... others) {
+        connect(A);
+        merge(active(A));
+        merge(others);
+    }
+
+    /// The root of the tree is [#A].
+    private void startTreeWith(Entry... others) {
+        host = TestHost.started(TestHost.settings("writer").withTree(new Settings.Tree(2, 4)));
+        startWith(others);
+    }
+
+    private Position writeForAll() {
+        host.handle(
+                new Event.BroadcastRequested(1, new Run.Draft(List.of(new byte[9])), Quorum.ALL, TestHost.WALL_MILLIS));
+        return host.runs(host.origin()).getLast().end();
+    }
+
+    private void commit(Position upTo, long skippedByAny, Origin... members) {
+        int hash = Arrays.stream(members).mapToInt(each -> (int) Hash.of(each)).sum();
+        send(
+                A,
+                new Message.Commits(
+                        List.of(new Message.Commit(host.origin(), upTo, members.length, hash, true, skippedByAny))));
+    }
+
+    private void receipt(Origin member, Position upTo, Skipped skipped) {
+        send(A, new Message.Receipts(List.of(new Message.Receipt(member, 2, 1, host.origin(), upTo, skipped))));
+    }
+
+    private boolean isConfirmed() {
+        return !host.effects(Effect.Confirm.class).isEmpty();
+    }
+
+    private Message.StatusAnswer status(Position record) {
+        host.handle(new Event.StatusRequested(2, host.origin(), record.number()));
+        return host.effects(Effect.ReportStatus.class).getLast().status();
+    }
+
+    @Test
+    void a_commit_of_as_many_other_members_does_not_confirm_all() {
+        startTreeWith(active(B));
+        Position end = writeForAll();
+        commit(end, 0, host.origin(), A, C);
+        assertThat(isConfirmed()).isFalse();
+        commit(end, 0, host.origin(), A, B);
+        assertThat(isConfirmed()).isTrue();
+    }
+
+    @Test
+    void a_commit_does_not_include_a_member_that_was_joining() {
+        startTreeWith(active(B), joining(C));
+        Position end = writeForAll();
+        commit(end, 0, host.origin(), A, B);
+        merge(active(C), new Removal(B, Removal.Reason.EVICTED, 1, 0));
+        assertThat(isConfirmed()).isFalse();
+        commit(end, 0, host.origin(), A, C);
+        assertThat(isConfirmed()).isTrue();
+    }
+
+    @Test
+    void a_commit_confirms_all_after_one_of_its_members_was_removed() {
+        startTreeWith(active(B), active(C));
+        Position end = writeForAll();
+        merge(new Removal(C, Removal.Reason.EVICTED, 1, 0));
+        commit(end, 0, host.origin(), A, B, C);
+        assertThat(isConfirmed()).isTrue();
+    }
+
+    @Test
+    void all_includes_an_absent_joining_member_while_it_is_connected() {
+        startWith(joining(B), new Absence(B, 1));
+        connect(B);
+        Position end = writeForAll();
+        receipt(A, end, Skipped.NONE);
+        assertThat(isConfirmed()).isFalse();
+        assertThat(status(end).missing()).containsExactly("b");
+        host.handle(new Event.Disconnected(B.tag()));
+        assertThat(isConfirmed()).isTrue();
+    }
+
+    @Test
+    void a_member_remains_absent_when_another_directory_connects_with_its_name() {
+        startWith(joining(B), new Absence(B, 1));
+        connect(new Origin("b", 9));
+        assertThat(host.node.status().members().get(1).reachability()).isEqualTo(Status.Reachability.ABSENT);
+    }
+
+    @Test
+    void the_gap_of_one_member_does_not_prove_that_the_others_have_none() {
+        startWith(active(B));
+        Position end = writeForAll();
+        receipt(A, end, new Skipped(0, end.number()));
+        commit(end, end.number(), host.origin(), A, B);
+        assertThat(status(end).isKnown()).isFalse();
+        receipt(B, end, Skipped.NONE);
+        assertThat(status(end)).isEqualTo(new Message.StatusAnswer(2, true, 2, List.of("a")));
+    }
+
+    @Test
+    void a_query_for_receipts_does_not_confirm_changes_that_the_map_lacks() {
+        startWith();
+        Position end = writeForAll();
+        host.handle(new Event.ChangesPending(host.origin(), 0, end.number()));
+        TestHost.pass(Duration.ofSeconds(25), host);
+        assertThat(host.sent(Message.Vector.class))
+                .flatMap(Message.Vector::stored)
+                .extracting(Message.Stored::confirmed)
+                .containsOnly(Position.START);
+    }
+}
