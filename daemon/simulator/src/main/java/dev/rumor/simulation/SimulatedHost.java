@@ -36,6 +36,7 @@ public final class SimulatedHost implements Endpoint {
     private final boolean isEphemeral;
     private SimulatedDisk disk;
     private Delay syncDelay;
+    private Delay readDelay;
     private long clockOffsetMillis;
     private int starts;
     private boolean isTransient;
@@ -59,6 +60,7 @@ public final class SimulatedHost implements Endpoint {
         this.disk = disk;
         this.random = random;
         this.syncDelay = simulation.options().syncDelay();
+        this.readDelay = simulation.options().readDelay();
         this.isEphemeral = simulation.settings(name, false, software).isEphemeral();
     }
 
@@ -248,6 +250,16 @@ public final class SimulatedHost implements Endpoint {
         }
     }
 
+    /// Reads remain slow and can overtake each other, but none stalls for a multiple of the usual time.
+    public void endReadStalls() {
+        if (readDelay instanceof Delay.Pareto stalling) {
+            readDelay = new Delay.Uniform(stalling.minNanos(), 2 * stalling.medianNanos());
+        }
+        if (process != null) {
+            process.store().setReadDelay(readDelay);
+        }
+    }
+
     /// Makes all writes of the process fail. The disk has space again when the next process starts.
     public void fillDisk() {
         reportFault("disk of " + this + " full");
@@ -356,6 +368,10 @@ public final class SimulatedHost implements Endpoint {
 
     public SimulatedDisk disk() {
         return disk;
+    }
+
+    Delay readDelay() {
+        return readDelay;
     }
 
     Delay syncDelay() {

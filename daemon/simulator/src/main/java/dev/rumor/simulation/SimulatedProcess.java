@@ -93,8 +93,8 @@ final class SimulatedProcess implements SimulatedStore.Listener {
         this.simulation = simulation;
         this.queue = simulation.queue();
         this.core = core;
-        this.store = new SimulatedStore(
-                queue, random, disk, host.syncDelay(), simulation.options().readDelay(), host::wallMillis, this);
+        this.store =
+                new SimulatedStore(queue, random, disk, host.syncDelay(), host.readDelay(), host::wallMillis, this);
         this.dialer = new SimulatedDialer(queue, random, this::dial);
         this.datagrams = simulation.options().usesConnections() ? null : new DatagramSender(simulation, host);
         this.replica = simulation.hasKeys() ? new SimulatedReplica(host, simulation, this, disk) : null;

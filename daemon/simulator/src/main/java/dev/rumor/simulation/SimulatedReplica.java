@@ -163,9 +163,7 @@ public final class SimulatedReplica implements Replica.Host {
     @Override
     public void read(long read, Origin origin, long after, long upTo) {
         reads++;
-        queue().scheduleAfter(
-                        simulation.options().readDelay().sample(simulation.random()),
-                        () -> finishRead(read, origin, after, upTo));
+        process.store().scheduleRead(simulation.random(), () -> finishRead(read, origin, after, upTo));
     }
 
     private void finishRead(long read, Origin origin, long after, long upTo) {

@@ -9,7 +9,9 @@ import dev.rumor.protocol.log.Run;
 import dev.rumor.simulation.time.Delay;
 import dev.rumor.simulation.time.EventQueue;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
@@ -53,12 +55,15 @@ public final class SimulatedStore {
 
     private static final String FULL = "the disk is full";
 
+    private static final long STALL_NANOS = 5_000_000_000L;
+
     private final EventQueue queue;
     private final RandomGenerator random;
     private final SimulatedDisk disk;
     private final LongSupplier wallMillis;
     private final Listener listener;
-    private final Delay readDelay;
+    private Delay readDelay;
+    private final Set<Runnable> stalledReads = new LinkedHashSet<>();
     private Delay syncDelay;
     private SyncTask sync = new SyncTask();
     private boolean isSyncing;
@@ -148,7 +153,30 @@ public final class SimulatedStore {
     /// Reads runs for the core, and passes them to [Listener#runsRead]. Newly detected damage is reported first.
     public void read(Effect.SendRuns request) {
         openReads++;
-        queue.scheduleAt(queue.now() + readDelay.sample(random), new ReadTask(request));
+        scheduleRead(random, new ReadTask(request)::run);
+    }
+
+    /// Runs the task after the duration of one read.
+    public void scheduleRead(RandomGenerator source, Runnable task) {
+        long nanos = readDelay.sample(source);
+        if (nanos < STALL_NANOS) {
+            queue.scheduleAfter(nanos, task);
+        } else {
+            stalledReads.add(task);
+            queue.scheduleAfter(nanos, () -> finishStalledRead(task));
+        }
+    }
+
+    private void finishStalledRead(Runnable task) {
+        if (stalledReads.remove(task)) {
+            task.run();
+        }
+    }
+
+    /// Also applies to reads that have stalled.
+    public void setReadDelay(Delay delay) {
+        readDelay = delay;
+        stalledReads.forEach(task -> queue.scheduleAfter(delay.sample(random), () -> finishStalledRead(task)));
     }
 
     private void finishRead(ReadTask task) {

@@ -84,6 +84,18 @@ class SimulatedStoreTest {
                 reference, List.of(), new Message.Delivery(false, false), origin, after, upTo, maxBytes));
     }
 
+    @Test
+    void aStalledReadFinishesOnceWhenTheDiskBecomesFast() {
+        store = open(new Delay.Constant(Delay.MAX_NANOS));
+        read(1, A, Position.START, stored(A, 1).getFirst().end(), 1_000);
+        store.setReadDelay(Delay.NONE);
+        sync();
+        assertThat(results).isNotEmpty();
+        results.clear();
+        queue.runUntil(2 * Delay.MAX_NANOS);
+        assertThat(results).isEmpty();
+    }
+
     // --- writing
 
     @Test

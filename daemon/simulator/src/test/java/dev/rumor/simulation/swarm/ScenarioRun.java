@@ -281,6 +281,7 @@ final class ScenarioRun {
         for (SimulatedHost host : simulation.hosts()) {
             setClockOffset(host, Duration.ZERO);
             host.setSyncDelay(Delay.constant(Duration.ofMillis(1)));
+            host.endReadStalls();
             simulation.hosts().forEach(other -> simulation.limitBandwidth(host, other, 0));
             host.start();
             if (scenario.usesConnections() && host.number() > 0) {
