@@ -81,12 +81,10 @@ final class KeyListEndpoint {
         });
     }
 
-    /// A client that loses its connection after a reset, or between two cursors, has other values than its last
-    /// cursor describes.
+    /// A client that loses its connection between a change and the next cursor has other values than its last cursor
+    /// describes. A connection can end after any event, also within a batch.
     private static boolean outdatesCursor(KeyBatch batch) {
-        List<KeyEvent> events = batch.events();
-        return !events.isEmpty()
-                && (events.getFirst() instanceof KeyEvent.Reset || !(events.getLast() instanceof KeyEvent.Live));
+        return batch.events().stream().anyMatch(each -> each instanceof KeyEvent.Changed || each instanceof KeyEvent.Reset);
     }
 
     private static KeyBatch withReset(KeyBatch batch) {

@@ -279,6 +279,25 @@ class HttpKeysIT {
         }
     }
 
+    /// The second node lacks the change, and would confirm the old cursor without correcting the client.
+    @Test
+    void aWatcherThatIsCutOffBetweenAChangeAndItsCursorGetsAReset() throws IOException {
+        Rumor first = nodes.start("n1");
+        String lastId;
+        try (EventStreamClient stream = watch(first, "")) {
+            while (stream.id().isEmpty()) {
+                stream.event();
+            }
+            first.set("f/a", "1".getBytes(UTF_8)).join();
+            assertThat(stream.next().get("key").asText()).isEqualTo("f/a");
+            lastId = stream.id();
+        }
+        try (EventStreamClient stream = watch(nodes.start("n2"), lastId)) {
+            assertThat(stream.event()).contains("event: reset");
+            assertThat(stream.event()).contains("event: live");
+        }
+    }
+
     private EventStreamClient watch(Rumor node, String cursor) throws IOException {
         return new EventStreamClient(http.address(node), "/v1/keys?prefix=f/", cursor);
     }
