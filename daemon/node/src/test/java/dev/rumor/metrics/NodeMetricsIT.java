@@ -54,6 +54,20 @@ class NodeMetricsIT {
     }
 
     @Test
+    void theKeysAreShownWithTheirLimits() throws IOException {
+        metrics.bindTo(registry);
+        Rumor node = nodes.start("n1", Map.of("max-keys", "10", "max-keys-bytes", "4MiB", "key-capacity", "2MiB"), metrics);
+        node.set("k", new byte[1_000]).join();
+        await().until(() -> gauge("rumor.keys") == 1);
+        assertThat(gauge("rumor.keys.limit")).isEqualTo(10);
+        assertThat(gauge("rumor.keys.size")).isEqualTo(1_401);
+        assertThat(gauge("rumor.keys.size.limit")).isEqualTo(4 << 20);
+        assertThat(gauge("rumor.keys.memory")).isEqualTo(1_401);
+        assertThat(gauge("rumor.keys.memory.limit")).isEqualTo(2 << 20);
+        assertThat(gauge("rumor.keys.too.small")).isZero();
+    }
+
+    @Test
     void refusedConnectionsAreCounted() throws IOException {
         metrics.bindTo(registry);
         Rumor node = nodes.start("n1", Map.of(), metrics);
