@@ -101,7 +101,7 @@ final class Publisher {
                                 + " bytes (--retain-hard) is too small for a record of " + each.length + " bytes");
             }
         }
-        if (throttle.isStalled()) {
+        if (throttle.isStalled() && !draft.freesSpace()) {
             return full();
         }
         if (!quorum.equals(Quorum.ONE) && receipts.waits() + writing.size() + waiting.size() >= MAX_REQUESTS) {
@@ -134,9 +134,12 @@ final class Publisher {
         if (!writing.isEmpty() || waiting.isEmpty() || !directory.isOpen()) {
             return;
         }
-        if (!throttle.admits(directory.origin(), Run.RUN_OVERHEAD_BYTES + cost(waiting.peek()))) {
+        if (waiting.peek().draft().freesSpace()) {
+            throttle.endWait();
+        } else if (!throttle.admits(directory.origin(), Run.RUN_OVERHEAD_BYTES + cost(waiting.peek()))) {
             if (!refusal.isEmpty() || throttle.isStalled()) {
                 rejectWaiting(refusal.isEmpty() ? full() : new Rejection(Kind.STOPPING, refusal));
+                write();
             }
             return;
         }
@@ -168,14 +171,16 @@ final class Publisher {
         return cost <= MAX_RUN_BYTES && logs.hasRoom(cost);
     }
 
-    /// Rejects all of them, so that no record is stored after an earlier one was refused.
+    /// Rejects all that need room, so that no such record is stored after an earlier one was refused.
     private void rejectWaiting(Rejection rejection) {
         for (Event.BroadcastRequested request : waiting) {
-            waitingBytes -= cost(request);
-            waitingRecords -= request.draft().count();
-            context.add(rejection.of(request.request()));
+            if (!request.draft().freesSpace()) {
+                waitingBytes -= cost(request);
+                waitingRecords -= request.draft().count();
+                context.add(rejection.of(request.request()));
+            }
         }
-        waiting.clear();
+        waiting.removeIf(request -> !request.draft().freesSpace());
         throttle.endWait();
     }
 

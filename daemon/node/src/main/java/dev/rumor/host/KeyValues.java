@@ -627,7 +627,7 @@ public final class KeyValues {
         unwritten.add(write);
         loop.execute(() -> {
             Write next = unwritten.remove();
-            Run.Draft draft = RecordCodec.draft(next.record());
+            Run.Draft draft = RecordCodec.draft(next.record()).withFreesSpace(replica.freesSpace(next.record()));
             RequestHandler.PendingBroadcast pending = requests.broadcast(draft, next.waitFor(), new Callback<>() {
                 @Override
                 public void succeeded(Acknowledgement result) {

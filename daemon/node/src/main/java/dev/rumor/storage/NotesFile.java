@@ -37,7 +37,7 @@ final class NotesFile {
             return disk.fileNames().contains(NAME) ? read() : ClusterNotes.NONE;
         } catch (IOException | InvalidStateException e) {
             log.warn("the file '{}' is damaged ({}); this node synchronises again", NAME, e.getMessage());
-            return new ClusterNotes(ClusterNotes.Synchronised.NO, 0, 0, new TreeMap<>(), new TreeSet<>());
+            return new ClusterNotes(ClusterNotes.Synchronised.NO, 0, 0, 0, new TreeMap<>(), new TreeSet<>());
         }
     }
 

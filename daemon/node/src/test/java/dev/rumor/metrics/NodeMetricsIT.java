@@ -56,7 +56,8 @@ class NodeMetricsIT {
     @Test
     void theKeysAreShownWithTheirLimits() throws IOException {
         metrics.bindTo(registry);
-        Rumor node = nodes.start("n1", Map.of("max-keys", "10", "max-keys-bytes", "4MiB", "key-capacity", "2MiB"), metrics);
+        Rumor node =
+                nodes.start("n1", Map.of("max-keys", "10", "max-keys-bytes", "4MiB", "key-capacity", "2MiB"), metrics);
         node.set("k", new byte[1_000]).join();
         await().until(() -> gauge("rumor.keys") == 1);
         assertThat(gauge("rumor.keys.limit")).isEqualTo(10);

@@ -153,6 +153,77 @@ class KeyCapacityTest {
         assertThat(small.list("")).hasSize(1);
     }
 
+    private Rumor startMember(String name, int logMib, Rumor... seeds) throws IOException {
+        Map<String, String> settings =
+                durable("data-dir", directory.resolve(name).toString(), "key-capacity", "1MiB");
+        settings.putAll(Map.of("retain-bytes", "1MiB", "retain-hard", logMib + "MiB", "max-payload", "128KiB"));
+        for (Rumor seed : seeds) {
+            settings.put("seeds", TestNodes.address(seed));
+        }
+        return nodes.start(name, settings);
+    }
+
+    private List<Rumor> startMembers(int logMib) throws IOException {
+        Rumor first = startMember("a", logMib);
+        return List.of(first, startMember("b", logMib, first), startMember("c", logMib, first));
+    }
+
+    /// Each member fills the capacity while the others are stopped.
+    private List<Rumor> startMembersThatAreAllTooSmall(int logMib) throws IOException {
+        List<Rumor> empty = startMembers(logMib);
+        await().until(() -> empty.stream()
+                .allMatch(each ->
+                        TestNodes.seesCompleteCluster(each, 3) && each.list("").isEmpty()));
+        empty.forEach(Rumor::close);
+        for (String name : List.of("a", "b", "c")) {
+            try (Rumor alone = startMember(name, logMib)) {
+                for (int k = 0; k < 9; k++) {
+                    alone.set(name + k, new byte[100_000]).join();
+                }
+            }
+        }
+        List<Rumor> members = startMembers(logMib);
+        await().until(() ->
+                members.stream().allMatch(each -> keys(each).problem().contains("too small")));
+        return members;
+    }
+
+    private static void assertThatDeletionsHeal(List<Rumor> members) {
+        for (String writer : List.of("c", "a", "b")) {
+            for (int k = 1; k < 9; k++) {
+                members.getLast().delete(writer + k).join();
+            }
+        }
+        for (Rumor each : members) {
+            await().atMost(Duration.ofMinutes(1))
+                    .ignoreExceptions()
+                    .untilAsserted(
+                            () -> assertThat(each.list("")).extracting("key").containsExactly("a0", "b0", "c0"));
+        }
+    }
+
+    @Test
+    void deletionsPassFullLogsIfAllMembersAreTooSmall() throws IOException {
+        List<Rumor> members = startMembersThatAreAllTooSmall(2);
+        assertThatThrownBy(() -> {
+                    for (int k = 0; k < 1_000; k++) {
+                        members.getLast().broadcast("", new byte[100_000]).join();
+                    }
+                })
+                .hasMessageContaining("the log is full");
+        assertThatDeletionsHeal(members);
+        for (Rumor each : members) {
+            await().ignoreExceptions()
+                    .until(() -> each.set("new", new byte[100_000]).join() != null);
+        }
+    }
+
+    @Test
+    void membersThatAreAllTooSmallAcceptDeletionsAfterARestart() throws IOException {
+        startMembersThatAreAllTooSmall(16).forEach(Rumor::close);
+        assertThatDeletionsHeal(startMembers(16));
+    }
+
     @Test
     void aSavedMapThatIsTooLargeRemainsUntilTheNodeHasMoreMemory() throws IOException {
         try (Rumor first = nodes.start("n1", durable())) {

@@ -98,8 +98,8 @@ public final class SimulatedReplica implements Replica.Host {
         if (next != null && !process.hasEnded()) {
             unanswered.put(next.request(), next.record());
             simulation.observers().broadcastRequested(host, next.request(), 1);
-            Run.Draft draft =
-                    new Run.Draft(List.of(next.record().encode()), next.record().clusterVersion());
+            Run.Draft draft = new Run.Draft(
+                    List.of(next.record().encode()), next.record().clusterVersion(), replica.freesSpace(next.record()));
             process.handle(new Event.BroadcastRequested(next.request(), draft, next.quorum(), wallMillis()));
         }
     }

@@ -81,10 +81,11 @@ final class KeyListEndpoint {
         });
     }
 
-    /// A client that loses its connection between a change and the next cursor has other values than its last cursor
-    /// describes. A connection can end after any event, also within a batch.
+    /// A client that loses its connection between a change and the next cursor has other values than its last
+    /// cursor describes. A connection can end after any event, also within a batch.
     private static boolean outdatesCursor(KeyBatch batch) {
-        return batch.events().stream().anyMatch(each -> each instanceof KeyEvent.Changed || each instanceof KeyEvent.Reset);
+        return batch.events().stream()
+                .anyMatch(each -> each instanceof KeyEvent.Changed || each instanceof KeyEvent.Reset);
     }
 
     private static KeyBatch withReset(KeyBatch batch) {

@@ -17,6 +17,10 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// A node measures each clock with a request and its answer (Cristian, "Probabilistic Clock Synchronization",
 /// 1989).
+///
+/// The clock can be set while the node is stopped. After a restart, the time is therefore *unconfirmed* until a
+/// member agrees with it. Such a time only hides the stored values, because a deletion would spread to all
+/// members.
 @NullMarked
 final class ClusterClock {
 
@@ -27,6 +31,10 @@ final class ClusterClock {
 
     /// Clocks drift slowly, and a node reports a step of its own clock at once.
     private static final long REFRESH_MILLIS = Duration.ofSeconds(30).toMillis();
+
+    /// How long clients wait for the confirmation if the clock was wrong before the restart. This also covers the
+    /// age of the saved time and the tolerance of [#startCorrection].
+    private static final long START_MILLIS = 2 * TOLERANCE_MILLIS;
 
     private static final class Peer {
         private final String name;
@@ -61,10 +69,34 @@ final class ClusterClock {
     private long nextRefresh;
     private long lastRefreshed;
 
-    ClusterClock(Replica.Host host, long savedCorrection) {
+    /// The saved time of the cluster minus the monotonic clock at the start.
+    private final long savedBase;
+
+    /// No value from before the start has a later time, by the clock of this node or of the cluster.
+    private final long startMillis;
+
+    private boolean isConfirmed;
+
+    /// See [#alarm].
+    private long waitUntil = Long.MAX_VALUE;
+
+    ClusterClock(Replica.Host host, ClusterNotes saved) {
         this.host = host;
-        this.correction = savedCorrection;
+        this.correction = startCorrection(saved, host.wallMillis());
         this.ownBase = host.wallMillis() - monotonic();
+        this.savedBase = saved.reachedMillis() - monotonic();
+        this.startMillis = host.wallMillis() + Math.max(0, correction);
+        this.isConfirmed = saved.reachedMillis() == 0;
+        if (saved.clockCorrectionMillis() != 0) {
+            waitUntil = host.nanos() + START_MILLIS * 1_000_000;
+        }
+    }
+
+    /// The time of the cluster does not go back. If it seems to, a fast clock was repaired.
+    private static long startCorrection(ClusterNotes saved, long wall) {
+        long correction = saved.clockCorrectionMillis();
+        long needed = saved.reachedMillis() - wall;
+        return correction < 0 && needed > correction + TOLERANCE_MILLIS ? 0 : correction;
     }
 
     private long monotonic() {
@@ -83,6 +115,43 @@ final class ClusterClock {
 
     long correction() {
         return correction;
+    }
+
+    /// The time for the lifetimes in the map.
+    ExpiryTime expiryTime() {
+        long now = millis();
+        waitUntil = isConfirmed || host.nanos() >= waitUntil ? Long.MAX_VALUE : waitUntil;
+        return isConfirmed ? ExpiryTime.confirmed(now) : new ExpiryTime(now, certainMillis(), startMillis);
+    }
+
+    private long certainMillis() {
+        return Math.min(millis(), savedBase + monotonic());
+    }
+
+    /// A time that the cluster has reached, for the next start. The repair of a fast clock cannot cause a time that
+    /// is too late.
+    long reachedMillis() {
+        return isConfirmed || correction < 0 ? millis() : certainMillis();
+    }
+
+    /// Whether expired values would return if the clock was repaired before a start with this saved time.
+    boolean isOutdated(long savedMillis) {
+        return correction < 0 && millis() - savedMillis >= TOLERANCE_MILLIS;
+    }
+
+    /// No member will confirm the time.
+    void trustOwnTime() {
+        isConfirmed = true;
+    }
+
+    /// Whether clients wait for the confirmation. Only [#expiryTime] ends the wait, so the map has that time then.
+    boolean isAwaited() {
+        return waitUntil != Long.MAX_VALUE;
+    }
+
+    /// When clients stop waiting, in the time of [Replica.Host#nanos], or [Long#MAX_VALUE].
+    long alarm() {
+        return waitUntil;
     }
 
     private void recompute() {
@@ -186,6 +255,7 @@ final class ClusterClock {
         peer.correction = time.correctionMillis();
         peer.isLeading = isNew && (!isPeerNew || peer.base > ownBase);
         recompute();
+        isConfirmed |= Math.abs(peer.base + peer.correction - ownBase - correction) <= 2 * TOLERANCE_MILLIS;
         announceChange();
     }
 

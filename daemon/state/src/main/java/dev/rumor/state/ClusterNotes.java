@@ -11,6 +11,7 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// @param contactMillis when the node was last connected to a member, in milliseconds since 1970; 0 if unknown
 /// @param clockCorrectionMillis see [ClusterClock]
+/// @param reachedMillis see [ClusterClock#reachedMillis]; 0 if unknown
 /// @param hidden the members whose values are hidden, with the version of their entry in the member list
 /// @param origins see [ReturningValues]
 @NullMarked
@@ -18,12 +19,13 @@ public record ClusterNotes(
         Synchronised synchronised,
         long contactMillis,
         long clockCorrectionMillis,
+        long reachedMillis,
         SortedMap<Origin, Long> hidden,
         SortedSet<Origin> origins) {
 
     /// The notes of a new directory, and of one from release 0.2.
     public static final ClusterNotes NONE =
-            new ClusterNotes(Synchronised.UNKNOWN, 0, 0, new TreeMap<>(), new TreeSet<>());
+            new ClusterNotes(Synchronised.UNKNOWN, 0, 0, 0, new TreeMap<>(), new TreeSet<>());
 
     /// See [Synchronisation].
     public enum Synchronised {
@@ -37,6 +39,7 @@ public record ClusterNotes(
                 .number(synchronised.ordinal())
                 .fixed(contactMillis)
                 .fixed(clockCorrectionMillis)
+                .fixed(reachedMillis)
                 .number(hidden.size());
         hidden.forEach((origin, version) -> encoder.origin(origin).number(version));
         encoder.number(origins.size());
@@ -48,6 +51,7 @@ public record ClusterNotes(
         Decoder decoder = Decoder.begin(bytes);
         ClusterNotes notes = new ClusterNotes(
                 Synchronised.values()[(int) decoder.number("state", Synchronised.YES.ordinal())],
+                decoder.fixed(),
                 decoder.fixed(),
                 decoder.fixed(),
                 new TreeMap<>(),

@@ -102,6 +102,8 @@ public final class Contact {
         }
         if (newer.contains(link)) {
             clock.linked(link, member);
+        } else if (clock.correction() == 0) {
+            clock.trustOwnTime();
         }
     }
 
@@ -195,6 +197,9 @@ public final class Contact {
     void update(Status status) {
         clock.update();
         hasOtherMembers = status.members().size() > 1;
+        if (!hasOtherMembers) {
+            clock.trustOwnTime();
+        }
         contactMillis = links.isEmpty() ? contactMillis : host.wallMillis();
         ClusterNotes notes = notes();
         boolean hasChanged = notes.synchronised() != saved.synchronised()
@@ -207,11 +212,18 @@ public final class Contact {
         }
     }
 
+    void valuesExpired() {
+        if (clock.isOutdated(saved.reachedMillis())) {
+            save(() -> {});
+        }
+    }
+
     private ClusterNotes notes() {
         return new ClusterNotes(
                 synchronisation.hasSavedMap() ? Synchronised.YES : Synchronised.NO,
                 links.isEmpty() ? contactMillis : host.wallMillis(),
                 clock.correction(),
+                clock.reachedMillis(),
                 members.hidden(),
                 returning.origins());
     }

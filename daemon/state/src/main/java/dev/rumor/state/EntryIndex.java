@@ -2,6 +2,7 @@ package dev.rumor.state;
 
 import dev.rumor.protocol.log.Hash;
 import dev.rumor.protocol.log.Origin;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -126,8 +127,19 @@ final class EntryIndex {
         return expiring.isEmpty() ? Lifetime.NEVER : expiring.first().time();
     }
 
-    List<String> expiredAt(long millis) {
-        return expiring.headSet(new Key(millis + 1, "")).stream().map(Key::key).toList();
+    long nextExpiryAfter(long millis) {
+        Key next = expiring.ceiling(new Key(millis + 1, ""));
+        return next == null ? Lifetime.NEVER : next.time();
+    }
+
+    /// The keys that this change of the time can delete, hide, or show again.
+    List<String> affectedBy(ExpiryTime before, ExpiryTime after) {
+        long from = Math.max(after.certainMillis(), Math.min(before.nowMillis(), after.nowMillis()));
+        long to = Math.max(before.nowMillis(), after.nowMillis());
+        List<String> keys = new ArrayList<>();
+        expiring.headSet(new Key(after.certainMillis() + 1, "")).forEach(each -> keys.add(each.key()));
+        expiring.subSet(new Key(from + 1, ""), new Key(to + 1, "")).forEach(each -> keys.add(each.key()));
+        return keys;
     }
 
     /// The keys that exist only while this writer is a member.

@@ -7,7 +7,8 @@ import java.util.function.UnaryOperator;
 ///
 /// @param wallMillis when the value was written, in milliseconds since 1970, by the clock of its writer
 /// @param value null if the key is deleted. Do not change the array
-/// @param isHidden whether the value is hidden because its writer is unreachable, see [Lifetime]
+/// @param isHidden whether the value is hidden because its writer is unreachable, see [Lifetime], or by an
+///     [ExpiryTime]
 /// @param writes the latest writes of this key, including those that lost a conflict. A host can find their
 ///     values in the log while they are retained
 public record KeyEntry(
@@ -24,7 +25,7 @@ public record KeyEntry(
     private static final int OVERHEAD_BYTES = 400;
 
     /// A tombstone has no array for a value, and is in only one index.
-    private static final int TOMBSTONE_BYTES = 330;
+    static final int TOMBSTONE_BYTES = 330;
 
     /// The memory for each writer of a key after the first one.
     static final int WRITER_BYTES = 56;

@@ -26,6 +26,11 @@ public record Limits(
         this(maxKeys, maxBytes, maxValueBytes, UNLIMITED, UNLIMITED, List.of());
     }
 
+    /// The deletions of other members can exceed `maxMemory` by this much.
+    static long tombstoneReserve(long maxMemory) {
+        return maxMemory / 32;
+    }
+
     /// The writes of this node and the last part of a copy can exceed `maxMemory` up to this value. A node must be
     /// able to load such a map.
     public long maxOwnMemory() {

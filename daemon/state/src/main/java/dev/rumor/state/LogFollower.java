@@ -60,6 +60,12 @@ final class LogFollower {
     /// Null until this node accepts records.
     private Origin own;
 
+    /// The last record that the own log had at that time.
+    private long ownAtStart;
+
+    /// Whether a log has paused for the own one, see [#mustLeaveRoom].
+    private boolean isOwnAwaited;
+
     private long lastRead;
     private boolean isReading;
     private boolean isPaused;
@@ -72,6 +78,7 @@ final class LogFollower {
 
     void setOwnOrigin(Origin origin) {
         own = origin;
+        ownAtStart = available(origin);
     }
 
     /// The map is empty now. No record is applied until [#resume].
@@ -118,12 +125,29 @@ final class LogFollower {
 
     private boolean hasMemoryFor(StateRecord record, Origin origin, Log log) {
         long growth = limits.maxMemory() == Limits.UNLIMITED ? 0 : Growth.memory(record, origin, map.entries());
-        if (growth > 0 && growth > freeMemory(origin)) {
+        if (growth > 0 && growth > freeMemory(origin) && !fitsIntoReserve(record, growth)) {
             log.missingMemory = growth;
             full.add(origin);
             return false;
         }
-        return true;
+        boolean waits = growth > 0 && !origin.equals(own) && mustLeaveRoom(growth);
+        isOwnAwaited |= waits;
+        return !waits;
+    }
+
+    /// After a restart, the other logs leave room for the own one. A node whose own log has stopped cannot delete
+    /// keys.
+    private boolean mustLeaveRoom(long growth) {
+        return isLoadingOwnLog() && map.entries().memory() + growth > limits.maxMemory() - limits.capacity();
+    }
+
+    private boolean isLoadingOwnLog() {
+        return own == null || map.applied(own) < ownAtStart && isReading(own);
+    }
+
+    private boolean fitsIntoReserve(StateRecord record, long growth) {
+        long excess = map.entries().memory() + growth - limits.maxMemory();
+        return record.hasNoValues() && excess <= Limits.tombstoneReserve(limits.maxMemory());
     }
 
     /// The records up to this number can be read, unless they were trimmed or lost.
@@ -187,6 +211,10 @@ final class LogFollower {
                 map.skip(origin, upTo);
                 publisher.accept(events);
                 readNext(origin, log);
+            }
+            if (isOwnAwaited && !isReading && !isLoadingOwnLog()) {
+                isOwnAwaited = false;
+                readNext();
             }
         }
     }

@@ -68,6 +68,20 @@ final class MemoryShortage {
         return isTooSmall && others.hasHolder();
     }
 
+    /// Whether a full log must accept this record of this node. If all members are too small, none can trim its log
+    /// before keys are deleted and their tombstones are removed. The memory of the map limits the number of such
+    /// records.
+    boolean isRelievedBy(StateRecord record) {
+        if (!isTooSmall && !others.hasTooSmall() || !record.hasNoValues()) {
+            return false;
+        }
+        return record.changes().isEmpty()
+                ? !reliesOnOthers()
+                : record.changes().stream()
+                        .map(change -> map.find(change.key()))
+                        .anyMatch(entry -> entry == null ? isTooSmall : !entry.isTombstone());
+    }
+
     /// Whether other members may copy the map, although it is behind. It can have keys that no other member has.
     boolean allowsAnswers() {
         return !isUnloaded && !reliesOnOthers();

@@ -197,7 +197,7 @@ public final class Replica {
         this.copier = new Copier(host, map, verifier, limits);
         ClusterNotes notes = host.savedNotes();
         this.members = new Members(host, map, hideAfter, notes.hidden());
-        this.clock = new ClusterClock(host, notes.clockCorrectionMillis());
+        this.clock = new ClusterClock(host, notes);
         this.returning = new ReturningValues(map, follower, notes.origins());
         this.contact = new Contact(host, notes, clock, members, returning);
         this.pending = new PendingChanges(host, map, follower);
@@ -211,7 +211,7 @@ public final class Replica {
     /// Whether the map has or had the values of the cluster, so that clients can rely on reads, conditions and
     /// lifetimes.
     public boolean isReady() {
-        return isLoaded && contact.isSynchronised() && !shortage.isTooSmall();
+        return isLoaded && contact.isSynchronised() && !shortage.isTooSmall() && !clock.isAwaited();
     }
 
     /// Whether clients can write values. A node that is copying the map waits, so that its writes win.
@@ -464,7 +464,11 @@ public final class Replica {
 
     /// Precedes each change of the map, so that a value that has already expired never becomes visible.
     private void expire() {
-        publish(map.expire(clock.millis()));
+        List<StateEvent> events = map.expire(clock.expiryTime());
+        if (!events.isEmpty()) {
+            contact.valuesExpired();
+        }
+        publish(events);
     }
 
     // --- clients
@@ -482,6 +486,11 @@ public final class Replica {
             unapplied.put(record.timestamp(), record);
         }
         return result;
+    }
+
+    /// See [MemoryShortage#isRelievedBy].
+    public boolean freesSpace(StateRecord record) {
+        return shortage.isRelievedBy(record);
     }
 
     /// The record was not written to the log.
@@ -516,7 +525,10 @@ public final class Replica {
                     contact.received(link, refusal);
                     copier.received(link, refusal);
                 }
-                case SyncMessage.Time time -> contact.received(link, time);
+                case SyncMessage.Time time -> {
+                    contact.received(link, time);
+                    expire();
+                }
             }
         } catch (InvalidStateException e) {
             host.undecodable("cannot compare the keys with " + copier.member(link) + ": " + e.getMessage());
@@ -549,7 +561,7 @@ public final class Replica {
 
     /// When the host must call [#wake], in the time of [Host#nanos].
     public long alarm() {
-        long next = nextUpdate;
+        long next = Math.min(nextUpdate, clock.alarm());
         if (copier.isCopying()) {
             next = Math.min(next, copier.deadline());
         } else if (verifier.isWaiting()) {

@@ -45,7 +45,7 @@ public final class StateMap {
     /// the value, and not that of the deletion.
     private boolean hasCopiedDeletion;
 
-    private long wallMillis;
+    private ExpiryTime time = ExpiryTime.confirmed(0);
 
     /// See [#keepValuesOf].
     private Predicate<Origin> isOwn = origin -> false;
@@ -61,6 +61,10 @@ public final class StateMap {
         MapProgress applied = saved.progress();
         for (KeyEntry entry : saved.entries().list("")) {
             index.replace(null, entry);
+            if (entry.isHidden() && !entry.lifetime().isWhileUp()) { // by the time of the previous process
+                index.replace(entry, entry.withHidden(false));
+                entries.set(entries.get().with(entry.withHidden(false)));
+            }
             if (!applied.includes(entry.version().id())) {
                 unlogged.copiedAhead(entry.version().id());
             }
@@ -161,7 +165,7 @@ public final class StateMap {
 
     /// The map has passed records that the log lacks. The member from which it has copied may have given them up.
     void recordsMayBeLost() {
-        long now = Math.clamp(wallMillis, 0, StateRecord.MAX_TIMESTAMP >> Run.CLOCK_COUNTER_BITS)
+        long now = Math.clamp(time.nowMillis(), 0, StateRecord.MAX_TIMESTAMP >> Run.CLOCK_COUNTER_BITS)
                 << Run.CLOCK_COUNTER_BITS;
         unlogged.recordsLost(Math.max(latestTimestamp(), now));
     }
@@ -278,11 +282,11 @@ public final class StateMap {
 
     private KeyEntry applyLifetime(KeyEntry entry) {
         Lifetime lifetime = entry.lifetime();
-        if (lifetime.expiresMillis() <= wallMillis) {
+        if (entry.isTombstone() || time.deletes(entry)) {
             return entry.toTombstone();
         }
-        if (!lifetime.isWhileUp() || entry.isTombstone()) {
-            return entry;
+        if (!lifetime.isWhileUp() || time.hides(entry)) {
+            return entry.withHidden(time.hides(entry));
         }
         if (isKept(entry)) {
             return entry.withHidden(false);
@@ -322,13 +326,18 @@ public final class StateMap {
     ///
     /// @param nowMillis milliseconds since 1970
     public List<StateEvent> expire(long nowMillis) {
-        wallMillis = nowMillis;
-        return applyLifetimes(index.expiredAt(nowMillis));
+        return expire(ExpiryTime.confirmed(nowMillis));
+    }
+
+    List<StateEvent> expire(ExpiryTime next) {
+        List<String> keys = index.affectedBy(time, next);
+        time = next;
+        return applyLifetimes(keys);
     }
 
     /// When the next value expires, in milliseconds since 1970, or [Lifetime#NEVER].
     public long nextExpiry() {
-        return index.nextExpiry();
+        return index.nextExpiryAfter(time.nowMillis());
     }
 
     /// Call this for each member, including this node, and for each removed member: after the start, and when
@@ -401,7 +410,7 @@ public final class StateMap {
             StateRecordId id = tombstone.version().id();
             progress.merge(id.origin(), new OriginProgress(0, 0, id.number()));
             removedTimestamp = Math.max(removedTimestamp, tombstone.version().timestamp());
-            unlogged.tombstoneRemoved(tombstone, wallMillis, isRemoved(id.origin()));
+            unlogged.tombstoneRemoved(tombstone, time.nowMillis(), isRemoved(id.origin()));
             update.remove(tombstone);
         }
         update.publish();

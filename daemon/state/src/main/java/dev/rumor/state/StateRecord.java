@@ -38,6 +38,10 @@ public record StateRecord(long timestamp, List<Change> changes, Attributes attri
         return format().clusterVersion;
     }
 
+    boolean hasNoValues() {
+        return changes.stream().allMatch(change -> change.value() == null);
+    }
+
     private Format format() {
         boolean isTagged = !attributes.isEmpty()
                 || changes.stream().anyMatch(each -> Format.neededFor(each.key(), each.attributes()) == Format.TAGGED);

@@ -95,19 +95,25 @@ final class WriteLimits {
                             + "they would need " + memory + "; " + SOLUTION + ", give " + member + " a larger heap "
                             + "(-Xmx) or disk, or start this node with --ignore-capacity-of " + member;
         }
-        return ofUnknownKeys > 0 && growth + ofUnknownKeys > 0 ? findProblemOfTombstones(memory + ofUnknownKeys) : "";
+        return ofUnknownKeys > 0 && growth + ofUnknownKeys > 0
+                ? findProblemOfTombstones(ofUnknownKeys, memory + ofUnknownKeys)
+                : "";
     }
 
     /// The deletion of an unknown key adds a tombstone. These can use half of the capacity in addition, but must
-    /// leave each member room for the writes that always pass.
-    private String findProblemOfTombstones(long memory) {
+    /// leave each member room for the writes that always pass. If values have taken that memory, the tombstones
+    /// still have [Limits#tombstoneReserve].
+    private String findProblemOfTombstones(long added, long memory) {
         Map.Entry<Long, String> other = maxMemories.firstEntry();
         Map.Entry<Long, String> tightest =
                 other != null && other.getKey() < limits.maxMemory() ? other : Map.entry(limits.maxMemory(), "");
         Map.Entry<Long, String> smallest = smallest();
         long ofMaxMemory = tightest.getKey() - tightest.getKey() / 16;
         long limit = Math.min(ofMaxMemory, smallest.getKey() + smallest.getKey() / 2);
-        if (memory <= limit) {
+        long maxMemory = Math.min(tightest.getKey(), 2 * smallest.getKey());
+        long reserve = Limits.tombstoneReserve(maxMemory);
+        long tombstones = (long) (map.entries().size() - map.entries().keys()) * KeyEntry.TOMBSTONE_BYTES;
+        if (memory <= limit || tombstones + reserved.memory() + added <= reserve && memory <= maxMemory + reserve) {
             return "";
         }
         String member = (limit == ofMaxMemory ? tightest : smallest).getValue();

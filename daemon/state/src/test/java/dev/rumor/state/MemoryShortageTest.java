@@ -348,6 +348,39 @@ class MemoryShortageTest {
     }
 
     @Test
+    void values_beyond_the_capacity_do_not_prevent_the_deletion_of_an_unknown_key() {
+        List.of("a", "b").forEach(name -> new Node(name, SMALL));
+        isPartitioned = true;
+        nodes.forEach(each -> each.put(each.origin.name(), 10, 1_598));
+        isPartitioned = false;
+        nodes.forEach(Node::deliver);
+        run(6);
+        assertThat(nodes).allMatch(each -> each.replica.memory() == 2 * SMALL);
+        for (int k = 0; k < 20; k++) {
+            nodes.getFirst().delete("unknown" + k, 1);
+            assertThat(nodes).allMatch(each -> each.replica.isReady());
+            run(15);
+        }
+    }
+
+    @Test
+    void a_member_that_restarts_with_too_many_records_applies_its_own_and_accepts_deletions() {
+        List.of("a", "b", "c").forEach(name -> new Node(name, SMALL));
+        isPartitioned = true;
+        nodes.forEach(each -> each.put(each.origin.name(), 14, 1_000));
+        isPartitioned = false;
+        nodes.forEach(Node::deliver);
+        run(20);
+        Node last = nodes.getLast();
+        last.start(new StateMap(), SMALL);
+        run(20);
+        last.delete("c", 14);
+        last.delete("a", 14);
+        run(100);
+        assertThat(nodes).allSatisfy(each -> assertThat(each.keys()).hasSize(14).allMatch(key -> key.startsWith("b")));
+    }
+
+    @Test
     void clients_can_delete_keys_if_all_members_are_too_small() {
         List.of("a", "b", "c").forEach(name -> new Node(name, SMALL));
         isPartitioned = true;

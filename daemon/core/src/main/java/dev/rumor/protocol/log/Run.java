@@ -155,15 +155,25 @@ public final class Run {
     /// @param records the encoded records, at least one
     ///
     /// @param clusterVersion the oldest version that can apply these records
-    public record Draft(List<byte[]> records, ClusterVersion clusterVersion) {
+    /// @param freesSpace whether a full log accepts these records, because it cannot be trimmed without them. The
+    ///     host limits their number
+    public record Draft(List<byte[]> records, ClusterVersion clusterVersion, boolean freesSpace) {
         public Draft {
             if (records.isEmpty()) {
                 throw new IllegalArgumentException("a draft needs at least one record");
             }
         }
 
+        public Draft(List<byte[]> records, ClusterVersion clusterVersion) {
+            this(records, clusterVersion, false);
+        }
+
         public Draft(List<byte[]> records) {
             this(records, ClusterVersion.V0_2);
+        }
+
+        public Draft withFreesSpace(boolean frees) {
+            return new Draft(records, clusterVersion, frees);
         }
 
         public int count() {
