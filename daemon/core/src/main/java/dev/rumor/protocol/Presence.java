@@ -104,7 +104,7 @@ final class Presence {
                 joinedMillis,
                 settings.isEphemeral(),
                 settings.addresses(),
-                settings.software(),
+                software(),
                 Proof.NONE,
                 allowedDetails());
         return context.hasSecurity()
@@ -137,9 +137,29 @@ final class Presence {
         return ClusterVersion.V0_2.isBefore(versions.current()) ? details : Details.NONE;
     }
 
+    /// A seed that has never answered holds the cluster version back. A stop must not raise it, because that seed
+    /// can run release 0.2.
+    private String software() {
+        boolean needsSuffix = allowedDetails().isEmpty() && details.has(Details.STOPPED) && allMembersKnowStops();
+        return needsSuffix ? settings.software() + Member.STOPPED_SUFFIX : settings.software();
+    }
+
+    private boolean allMembersKnowStops() {
+        return !membership.others().isEmpty()
+                && versions.findProblemOfRequest(ClusterVersion.V0_3).isEmpty();
+    }
+
+    private boolean hasAnnouncedStop(Member member) {
+        return member.details().has(Details.STOPPED)
+                || member.software().endsWith(Member.STOPPED_SUFFIX) && allMembersKnowStops();
+    }
+
     /// Publishes details that have changed, or that the cluster version allows now. Called after each event.
     void publishDetails() {
-        if (directory.isOpen() && !isLeaving && published.details() != allowedDetails()) {
+        if (directory.isOpen()
+                && !isLeaving
+                && (published.details() != allowedDetails()
+                        || !published.software().equals(software()))) {
             publish(published.isActive());
         }
     }
@@ -249,7 +269,7 @@ final class Presence {
     }
 
     private boolean mayRemove(Member member) {
-        return member.isEphemeral() || member.details().has(Details.STOPPED) || reachesMajority();
+        return member.isEphemeral() || hasAnnouncedStop(member) || reachesMajority();
     }
 
     private Duration forgetAfter(Member member) {
@@ -339,7 +359,7 @@ final class Presence {
         if (directory.isOwn(member.origin())) {
             return new Rejection(Kind.INVALID, "'" + event.name() + "' is this node; use leave to remove it");
         }
-        return event.isForced() || member.details().has(Details.STOPPED) || reachesMajority()
+        return event.isForced() || hasAnnouncedStop(member) || reachesMajority()
                 ? null
                 : new Rejection(
                         Kind.NOT_READY,

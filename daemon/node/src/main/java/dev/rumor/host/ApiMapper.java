@@ -115,7 +115,7 @@ public final class ApiMapper {
                 status.member().isEphemeral(),
                 Instant.ofEpochMilli(status.member().joinedMillis()),
                 status.member().addresses(),
-                status.member().software());
+                status.member().release());
     }
 
     public static dev.rumor.client.Status status(NodeState state) {

@@ -28,6 +28,9 @@ public record Member(
     /// Versions start at the wall clock in milliseconds, and no peer can raise them above this limit.
     public static final long MAX_VERSION = 1L << 50;
 
+    /// At the end of `software`, this replaces [Details#STOPPED] while the cluster version allows no details.
+    public static final String STOPPED_SUFFIX = " (stopped)";
+
     public Member {
         if (version < 1 || version > MAX_VERSION) {
             throw new IllegalArgumentException("the version of a member is 1 to 2^50, not " + version);
@@ -83,6 +86,11 @@ public record Member(
 
     public String name() {
         return origin.name();
+    }
+
+    /// The software without [#STOPPED_SUFFIX].
+    public String release() {
+        return software.replace(STOPPED_SUFFIX, "");
     }
 
     public Member withVersion(long newVersion, boolean active) {

@@ -11,6 +11,7 @@ import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.SimulationObserver;
 import dev.rumor.simulation.SimulationOptions;
@@ -443,6 +444,31 @@ class TrueAnswersScenarioTest {
         host(1).kill();
         cluster.run(300);
         assertThat(TestCluster.members(host(0))).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aMemberAnnouncesItsStopWhileASeedHasNeverAnswered(boolean isSecure) {
+        create(SimulationOptions.of(4, 1)
+                .joining()
+                .withSettings(each -> each.withForgetAfter(false, Duration.ofMinutes(1))));
+        if (isSecure) {
+            cluster.simulation.useSecurity();
+        }
+        host(2).addSeed(host(1));
+        host(3).addSeed(host(1));
+        List.of(1, 2, 3).forEach(host -> host(host).start());
+        cluster.run(20);
+        host(2).stop();
+        host(3).stop();
+        cluster.run(1);
+        assertThat(TestCluster.members(host(1))).hasSize(3);
+        assertThat(host(1).status().clusterVersion()).isEqualTo(ClusterVersion.V0_2);
+        restart(1);
+        host(0).start();
+        cluster.run(150);
+        assertThat(TestCluster.members(host(0))).hasSize(2);
+        assertThat(TestCluster.members(host(1))).hasSize(2);
     }
 
     @Test
