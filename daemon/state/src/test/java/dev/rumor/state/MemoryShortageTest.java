@@ -363,14 +363,18 @@ class MemoryShortageTest {
         }
     }
 
-    @Test
-    void a_member_that_restarts_with_too_many_records_applies_its_own_and_accepts_deletions() {
+    private void makeThreeMembersTooSmall() {
         List.of("a", "b", "c").forEach(name -> new Node(name, SMALL));
         isPartitioned = true;
         nodes.forEach(each -> each.put(each.origin.name(), 14, 1_000));
         isPartitioned = false;
         nodes.forEach(Node::deliver);
         run(20);
+    }
+
+    @Test
+    void a_member_that_restarts_with_too_many_records_applies_its_own_and_accepts_deletions() {
+        makeThreeMembersTooSmall();
         Node last = nodes.getLast();
         last.start(new StateMap(), SMALL);
         run(20);
@@ -382,12 +386,7 @@ class MemoryShortageTest {
 
     @Test
     void clients_can_delete_keys_if_all_members_are_too_small() {
-        List.of("a", "b", "c").forEach(name -> new Node(name, SMALL));
-        isPartitioned = true;
-        nodes.forEach(each -> each.put(each.origin.name(), 14, 1_000));
-        isPartitioned = false;
-        nodes.forEach(Node::deliver);
-        run(20);
+        makeThreeMembersTooSmall();
         assertThat(nodes).noneMatch(each -> each.replica.isReady() || each.replica.reliesOnOthers());
 
         nodes.getFirst().delete("a", 14);
