@@ -167,7 +167,9 @@ final class Sender {
     /// The peer requests records.
     void requested(Link link, Message.Missing missing) {
         OriginLog log = logs.get(missing.origin());
-        if (log != null && (log.isRepairing(missing.after()) || log.hasEarly(missing.after()))) {
+        // A full log may never get the records before an early run, because it can wait for the peer in turn.
+        if (log != null
+                && (log.isRepairing(missing.after()) || log.hasEarly(missing.after()) && !logs.hasReachedLimit())) {
             return; // the records are not lost, and the peer asks again
         }
         if (log == null || missing.after().number() >= available(log).number()) {

@@ -694,6 +694,24 @@ class RegressionTest {
     }
 
     @Test
+    void a_full_node_does_not_let_a_peer_wait_for_an_early_run() {
+        Settings.Retention retention = new Settings.Retention(100, 1_000, Duration.ZERO, Settings.WhenFull.REFUSE);
+        host = TestHost.started(TestHost.settings("victim").withRetention(retention));
+        host.isKeepingRecords = true;
+        connect();
+        Position missing = new Position(20, 1);
+        Message fetch = new Message.Fetch(List.of(new Message.Missing(PEER, missing, 30)));
+        receive(TestHost.run(PEER, missing, 30, 1, 5));
+        send(fetch);
+        assertThat(host.sent(Message.Unavailable.class)).isEmpty();
+
+        receive(TestHost.run(PEER, Position.START, 10, 1, 5_000));
+        send(fetch);
+        assertThat(host.sent(Message.Unavailable.class))
+                .containsExactly(new Message.Unavailable(PEER, missing, Position.START, false));
+    }
+
+    @Test
     void a_full_node_requests_the_rest_of_records_that_were_committed_without_it() {
         Settings.Retention retention = new Settings.Retention(100, 1_000, Duration.ZERO, Settings.WhenFull.REFUSE);
         host = new TestHost(TestHost.settings("victim").withRetention(retention));
