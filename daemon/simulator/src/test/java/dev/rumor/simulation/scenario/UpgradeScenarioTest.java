@@ -174,6 +174,20 @@ class UpgradeScenarioTest {
     }
 
     @Test
+    void anOldMemberSynchronisesANewNodeOnlyIfItKnowsAnotherMember() {
+        create(SimulationOptions.of(3, 1).joining(), false, OLD, OLD, NEW);
+        cluster.disconnect(0, 2);
+        cluster.host(1).start();
+        cluster.host(2).start();
+        cluster.run(60);
+        assertThat(TestCluster.members(cluster.host(2))).containsExactly("n2", "n3");
+        assertThat(cluster.host(2).replica().isReady()).isFalse();
+        cluster.host(0).start();
+        cluster.run(60);
+        assertThat(cluster.host(2).replica().isReady()).isTrue();
+    }
+
+    @Test
     void aLoneNodeWithNewerRecordsDoesNotSplitAnOldCluster() {
         create(SimulationOptions.of(3, 1).joining(), false, OLD, NEW, NEW);
         cluster.simulation.partition((from, to) -> from != 2 && to != 2, "n3 cut off");
