@@ -97,8 +97,13 @@ final class MapAgreement {
         }
     }
 
+    /// The writer itself can also report writes after the end of the log. A full log would never receive them,
+    /// because it keeps its records until the map has passed the gap.
     private boolean isTrusted(StateRecordId id) {
-        return trusted.contains(id.origin()) && progress.includes(id) && !ownProgress.includes(id);
+        boolean isWriter = first.member().equals(id.origin().name());
+        return trusted.contains(id.origin())
+                && (isWriter ? first.progress() : progress).includes(id)
+                && !ownProgress.includes(id);
     }
 
     static boolean isNewer(KeyEntry entry, KeyEntry other) {

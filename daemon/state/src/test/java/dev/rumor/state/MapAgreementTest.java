@@ -1,0 +1,40 @@
+package dev.rumor.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rumor.protocol.log.Origin;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class MapAgreementTest {
+
+    private static final Origin WRITER = new Origin("writer", 1);
+    private static final long LOG_END = 5;
+
+    private static MapAgreement copyWriteAfterLogFrom(String member) {
+        StateMap source = new StateMap();
+        Change change = new Change("key", new byte[1], Lifetime.PERMANENT, new Writes(0, List.of()));
+        source.apply(new StateRecordId(WRITER, LOG_END + 1), 1, new StateRecord(1, List.of(change)));
+        StateMap own = new StateMap();
+        ReportedMap reported = new ReportedMap(member, own);
+        reported.merge(new SyncMessage.Content("a", "z", source.list("")), source.progress());
+        reported.advance(source.progress());
+        return new MapAgreement(own, reported, new ReportedMap("this node", own), Set.of(WRITER), _ -> LOG_END);
+    }
+
+    @Test
+    void aCopyFromTheWriterNeedsNoRoomInTheLog() {
+        MapAgreement agreement = copyWriteAfterLogFrom(WRITER.name());
+        assertThat(agreement.accepted()).extracting(KeyEntry::key).containsExactly("key");
+        assertThat(agreement.hasAwaitedRecords(_ -> LOG_END)).isTrue();
+        assertThat(agreement.progress().of(WRITER).number()).isEqualTo(LOG_END);
+    }
+
+    @Test
+    void anotherMemberCannotReportWritesAfterTheLog() {
+        MapAgreement agreement = copyWriteAfterLogFrom("other");
+        assertThat(agreement.accepted()).isEmpty();
+        assertThat(agreement.hasAwaitedRecords(_ -> LOG_END)).isFalse();
+    }
+}
