@@ -19,6 +19,7 @@ final class Publisher {
 
     private static final int MAX_RUN_BYTES = 256 << 10;
 
+    private static final int SMALL_RUNS_PER_LOG = 128;
     private static final long MAX_WAITING_BYTES = 32 << 20;
 
     /// The number of requests that can wait for their confirmation, including those that are not written yet.
@@ -167,8 +168,11 @@ final class Publisher {
         }
     }
 
+    /// A full log allows one run until the members have confirmed it. Small requests share this run, because each
+    /// of them would otherwise take a whole round, and delay the logs of other origins.
     private boolean fitsIntoRun(long cost) {
-        return cost <= MAX_RUN_BYTES && logs.hasRoom(cost);
+        return cost <= MAX_RUN_BYTES
+                && (logs.hasRoom(cost) || cost <= settings.retention().maxBytes() / SMALL_RUNS_PER_LOG);
     }
 
     /// Rejects all that need room, so that no such record is stored after an earlier one was refused.

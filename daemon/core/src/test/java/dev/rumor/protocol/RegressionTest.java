@@ -712,6 +712,25 @@ class RegressionTest {
     }
 
     @Test
+    void small_requests_share_their_turn_in_a_full_log() {
+        host = TestHost.started(TestHost.settings("victim")
+                .withRetention(new Settings.Retention(0, 100_000, Duration.ZERO, Settings.WhenFull.REFUSE)));
+        connect();
+        send(new Message.Entries(List.of(member(PEER)), false));
+        Run first = TestHost.run(PEER, Position.START, 10, 1, 1_000);
+        receive(first, TestHost.run(PEER, first.end(), 20, 1, 99_000));
+        for (int k = 0; k < 5; k++) {
+            broadcast();
+        }
+        assertThat(host.effects(Effect.Acknowledge.class)).isEmpty();
+
+        int members = (int) (Hash.of(host.origin()) + Hash.of(PEER));
+        send(new Message.Commits(List.of(new Message.Commit(PEER, first.end(), 2, members, true))));
+        TestHost.pass(SECOND, host);
+        assertThat(host.effects(Effect.Acknowledge.class)).hasSize(5);
+    }
+
+    @Test
     void a_full_node_requests_the_rest_of_records_that_were_committed_without_it() {
         Settings.Retention retention = new Settings.Retention(100, 1_000, Duration.ZERO, Settings.WhenFull.REFUSE);
         host = new TestHost(TestHost.settings("victim").withRetention(retention));
