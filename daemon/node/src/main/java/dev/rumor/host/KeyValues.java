@@ -172,7 +172,9 @@ public final class KeyValues {
         StateMap map = saved == null ? new StateMap() : new StateMap(saved);
         this.replica = new Replica(new ReplicaHost(), map, options.limits(), options.hideAfter());
         this.watchers = new KeyWatchers(map.snapshot(), subscriptions.cursorCodec());
-        subscriptions.setRetiredOrigins(map::retiredOrigins);
+        subscriptions.setRetiredOrigins(
+                map::retiredOrigins,
+                () -> replica.isReady() && replica.contact().outOfContactSince() == 0);
         watchers.oldSnapshots().start(replica.memory(), options.limits().maxMemory());
         this.saver = new StateSaver(this::save, logs, map, node::nanos);
         this.saveChecks = PeriodicChecks.start(loop, saver::saveIfLogIsIncomplete);

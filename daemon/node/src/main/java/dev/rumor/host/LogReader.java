@@ -139,6 +139,11 @@ public final class LogReader implements AutoCloseable {
         position.remove(origin, isRetired);
     }
 
+    /// This origin has no log and no list any more, so later cursors omit it.
+    void forget(Origin origin) {
+        position.remove(origin, false);
+    }
+
     void reduceMemory() {
         merger.reduceMemory(subscriptions.maxReaderBytes());
     }
@@ -193,6 +198,8 @@ public final class LogReader implements AutoCloseable {
         }
         if (unread.isEmpty() || isHeartbeatDue()) {
             sendBatch();
+        } else if (position.unknownUpTo(unread.get().origin()) > unread.get().after()) {
+            addGap(unread.get(), position.unknownUpTo(unread.get().origin()));
         } else if (readBytes > MAX_BATCHES_WITHOUT_PAUSE * maxBatchBytes()) {
             pause(0);
         } else {

@@ -3,14 +3,17 @@ package dev.rumor.host;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.cluster.Entry;
+import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Gap;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /// The part of each log that readers can see. It is updated from the events and effects of the node.
@@ -41,6 +44,8 @@ final class ReadableLogs {
 
     /// The [Removal#storedUpTo] of each removed origin.
     private final Map<Origin, Long> removals = new HashMap<>();
+
+    private final Set<Origin> members = new HashSet<>();
 
     /// The last run that the store has got, or null. Most reads need only this run.
     private Run appended;
@@ -102,11 +107,18 @@ final class ReadableLogs {
         return storedUpTo == null ? removals.size() >= Removal.MAX_KEPT : storedUpTo >= upTo;
     }
 
+    boolean isInMemberList(Origin origin) {
+        return members.contains(origin) || removals.containsKey(origin);
+    }
+
     // --- changes
 
     void entrySaved(Entry entry) {
         if (entry instanceof Removal removal) {
             removals.put(removal.origin(), removal.storedUpTo());
+            members.remove(removal.origin());
+        } else if (entry instanceof Member && !removals.containsKey(entry.origin())) {
+            members.add(entry.origin());
         }
     }
 

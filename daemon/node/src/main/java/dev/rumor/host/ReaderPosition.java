@@ -23,6 +23,10 @@ final class ReaderPosition {
 
     private final Map<Origin, Long> numbers;
     private final Map<Origin, Unread> unread = new TreeMap<>();
+
+    /// See [#setUnknown].
+    private final Map<Origin, Long> unknown = new HashMap<>();
+
     private final boolean isCursor;
     private Runnable manyNewOrigins = () -> {};
 
@@ -61,6 +65,15 @@ final class ReaderPosition {
     /// @param action runs when the reader has passed many origins that its last cursor lacks
     void onManyNewOrigins(Runnable action) {
         manyNewOrigins = action;
+    }
+
+    /// The reader may have received the records up to this number, so it gets a gap instead of them.
+    void setUnknown(Origin origin, long upTo) {
+        unknown.put(origin, upTo);
+    }
+
+    long unknownUpTo(Origin origin) {
+        return unknown.getOrDefault(origin, 0L);
     }
 
     long number(Origin origin) {

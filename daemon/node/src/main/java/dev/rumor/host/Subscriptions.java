@@ -23,6 +23,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -57,6 +58,8 @@ public final class Subscriptions {
     private List<String> knownNames = List.of();
 
     private Supplier<RetiredOrigins> retired = () -> RetiredOrigins.NONE;
+    private RetiredOrigins lastRetired = RetiredOrigins.NONE;
+    private BooleanSupplier isMapCurrent = () -> false;
 
     private boolean notificationScheduled;
     private boolean heartbeatScheduled;
@@ -71,12 +74,22 @@ public final class Subscriptions {
     }
 
     /// @param source returns those of the map of this node
-    void setRetiredOrigins(Supplier<RetiredOrigins> source) {
+    /// @param isCurrent whether this map has all lists that still exist
+    void setRetiredOrigins(Supplier<RetiredOrigins> source, BooleanSupplier isCurrent) {
         retired = source;
+        isMapCurrent = isCurrent;
     }
 
+    /// Also removes the origins of deleted lists from the readers, whose cursors would otherwise name them.
     RetiredOrigins retired() {
-        return retired.get();
+        RetiredOrigins current = retired.get();
+        for (Origin origin : current.droppedSince(lastRetired)) {
+            if (logs.last(origin) == 0 && !logs.isInMemberList(origin)) {
+                readers.forEach(each -> each.forget(origin));
+            }
+        }
+        lastRetired = current.detached();
+        return current;
     }
 
     /// Opens a reader.
@@ -96,7 +109,7 @@ public final class Subscriptions {
         ReaderPosition position = switch (from) {
             case "", FROM_START -> new ReaderPosition(withClosedLogs(logs.begins()), false);
             case FROM_NOW -> new ReaderPosition(withClosedLogs(logs.newest()), false);
-            default -> new ReaderPosition(decode(from), true);
+            default -> decode(from);
         };
         logs.newest().forEach(position::extend);
         LogReader reader = new LogReader(
@@ -109,15 +122,30 @@ public final class Subscriptions {
         return reader;
     }
 
-    private Map<Origin, Long> decode(String cursor) throws MalformedException {
+    private ReaderPosition decode(String cursor) throws MalformedException {
         if (Format1Cursor.matches(cursor)) {
-            return Format1Cursor.decode(cursor, cursorCodec.cluster(), logs.newest(), knownNames);
+            return new ReaderPosition(
+                    Format1Cursor.decode(cursor, cursorCodec.cluster(), logs.newest(), knownNames), true);
         }
-        String problem = "the node has not received the list of removed members that the cursor needs; try again,"
-                + " or use another node; if all nodes have lost their data, read without a cursor";
-        return retired()
-                .expand(cursorCodec.decode(cursor))
-                .orElseThrow(() -> new NodeException(ErrorCode.NOT_READY, problem));
+        RetiredOrigins.Expansion known = retired().resolve(cursorCodec.decode(cursor));
+        if (!known.isComplete() && !isMapCurrent.getAsBoolean()) {
+            throw new NodeException(
+                    ErrorCode.NOT_READY,
+                    "the node has not received the list of removed members that the cursor needs; try again,"
+                            + " or use another node");
+        }
+        ReaderPosition position = new ReaderPosition(known.numbers(), true);
+        if (known.unknownUpTo() > 0) {
+            logs.newest().forEach((origin, last) -> {
+                boolean mayBeListed = !known.isComplete() || !logs.isInMemberList(origin);
+                if (mayBeListed
+                        && last <= known.unknownUpTo()
+                        && !known.numbers().containsKey(origin)) {
+                    position.setUnknown(origin, last);
+                }
+            });
+        }
+        return position;
     }
 
     /// A node never receives the records that all members had deleted before it joined. A new reader starts after

@@ -58,9 +58,64 @@ class LogReaderTest {
 
     /// Each origin has had one record.
     private void retire(String... names) {
-        RetiredOrigins retired = TestRetiredOrigins.of(
-                Stream.of(names).map(name -> new StateRecordId(origin(name), 1)).toList());
-        subscriptions.setRetiredOrigins(() -> retired);
+        setLists(0, List.of(lastRecords(names)));
+    }
+
+    private List<StateRecordId> lastRecords(String... names) {
+        return Stream.of(names).map(name -> new StateRecordId(origin(name), 1)).toList();
+    }
+
+    private void setLists(int deleted, List<List<StateRecordId>> groups) {
+        RetiredOrigins retired = TestRetiredOrigins.of(deleted, groups);
+        subscriptions.setRetiredOrigins(() -> retired, () -> true);
+    }
+
+    @Test
+    void aCursorWhoseListIsLostGetsNewRecordsAndAGapForThoseThatItMayHavePassed() throws MalformedException {
+        append("lost", 1);
+        append("old", 2);
+        retire("lost", "old");
+        append("n1", 3);
+        String cursor = cursorOfNow();
+        subscriptions.logForgotten(origin("lost"));
+        setLists(0, List.of());
+        append("n1", 4);
+        append("new", 5, 6);
+        assertThat(readIds(cursor)).containsExactly("old/1..1", "n1/2", "new/1", "new/2");
+        String next = readAll(cursor, Optional.empty(), ALL).getLast().cursor();
+        assertThat(next).doesNotContain("_.r.");
+        assertThat(readIds(next)).isEmpty();
+    }
+
+    @Test
+    void aCursorRemainsValidAndShortWhenTheOldestListIsDeleted() throws MalformedException {
+        List<List<StateRecordId>> groups = List.of(lastRecords("old1", "old2"), lastRecords("old3", "old4"));
+        Stream.of("old1", "old2", "old3", "old4").forEach(name -> append(name, 1));
+        setLists(0, groups);
+        String cursor = cursorOfNow();
+        LogReader open = subscriptions.open(cursor, Optional.empty(), ALL, true);
+        for (String name : List.of("old1", "old2")) {
+            Removal removal = new Removal(origin(name), Removal.Reason.LEFT, 1, 1);
+            subscriptions.entrySaved(removal);
+            subscriptions.logForgotten(origin(name));
+            subscriptions.entryDeleted(removal);
+        }
+        setLists(1, groups);
+        assertThat(startCursor(open)).contains("_.r.").doesNotContain("old");
+        subscriptions.entrySaved(new Removal(origin("late"), Removal.Reason.LEFT, 1, 0));
+        append("late", 2);
+        assertThat(readIds(cursor)).containsExactly("late/1");
+    }
+
+    private String cursorOfNow() throws MalformedException {
+        return startCursor(subscriptions.open("now", Optional.empty(), ALL, true));
+    }
+
+    private static String startCursor(LogReader reader) {
+        List<String> cursors = new ArrayList<>();
+        reader.next(batch -> cursors.add(batch.startCursor()));
+        reader.close();
+        return cursors.getFirst();
     }
 
     @Test
@@ -90,7 +145,7 @@ class LogReaderTest {
 
     @Test
     void aCursorWithAnUnknownListOfRemovedOriginsIsRefusedAfterAWait() {
-        String cursor = subscriptions.cursorCodec().encode(Map.of(new Origin("_.r.1", 0), 0L));
+        String cursor = subscriptions.cursorCodec().encode(Map.of(new Origin("_.r.1.1.1", 0), 0L));
         AtomicBoolean hasWaited = new AtomicBoolean();
         loop.freezeTime();
         subscriptions.whenCursorIsKnown(cursor, () -> hasWaited.set(true));

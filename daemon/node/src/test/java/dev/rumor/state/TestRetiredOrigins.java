@@ -1,18 +1,30 @@
 package dev.rumor.state;
 
 import dev.rumor.protocol.log.Origin;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 
 /// Creates [RetiredOrigins] without a cluster.
 public final class TestRetiredOrigins {
 
     private TestRetiredOrigins() {}
 
-    /// Returns one list with these last records.
-    public static RetiredOrigins of(List<StateRecordId> ends) {
-        RetiredList list = RetiredList.of(RetiredList.NONE, ends);
-        List<Change> changes = Stream.of(list.toDraft(), list.toLastDraft())
+    /// Returns a list for each group of last records.
+    ///
+    /// @param deleted how many of the first lists do not exist any more
+    public static RetiredOrigins of(int deleted, List<List<StateRecordId>> groups) {
+        List<Draft> drafts = new ArrayList<>();
+        long last = RetiredList.NONE;
+        for (List<StateRecordId> ends : groups) {
+            RetiredList list = RetiredList.of(last, ends);
+            drafts.add(list.toDraft());
+            last = list.id();
+        }
+        drafts.add(new RetiredList.Chain(last, groups.size() - deleted).toDraft());
+        List<Change> changes = drafts.stream()
+                .skip(deleted)
+                .sorted(Comparator.comparing(Draft::key))
                 .map(draft -> new Change(draft.key(), draft.value(), Lifetime.PERMANENT, new Writes(0, List.of())))
                 .toList();
         StateMap map = new StateMap();

@@ -63,6 +63,11 @@ public final class SimulatedReplica implements Replica.Host {
         return replica;
     }
 
+    @Override
+    public int keptRemovals() {
+        return simulation.keptRemovals();
+    }
+
     boolean isReading() {
         return reads > 0;
     }

@@ -3,6 +3,7 @@ package dev.rumor.simulation;
 import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.cluster.Entry;
 import dev.rumor.protocol.cluster.Member;
+import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.simulation.disk.InitialEntries;
 import dev.rumor.simulation.disk.SimulatedDisk;
@@ -42,6 +43,8 @@ public final class Simulation {
 
     /// Null if the hosts have no replicated map.
     private Limits keyLimits;
+
+    private int keptRemovals = Removal.MAX_KEPT;
 
     private long lastRequest;
     private boolean hasSecurity;
@@ -86,6 +89,15 @@ public final class Simulation {
             members.add(member.withProof(new SimulatedSignatures(name).sign(member.statement(settings.cluster()))));
         }
         return members;
+    }
+
+    /// Lets the maps forget removed origins earlier than those of a daemon.
+    public void setKeptRemovals(int count) {
+        keptRemovals = count;
+    }
+
+    int keptRemovals() {
+        return keptRemovals;
     }
 
     public SimulationOptions options() {

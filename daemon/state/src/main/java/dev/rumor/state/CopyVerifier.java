@@ -103,9 +103,11 @@ final class CopyVerifier {
         host.status().members().forEach(each -> members.add(each.member().origin()));
         for (KeyEntry entry : unshared) {
             StateRecordId id = entry.version().id();
-            if (first.includes(id) && second.includes(id) && members.size() <= 3) {
+            if (first.includes(entry.version()) && second.includes(entry.version()) && members.size() <= 3) {
                 lost.add(entry);
-            } else if (first.includes(id) || second.includes(id) || !members.contains(id.origin())) {
+            } else if (first.includes(entry.version())
+                    || second.includes(entry.version())
+                    || !members.contains(id.origin())) {
                 suspect(entry);
             }
         }
@@ -131,7 +133,7 @@ final class CopyVerifier {
     private static boolean hasRemoved(ReportedMap reported, KeyEntry entry) {
         return entry.isTombstone()
                 && reported.entries().get(entry.key()) == null
-                && reported.progress().includes(entry.version().id());
+                && reported.progress().includes(entry.version());
     }
 
     private boolean isAfterLog(StateRecordId id) {

@@ -18,16 +18,19 @@ import org.jspecify.annotations.Nullable;
 /// @param ahead for each origin, the last record after the vector from which the watcher has a change. An
 ///     incomplete copy contains such changes
 /// @param view null for a cursor of release 0.2
+/// @param forgotten the [ForgottenOrigins#hash] of the map
 @NullMarked
 record Cursor(
         Map<Origin, Long> vector,
         Map<Origin, Long> ahead,
-        @Nullable ViewSummary view) {
+        @Nullable ViewSummary view,
+        long forgotten) {
 
     private static final char VIEW = 'v';
     private static final char TEMPORARY = 't';
     private static final char WHILE_UP = 'u';
     private static final char AHEAD = 'a';
+    private static final char FORGOTTEN = 'f';
 
     /// The name of a mark has room for this many tags.
     private static final int WRITERS_PER_MARK = 8;
@@ -53,6 +56,9 @@ record Cursor(
             parts.putIfAbsent(origin, 0L);
             CursorMarks.add(parts, AHEAD, CursorMarks.tag(origin), number);
         });
+        if (forgotten != 0) {
+            CursorMarks.add(parts, FORGOTTEN, 0, forgotten);
+        }
         if (view != null) {
             CursorMarks.add(parts, VIEW, 0, view.timestamp(), view.permanentHash());
             if (view.temporaryHash() != 0) {
@@ -86,7 +92,12 @@ record Cursor(
         for (Origin origin : vector.keySet()) {
             ahead.compute(origin, (any, none) -> aheadByTag.get(CursorMarks.tag(origin)));
         }
-        return new Cursor(vector, ahead, decodeView(marks));
+        long forgotten = marks.stream()
+                .filter(mark -> mark.is(FORGOTTEN, 1))
+                .mapToLong(mark -> mark.get(0))
+                .findFirst()
+                .orElse(0);
+        return new Cursor(vector, ahead, decodeView(marks), forgotten);
     }
 
     private static @Nullable ViewSummary decodeView(List<CursorMarks.Mark> marks) {

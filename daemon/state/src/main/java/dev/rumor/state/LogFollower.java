@@ -35,6 +35,7 @@ final class LogFollower {
         private long undecodable;
 
         private String problem = "";
+        private boolean hasForgottenWrites;
 
         /// The records that the node had skipped before its start.
         private List<Gap> skipped = List.of();
@@ -226,6 +227,11 @@ final class LogFollower {
                 StateRecord record = logged.decode();
                 if (!hasMemoryFor(record, id.origin(), log)) {
                     return false;
+                }
+                if (!log.hasForgottenWrites && map.isForgotten(new WriteVersion(record.timestamp(), id))) {
+                    log.hasForgottenWrites = true;
+                    host.warn("ignoring old changes of keys from " + id + " on, because the cluster has forgotten"
+                            + " their writer; set a key again if its change has never reached the cluster");
                 }
                 events.addAll(map.apply(id, logged.clock(), record));
             }

@@ -71,9 +71,12 @@ final class MapAgreement {
                 common.put(origin, each.min(second.progress().of(origin)));
             }
         });
+        first.progress().forgottenBy(second.progress()).forEach(common::putIfAbsent);
+        second.progress().forgottenBy(first.progress()).forEach(common::putIfAbsent);
         return new MapProgress(
                 common,
-                Math.min(first.progress().removedTimestamp(), second.progress().removedTimestamp()));
+                Math.min(first.progress().removedTimestamp(), second.progress().removedTimestamp()),
+                first.progress().forgotten().intersection(second.progress().forgotten()));
     }
 
     /// Each entry is null if its map lacks the key.
@@ -83,12 +86,12 @@ final class MapAgreement {
             unshared.add(own);
         }
         if (ofFirst == null && (ofSecond == null || hasTrustedDeletions)) {
-            if (own != null && progress.includes(own.version().id())) {
+            if (own != null && progress.includes(own.version())) {
                 accepted.add(own.toTombstone());
             }
         } else if (ofFirst != null && ofSecond != null && isSameWrite(ofFirst, ofSecond)) {
             accept(own, ofFirst.merge(ofSecond));
-        } else if (ofFirst != null && isTrusted(ofFirst.version().id())) {
+        } else if (ofFirst != null && isTrusted(ofFirst.version())) {
             accept(own, ofFirst);
         } else if (isNewer(ofFirst, ofSecond)) {
             checkUnconfirmed(own, ofFirst, second);
@@ -99,11 +102,11 @@ final class MapAgreement {
 
     /// The writer itself can also report writes after the end of the log. A full log would never receive them,
     /// because it keeps its records until the map has passed the gap.
-    private boolean isTrusted(StateRecordId id) {
-        boolean isWriter = first.member().equals(id.origin().name());
-        return trusted.contains(id.origin())
-                && (isWriter ? first.progress() : progress).includes(id)
-                && !ownProgress.includes(id);
+    private boolean isTrusted(WriteVersion write) {
+        boolean isWriter = first.member().equals(write.id().origin().name());
+        return trusted.contains(write.id().origin())
+                && (isWriter ? first.progress() : progress).includes(write)
+                && !ownProgress.includes(write);
     }
 
     static boolean isNewer(KeyEntry entry, KeyEntry other) {
@@ -123,9 +126,7 @@ final class MapAgreement {
     /// If this node has applied the write and lacks the key, the key was deleted, and must not return. But if both
     /// members know all those deletions and still have the value, this node has lost it.
     private void accept(KeyEntry own, KeyEntry entry) {
-        if (own != null
-                || !ownProgress.includes(entry.version().id())
-                || bothKnowOwnDeletions && !entry.isTombstone()) {
+        if (own != null || !ownProgress.includes(entry.version()) || bothKnowOwnDeletions && !entry.isTombstone()) {
             accepted.add(entry);
         }
     }
@@ -134,8 +135,8 @@ final class MapAgreement {
     private void checkUnconfirmed(KeyEntry own, KeyEntry entry, ReportedMap other) {
         StateRecordId id = entry.version().id();
         boolean isAbsent = other.entries().get(entry.key()) == null;
-        boolean isNeeded = !ownProgress.includes(id) && isNewer(entry, own);
-        if (!progress.includes(id)) {
+        boolean isNeeded = !ownProgress.includes(entry.version()) && isNewer(entry, own);
+        if (!progress.includes(entry.version())) {
             // A trusted copy advances only the trusted origins, and a full log may have no room for other records.
             if (isNeeded && (trusted.isEmpty() || trusted.contains(id.origin()))) {
                 awaited.merge(id.origin(), id.number(), Math::max);

@@ -7,16 +7,15 @@ import java.util.TreeMap;
 /// What a map has received from all origins.
 ///
 /// @param removedTimestamp the highest timestamp of a tombstone that was removed, or 0
-record MapProgress(SortedMap<Origin, OriginProgress> origins, long removedTimestamp) {
+record MapProgress(SortedMap<Origin, OriginProgress> origins, long removedTimestamp, ForgottenOrigins forgotten) {
 
-    boolean includes(StateRecordId id) {
-        return id.number()
-                <= origins.getOrDefault(id.origin(), OriginProgress.NONE).number();
+    boolean includes(WriteVersion write) {
+        return write.id().number() <= of(write.id().origin()).number() || forgotten.covers(write);
     }
 
     /// Whether the map can have applied this write, and then have removed the tombstone of its key.
     boolean mayHaveRemoved(WriteVersion write) {
-        return includes(write.id()) && write.timestamp() <= removedTimestamp;
+        return includes(write) && write.timestamp() <= removedTimestamp;
     }
 
     OriginProgress of(Origin origin) {
@@ -28,12 +27,29 @@ record MapProgress(SortedMap<Origin, OriginProgress> origins, long removedTimest
         TreeMap<Origin, OriginProgress> merged = new TreeMap<>(origins);
         merged.replaceAll((origin, each) -> each.merge(new OriginProgress(
                 0, 0, Math.min(each.number(), later.of(origin).removed()))));
-        return new MapProgress(merged, Math.max(removedTimestamp, later.removedTimestamp));
+        return new MapProgress(merged, Math.max(removedTimestamp, later.removedTimestamp), forgotten);
     }
 
     /// Whether this map has applied all deletions whose tombstones the other map has removed.
     boolean includesDeletionsOf(MapProgress other) {
-        return other.origins.entrySet().stream()
-                .allMatch(each -> of(each.getKey()).number() >= each.getValue().removed());
+        return other.forgotten.timestamp() <= forgotten.timestamp()
+                && other.origins.entrySet().stream()
+                        .allMatch(each ->
+                                of(each.getKey()).number() >= each.getValue().removed()
+                                        || hasForgotten(each.getKey(), each.getValue()));
+    }
+
+    /// The part of this progress that the other map has reached too, and has forgotten since.
+    SortedMap<Origin, OriginProgress> forgottenBy(MapProgress other) {
+        TreeMap<Origin, OriginProgress> part = new TreeMap<>(origins);
+        part.entrySet().removeIf(each -> !other.hasForgotten(each.getKey(), each.getValue()));
+        return part;
+    }
+
+    private boolean hasForgotten(Origin origin, OriginProgress progress) {
+        return progress.timestamp() > 0
+                && !origins.containsKey(origin)
+                && forgotten.covers(
+                        new WriteVersion(progress.timestamp(), new StateRecordId(origin, progress.number())));
     }
 }

@@ -4,10 +4,13 @@ import dev.rumor.protocol.Status;
 import dev.rumor.protocol.Status.LogStatus;
 import dev.rumor.protocol.Status.MemberStatus;
 import dev.rumor.protocol.Status.Reachability;
+import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Origin;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -32,6 +35,9 @@ final class Members {
     /// All members, and former members, that this node knows.
     private final TreeSet<Origin> known = new TreeSet<>();
 
+    /// The newest removals with their times, at most [Replica.Host#keptRemovals] after each update.
+    private final TreeMap<Origin, Long> removals = new TreeMap<>();
+
     /// The members whose values are hidden, with the version of their entry. A member that returns publishes a
     /// newer one. A restarted node does not know yet that they are absent.
     private TreeMap<Origin, Long> hidden;
@@ -43,8 +49,47 @@ final class Members {
         this.hideNanos = hideAfter.toNanos() - ABSENT_NANOS;
     }
 
-    void removed(Origin origin) {
-        known.add(origin);
+    void removed(Removal removal) {
+        known.add(removal.origin());
+        removals.put(removal.origin(), removal.removedMillis());
+    }
+
+    /// The former members that have neither a log nor one of the newest removals.
+    Set<Origin> expired(Status status) {
+        Set<Origin> expired = new TreeSet<>();
+        if (removals.size() >= host.keptRemovals()
+                && status.clusterVersion().compareTo(Format.TAGGED.clusterVersion) >= 0) {
+            expired.addAll(map.completeOrigins());
+            // This map can have forgotten an origin before another member listed it.
+            map.retiredOrigins().ends().keySet().stream()
+                    .filter(origin -> map.applied(origin) == 0)
+                    .forEach(expired::add);
+            expired.removeIf(removals::containsKey);
+            status.logs().forEach(log -> expired.remove(log.origin()));
+        }
+        return expired;
+    }
+
+    /// Forgets the expired origins that no list names, so all members forget an origin at about the same time. The
+    /// map must be complete.
+    void forget(Set<Origin> expired) {
+        List<Origin> origins = new ArrayList<>(expired);
+        if (!origins.isEmpty()) {
+            origins.removeAll(map.retiredOrigins().ends().keySet());
+        }
+        if (!origins.isEmpty()) {
+            map.forget(origins);
+            origins.forEach(known::remove);
+            origins.forEach(missingSince::remove);
+        }
+    }
+
+    private void dropOldRemovals() {
+        if (removals.size() > host.keptRemovals()) {
+            List<Origin> byAge = new ArrayList<>(removals.keySet());
+            byAge.sort(Comparator.comparing(removals::get));
+            byAge.subList(0, byAge.size() - host.keptRemovals()).forEach(removals::remove);
+        }
     }
 
     SortedMap<Origin, Long> hidden() {
@@ -62,6 +107,7 @@ final class Members {
     }
 
     List<StateEvent> update(Status status) {
+        dropOldRemovals();
         TreeMap<Origin, Long> hiddenNow = new TreeMap<>();
         map.setClusterVersion(status.clusterVersion());
         TreeMap<Origin, WriterState> presences = new TreeMap<>();
@@ -79,7 +125,7 @@ final class Members {
         TreeMap<Origin, LogStatus> logs = new TreeMap<>();
         status.logs().forEach(log -> logs.put(log.origin(), log));
         for (Origin origin : map.versionVector().keySet()) {
-            if (!presences.containsKey(origin) && missingNanos(origin) >= UNKNOWN_NANOS) {
+            if (!presences.containsKey(origin) && !known.contains(origin) && missingNanos(origin) >= UNKNOWN_NANOS) {
                 known.add(origin);
             }
         }

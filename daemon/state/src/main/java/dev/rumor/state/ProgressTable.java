@@ -1,6 +1,7 @@
 package dev.rumor.state;
 
 import dev.rumor.protocol.log.Origin;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SortedMap;
@@ -19,13 +20,38 @@ final class ProgressTable {
 
     private final Map<Origin, OriginProgress> recent = new LinkedHashMap<>();
 
+    private ForgottenOrigins forgotten;
+
     ProgressTable() {
-        this(new TreeMap<>());
+        this(new TreeMap<>(), ForgottenOrigins.NONE);
     }
 
     /// @param origins must not change any more
-    ProgressTable(SortedMap<Origin, OriginProgress> origins) {
-        shared = origins;
+    ProgressTable(SortedMap<Origin, OriginProgress> origins, ForgottenOrigins forgotten) {
+        this.shared = origins;
+        this.forgotten = forgotten;
+    }
+
+    ForgottenOrigins forgotten() {
+        return forgotten;
+    }
+
+    /// Whether the map has applied this write.
+    boolean includes(WriteVersion write) {
+        return write.id().number() <= of(write.id().origin()).number() || forgotten.covers(write);
+    }
+
+    void forget(Collection<Origin> origins) {
+        SortedMap<Origin, OriginProgress> rest = toMap();
+        Map<Origin, OriginProgress> removed = new LinkedHashMap<>();
+        origins.forEach(origin -> removed.computeIfAbsent(origin, rest::remove));
+        forgotten = forgotten.with(removed);
+        shared = rest;
+        recent.clear();
+    }
+
+    void merge(ForgottenOrigins other) {
+        forgotten = forgotten.union(other);
     }
 
     OriginProgress of(Origin origin) {
@@ -45,6 +71,7 @@ final class ProgressTable {
     }
 
     void clear() {
+        forgotten = ForgottenOrigins.NONE;
         shared = new TreeMap<>();
         recent.clear();
     }
@@ -54,7 +81,7 @@ final class ProgressTable {
             shared = toMap();
             recent.clear();
         }
-        ProgressTable copy = new ProgressTable(shared);
+        ProgressTable copy = new ProgressTable(shared, forgotten);
         copy.recent.putAll(recent);
         return copy;
     }

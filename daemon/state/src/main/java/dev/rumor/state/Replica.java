@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /// Keeps the [StateMap] of a node up to date.
@@ -104,6 +105,11 @@ public final class Replica {
 
         /// The replica has emptied the map, see [MemoryShortage]. It was not ready before, and reports no changes.
         default void cleared() {}
+
+        /// The map keeps the progress of this many removed origins, and of those that have a log.
+        default int keptRemovals() {
+            return Removal.MAX_KEPT;
+        }
 
         Status status();
 
@@ -386,8 +392,8 @@ public final class Replica {
 
     private void changeMembers(Entry entry) {
         nextCopy = contact.isWaiting() ? Math.min(nextCopy, host.nanos()) : nextCopy;
-        if (entry instanceof Removal) {
-            members.removed(entry.origin());
+        if (entry instanceof Removal removal) {
+            members.removed(removal);
         } else if (entry instanceof Branch branch) {
             publish(map.branchFound(branch));
         }
@@ -458,6 +464,9 @@ public final class Replica {
         applied.values().forEach(writes::finish);
         applied.clear();
         if (!events.isEmpty()) {
+            if (events.stream().anyMatch(Retirement::changesChain)) {
+                nextUpdate = Math.min(nextUpdate, host.nanos() + RETRY_NANOS);
+            }
             host.changed(events);
         }
     }
@@ -594,7 +603,9 @@ public final class Replica {
             follower.readNext();
             follower.reportStoppedLogs();
             if (isComplete() && !needsCopy()) {
-                repeat(Retirement.nextWrites(map, status).stream()
+                Set<Origin> expired = members.expired(status);
+                members.forget(expired);
+                repeat(Retirement.nextWrites(map, status, expired).stream()
                         .filter(draft -> !writes.isWriting(draft.key()))
                         .toList());
             }

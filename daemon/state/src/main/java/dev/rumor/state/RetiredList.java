@@ -20,7 +20,7 @@ record RetiredList(long id, long previous, List<StateRecordId> ends) {
     /// The prefix of the keys of all lists.
     static final String PREFIX = SystemKeys.of("retired/");
 
-    /// The value of this key is the id of the last list that cursors may use.
+    /// The value of this key is the [Chain] that cursors may use.
     static final String LAST_KEY = PREFIX + "~last";
 
     static RetiredList of(long previous, List<StateRecordId> ends) {
@@ -60,15 +60,28 @@ record RetiredList(long id, long previous, List<StateRecordId> ends) {
         }
     }
 
-    /// Makes this the last list.
-    Draft toLastDraft() {
-        return Draft.put(LAST_KEY, new Encoder().fixed(id).toBytes());
-    }
+    /// A list and its predecessors.
+    ///
+    /// @param length the number of lists, including the last one
+    record Chain(long last, long length) {
 
-    static long lastId(Entries entries) {
-        KeyEntry last = entries.get(LAST_KEY);
-        return last != null && last.isVisible() && last.value().length >= Long.BYTES
-                ? Decoder.fixed(last.value())
-                : NONE;
+        static final Chain EMPTY = new Chain(NONE, 0);
+
+        static Chain in(Entries entries) {
+            KeyEntry entry = entries.get(LAST_KEY);
+            try {
+                if (entry == null || !entry.isVisible()) {
+                    return EMPTY;
+                }
+                Decoder decoder = new Decoder(entry.value());
+                return new Chain(decoder.fixed(), decoder.number());
+            } catch (InvalidStateException invalid) {
+                return EMPTY;
+            }
+        }
+
+        Draft toDraft() {
+            return Draft.put(LAST_KEY, new Encoder().fixed(last).number(length).toBytes());
+        }
     }
 }

@@ -1,6 +1,7 @@
 package dev.rumor.state;
 
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.state.RetiredList.Chain;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -8,13 +9,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /// Keeps removed origins out of the cursors of watchers and record readers.
 ///
 /// A short cursor names one [RetiredList] instead of all origins in this list and the earlier ones. It still
 /// contains each origin whose number differs from the lists, so [#expand] returns exactly the original numbers. No
 /// guarantee depends on whether an origin really has no further records.
+///
+/// The oldest lists are deleted when the records of their origins are gone. A cursor therefore also says how many
+/// lists it uses, and never expands to a record that its reader has not passed.
 ///
 /// An instance never changes, so any thread can use it.
 @NullMarked
@@ -40,9 +43,34 @@ public final class RetiredOrigins {
             return this;
         }
         RetiredOrigins same = new RetiredOrigins(newer, lists);
-        long last = RetiredList.lastId(newer);
-        List<RetiredList> found = last == lastId() ? null : same.listsUpTo(last);
-        return found == null ? same : new RetiredOrigins(newer, found);
+        Chain chain = Chain.in(newer);
+        if (chain.last() == lastId() && chain.length() == lists.size()) {
+            return same;
+        }
+        List<RetiredList> found = same.find(chain);
+        return found.size() == chain.length() ? new RetiredOrigins(newer, found) : same;
+    }
+
+    List<RetiredList> lists() {
+        return lists;
+    }
+
+    /// The same lists without a reference to the map, for a caller that keeps them.
+    public RetiredOrigins detached() {
+        return new RetiredOrigins(Entries.EMPTY, lists);
+    }
+
+    /// The origins whose lists were deleted since an earlier state.
+    public List<Origin> droppedSince(RetiredOrigins earlier) {
+        if (earlier.isEmpty()
+                || !isEmpty()
+                        && lists.getFirst().id() == earlier.lists.getFirst().id()) {
+            return List.of();
+        }
+        Map<Origin, Long> listed = ends();
+        return earlier.ends().keySet().stream()
+                .filter(origin -> !listed.containsKey(origin))
+                .toList();
     }
 
     /// Changes when there are more lists.
@@ -54,24 +82,22 @@ public final class RetiredOrigins {
         return lists.isEmpty();
     }
 
-    /// Returns null if a list is missing.
-    private @Nullable List<RetiredList> listsUpTo(long last) {
-        Map<Long, Integer> counts = new LinkedHashMap<>();
-        counts.put(RetiredList.NONE, 0);
-        lists.forEach(list -> counts.put(list.id(), counts.size()));
-        List<RetiredList> others = new ArrayList<>();
-        long next = last;
-        while (!counts.containsKey(next)) {
-            RetiredList list = RetiredList.decode(entries.get(RetiredList.key(next)));
-            if (list == null || others.size() > entries.size()) { // a compromised member can construct a cycle
-                return null;
+    /// The lists after the newest missing one, the oldest one first.
+    private List<RetiredList> find(Chain chain) {
+        Map<Long, RetiredList> known = new LinkedHashMap<>();
+        lists.forEach(list -> known.put(list.id(), list));
+        List<RetiredList> found = new ArrayList<>();
+        // A compromised member can construct a cycle.
+        long length = Math.min(chain.length(), entries.size() + lists.size());
+        for (long next = chain.last(); found.size() < length; ) {
+            RetiredList list = known.computeIfAbsent(next, id -> RetiredList.decode(entries.get(RetiredList.key(id))));
+            if (list == null) {
+                break;
             }
-            others.add(list);
+            found.add(list);
             next = list.previous();
         }
-        List<RetiredList> all = new ArrayList<>(lists.subList(0, counts.getOrDefault(next, 0)));
-        all.addAll(others.reversed());
-        return all;
+        return List.copyOf(found.reversed());
     }
 
     /// The last record of each listed origin.
@@ -101,7 +127,12 @@ public final class RetiredOrigins {
         });
         ends.keySet().forEach(unread -> cursor.put(unread, 0L));
         if (!used.isEmpty()) {
-            CursorMarks.add(cursor, MARK, 0, used.getLast().id());
+            long highest = used.stream()
+                    .flatMap(list -> list.ends().stream())
+                    .mapToLong(StateRecordId::number)
+                    .max()
+                    .orElse(0);
+            CursorMarks.add(cursor, MARK, 0, used.getLast().id(), used.size(), highest);
         }
         return cursor;
     }
@@ -125,19 +156,34 @@ public final class RetiredOrigins {
         return best;
     }
 
-    /// Reverses [#shorten]. The result is empty if this map lacks a list of the cursor.
+    /// Reverses [#shorten], without the origins of deleted lists. The result is empty if this map lacks another list
+    /// of the cursor, or all of them.
     public Optional<Map<Origin, Long>> expand(Map<Origin, Long> cursor) {
+        return Optional.of(resolve(cursor)).filter(Expansion::isComplete).map(Expansion::numbers);
+    }
+
+    /// The part of a cursor that this map understands.
+    ///
+    /// @param isComplete see [#expand]
+    /// @param unknownUpTo the reader may have passed the records of other origins up to this number
+    public record Expansion(Map<Origin, Long> numbers, boolean isComplete, long unknownUpTo) {}
+
+    public Expansion resolve(Map<Origin, Long> cursor) {
         for (Map.Entry<Origin, Long> part : cursor.entrySet()) {
             CursorMarks.Mark mark = CursorMarks.parse(part.getKey(), part.getValue());
-            if (mark != null && mark.is(MARK, 1)) {
-                return Optional.ofNullable(listsUpTo(mark.get(0))).map(used -> {
-                    Map<Origin, Long> numbers = ends(used);
-                    numbers.putAll(cursor);
-                    numbers.remove(part.getKey());
-                    return numbers;
-                });
+            if (mark != null && mark.is(MARK, 3)) {
+                List<RetiredList> used = find(new Chain(mark.get(0), mark.get(1)));
+                int first = isEmpty() ? -1 : used.indexOf(lists.getFirst());
+                boolean isComplete = first >= 0 || used.size() == mark.get(1);
+                used = used.subList(Math.max(0, first), used.size());
+                Map<Origin, Long> numbers = ends(used);
+                numbers.putAll(cursor);
+                numbers.remove(part.getKey());
+                boolean hasAll =
+                        isComplete && !used.isEmpty() && used.getFirst().previous() == RetiredList.NONE;
+                return new Expansion(numbers, isComplete, hasAll ? 0 : mark.get(2));
             }
         }
-        return Optional.of(cursor);
+        return new Expansion(cursor, true, 0);
     }
 }

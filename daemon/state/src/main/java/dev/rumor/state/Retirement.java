@@ -5,14 +5,17 @@ import dev.rumor.protocol.Status.LogStatus;
 import dev.rumor.protocol.Status.MemberStatus;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.state.RetiredList.Chain;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.NullMarked;
 
-/// Adds removed origins to the [RetiredOrigins]. The oldest reachable member does this.
+/// Adds removed origins to the [RetiredOrigins], and deletes old lists. The oldest reachable member does this.
 ///
 /// Cursors use a list only after all active members have stored it. Otherwise, the loss of one disk could make a
 /// cursor useless. The map contains the state of both steps, so any member can continue them.
@@ -24,10 +27,15 @@ final class Retirement {
 
     private static final int MAX_LISTS_AT_ONCE = 256;
 
+    /// Each deletion of lists resets the watchers that are disconnected, so it includes this many.
+    static final int LISTS_PER_DELETION = 16;
+
     private Retirement() {}
 
     /// Returns the next writes of this node, which must have a complete map. Each needs a record of its own.
-    static List<Draft> nextWrites(StateMap map, Status status) {
+    ///
+    /// @param expired see [Members#expired]
+    static List<Draft> nextWrites(StateMap map, Status status, Set<Origin> expired) {
         if (status.clusterVersion().compareTo(Format.TAGGED.clusterVersion) < 0 || !isResponsible(status)) {
             return List.of();
         }
@@ -42,16 +50,74 @@ final class Retirement {
         }
         RetiredOrigins retired = map.retiredOrigins();
         if (!successors.containsKey(retired.lastId())) {
-            return newLists(map, retired, logs);
+            List<Draft> drafts = newLists(map, retired, logs, expired);
+            drafts.addAll(matchKeysToLists(map, retired.lists()));
+            int obsolete = countObsolete(retired.lists(), logs, expired);
+            if (obsolete > 0) {
+                drafts.add(new Chain(retired.lastId(), retired.lists().size() - obsolete).toDraft());
+            }
+            return drafts;
         }
+        int length = retired.lists().size();
         RetiredList last = null;
         RetiredList next = successors.remove(retired.lastId());
         while (next != null
                 && isCommitted(map.find(RetiredList.key(next.id())).version().id(), logs)) {
             last = next;
+            length++;
             next = successors.remove(last.id());
         }
-        return last == null ? List.of() : List.of(last.toLastDraft());
+        return last == null ? List.of() : List.of(new Chain(last.id(), length).toDraft());
+    }
+
+    /// How many of the oldest lists to delete. Readers need a list while its origins have records. Another origin
+    /// that has not expired gets a new list, so that it does not keep all later ones.
+    private static int countObsolete(List<RetiredList> lists, Map<Origin, LogStatus> logs, Set<Origin> expired) {
+        int expiredCount = 0;
+        for (int count = 1; count < lists.size(); count++) {
+            int before = expiredCount;
+            for (StateRecordId end : lists.get(count - 1).ends()) {
+                LogStatus log = logs.get(end.origin());
+                if (log != null && log.begin().number() < log.stored().number()) {
+                    return 0;
+                }
+                expiredCount += expired.contains(end.origin()) ? 1 : 0;
+            }
+            boolean isMostlyExpired = expiredCount > before && 2 * expiredCount > count * ORIGINS_PER_LIST;
+            if (isMostlyExpired && count >= LISTS_PER_DELETION) {
+                return count;
+            }
+        }
+        return 0;
+    }
+
+    /// Deletes the lists that are older than all current ones. Restores a current one that another member has
+    /// deleted during a partition.
+    private static List<Draft> matchKeysToLists(StateMap map, List<RetiredList> lists) {
+        List<Draft> drafts = new ArrayList<>();
+        Set<String> current = new TreeSet<>(List.of(RetiredList.LAST_KEY));
+        long oldest = lists.isEmpty() ? 0 : Long.MAX_VALUE;
+        for (RetiredList list : lists) {
+            KeyEntry entry = map.find(RetiredList.key(list.id()));
+            if (entry == null || !entry.isVisible()) {
+                drafts.add(list.toDraft());
+            } else {
+                current.add(entry.key());
+                oldest = Math.min(oldest, entry.version().timestamp());
+            }
+        }
+        for (KeyEntry entry : map.entries().list(RetiredList.PREFIX)) {
+            if (entry.isVisible() && entry.version().timestamp() < oldest && !current.contains(entry.key())) {
+                drafts.add(Draft.delete(entry.key()));
+            }
+        }
+        return drafts.subList(0, Math.min(drafts.size(), MAX_LISTS_AT_ONCE));
+    }
+
+    /// Cursors name the origins of deleted lists until the map forgets them, so it should not wait.
+    static boolean changesChain(StateEvent event) {
+        return event instanceof StateEvent.Changed changed
+                && changed.after().key().equals(RetiredList.LAST_KEY);
     }
 
     private static boolean isResponsible(Status status) {
@@ -71,9 +137,11 @@ final class Retirement {
     }
 
     /// Record numbers start at the wall clock, so the lists have about the order in which readers pass the origins.
-    private static List<Draft> newLists(StateMap map, RetiredOrigins retired, Map<Origin, LogStatus> logs) {
+    private static List<Draft> newLists(
+            StateMap map, RetiredOrigins retired, Map<Origin, LogStatus> logs, Set<Origin> expired) {
         Map<Origin, Long> listed = retired.ends();
         List<StateRecordId> ends = map.completeOrigins().stream()
+                .filter(origin -> !expired.contains(origin))
                 .map(origin -> new StateRecordId(origin, map.applied(origin)))
                 .filter(end -> end.number() > listed.getOrDefault(end.origin(), 0L) && isLast(end, logs))
                 .sorted(Comparator.comparingLong(StateRecordId::number))

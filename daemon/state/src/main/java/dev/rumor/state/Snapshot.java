@@ -18,6 +18,7 @@ public final class Snapshot {
     private static final int ORIGIN = 1;
     private static final int ENTRY = 2;
     private static final int END = 3;
+    private static final int FORGOTTEN = 4;
 
     private final ProgressTable origins;
     private final long removedTimestamp;
@@ -57,7 +58,7 @@ public final class Snapshot {
     }
 
     MapProgress progress() {
-        return new MapProgress(origins.toMap(), removedTimestamp);
+        return new MapProgress(origins.toMap(), removedTimestamp, origins.forgotten());
     }
 
     Entries entries() {
@@ -78,7 +79,12 @@ public final class Snapshot {
 
     /// The position of a watcher that has received all values of this snapshot.
     public Map<Origin, Long> cursor() {
-        return new Cursor(retired.shorten(origins.numbers()), unlogged.ahead(), view()).encode();
+        return new Cursor(
+                        retired.shorten(origins.numbers()),
+                        unlogged.ahead(),
+                        view(),
+                        origins.forgotten().hash())
+                .encode();
     }
 
     /// Empty if the map lacks a list of removed origins that the cursor names.
@@ -114,11 +120,22 @@ public final class Snapshot {
 
     private boolean canResume(Cursor cursor) {
         return contains(cursor)
+                && hasForgottenTheSame(cursor)
                 && origins.toMap().entrySet().stream()
                         .allMatch(each ->
                                 cursor.number(each.getKey()) >= each.getValue().removed())
                 && unlogged.areKnownSince(cursor, view())
                 && !differsWithoutChange(cursor);
+    }
+
+    /// Otherwise, one side can lack deletions of an origin that the other side does not name any more.
+    private boolean hasForgottenTheSame(Cursor cursor) {
+        return cursor.forgotten() == origins.forgotten().hash();
+    }
+
+    private boolean includes(Cursor cursor, KeyEntry entry) {
+        return cursor.includes(entry.version().id())
+                || hasForgottenTheSame(cursor) && origins.forgotten().covers(entry.version());
     }
 
     /// Two maps with the same records differ if one of them has given up lost records, until a comparison repairs
@@ -127,8 +144,7 @@ public final class Snapshot {
         return cursor.view() != null
                 && cursor.view().permanentHash() != view().permanentHash()
                 && (lastChange == null || cursor.includes(lastChange))
-                && entries.stream("")
-                        .allMatch(entry -> cursor.includes(entry.version().id()));
+                && entries.stream("").allMatch(entry -> includes(cursor, entry));
     }
 
     /// The entries that may have changed after this cursor: those that were written later or repaired, and all with
@@ -137,7 +153,7 @@ public final class Snapshot {
         Cursor decoded = decode(cursor).orElseGet(() -> Cursor.decode(cursor));
         return entries.stream(prefix)
                 .filter(entry -> !SystemKeys.contains(entry.key()))
-                .filter(entry -> !decoded.includes(entry.version().id())
+                .filter(entry -> !includes(decoded, entry)
                         || !entry.lifetime().isPermanent()
                         || unlogged.isRepaired(entry.key()))
                 .toList();
@@ -145,7 +161,7 @@ public final class Snapshot {
 
     // --- encoding
 
-    /// Encodes the content as chunks. Only a chunk with a single large value can have more than `maxBytes`.
+    /// Encodes the content as chunks. Only a chunk with a single large item can have more than `maxBytes`.
     public Iterator<byte[]> encode(int maxBytes) {
         return new Chunks(maxBytes);
     }
@@ -159,7 +175,11 @@ public final class Snapshot {
         private final Attributes endFields = Attributes.NONE.withUnloggedChanges(unlogged.encode(progress));
         private final Format format = endFields.isEmpty() ? Format.neededFor(all) : Format.TAGGED;
         private final Iterator<KeyEntry> rest = all.iterator();
-        private byte[] next = nextItem();
+        private byte[] next = progress.forgotten().isEmpty()
+                ? nextItem()
+                : progress.forgotten()
+                        .encode(new Encoder(format).number(FORGOTTEN))
+                        .toBytes();
 
         Chunks(int maxBytes) {
             this.maxBytes = maxBytes;
@@ -212,6 +232,7 @@ public final class Snapshot {
         private final TreeMap<Origin, OriginProgress> progress = new TreeMap<>();
         private final List<KeyEntry> entries = new ArrayList<>();
         private final long maxMemory;
+        private ForgottenOrigins forgotten = ForgottenOrigins.NONE;
         private long memory;
         private boolean isComplete;
 
@@ -247,14 +268,16 @@ public final class Snapshot {
                     decoder.attributes();
                 } else if (kind == ENTRY) {
                     add(decoder.entry());
+                } else if (kind == FORGOTTEN) {
+                    forgotten = ForgottenOrigins.decode(decoder);
                 } else if (kind == END) {
                     isComplete = true;
-                    MapProgress all = new MapProgress(progress, decoder.timestamp());
+                    MapProgress all = new MapProgress(progress, decoder.timestamp(), forgotten);
                     UnloggedChanges unlogged =
                             UnloggedChanges.decode(decoder.attributes().unloggedChanges(), all);
                     Entries sorted = Entries.of(entries);
                     snapshot = new Snapshot(
-                            new ProgressTable(progress),
+                            new ProgressTable(progress, forgotten),
                             all.removedTimestamp(),
                             sorted,
                             unlogged,

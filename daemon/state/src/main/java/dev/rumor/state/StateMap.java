@@ -65,12 +65,13 @@ public final class StateMap {
                 index.replace(entry, entry.withHidden(false));
                 entries.set(entries.get().with(entry.withHidden(false)));
             }
-            if (!applied.includes(entry.version().id())) {
+            if (!applied.includes(entry.version())) {
                 unlogged.copiedAhead(entry.version().id());
             }
             latestTimestamp = Math.max(latestTimestamp, entry.version().timestamp());
         }
         applied.origins().forEach(this::advance);
+        progress.merge(applied.forgotten());
         removedTimestamp = applied.removedTimestamp();
     }
 
@@ -136,7 +137,7 @@ public final class StateMap {
         }
         WriteVersion version = new WriteVersion(record.timestamp(), id);
         Update update = new Update();
-        for (Change change : record.changes()) {
+        for (Change change : isForgotten(version) ? List.<Change>of() : record.changes()) {
             update.write(new KeyEntry(
                     change.key(),
                     version,
@@ -196,7 +197,9 @@ public final class StateMap {
 
     /// A new record needs a higher timestamp than this one.
     long latestTimestamp() {
-        return Math.max(latestTimestamp, removedTimestamp);
+        return Math.max(
+                Math.max(latestTimestamp, removedTimestamp),
+                progress.forgotten().timestamp());
     }
 
     Entries entries() {
@@ -238,7 +241,7 @@ public final class StateMap {
             StateRecordId id = after.version().id();
             boolean isNew =
                     before == null ? !after.isTombstone() : !before.version().equals(after.version());
-            if (id.number() > applied(id.origin())) {
+            if (!progress.includes(after.version())) {
                 unlogged.copiedAhead(id);
             } else if (isNew) {
                 unlogged.repaired(after, latestTimestamp());
@@ -363,6 +366,17 @@ public final class StateMap {
                 .toList();
     }
 
+    /// Only the ids in entries remain of these removed origins, see [ForgottenOrigins].
+    void forget(List<Origin> origins) {
+        progress.forget(origins);
+        origins.forEach(presences::remove);
+        unlogged.forget(origins);
+    }
+
+    boolean isForgotten(WriteVersion write) {
+        return progress.forgotten().covers(write);
+    }
+
     public RetiredOrigins retiredOrigins() {
         retired = retired.in(entries.get());
         return retired;
@@ -408,7 +422,9 @@ public final class StateMap {
         for (String key : index.removableTombstones(complete, nanos, keepNanos)) {
             KeyEntry tombstone = update.changed.get(key);
             StateRecordId id = tombstone.version().id();
-            progress.merge(id.origin(), new OriginProgress(0, 0, id.number()));
+            if (!isForgotten(tombstone.version())) {
+                progress.merge(id.origin(), new OriginProgress(0, 0, id.number()));
+            }
             removedTimestamp = Math.max(removedTimestamp, tombstone.version().timestamp());
             unlogged.tombstoneRemoved(tombstone, time.nowMillis(), isRemoved(id.origin()));
             update.remove(tombstone);
@@ -440,7 +456,7 @@ public final class StateMap {
     }
 
     MapProgress progress() {
-        return new MapProgress(progress.toMap(), removedTimestamp);
+        return new MapProgress(progress.toMap(), removedTimestamp, progress.forgotten());
     }
 
     /// Merges a range of another map, see [MapSync].
@@ -461,9 +477,8 @@ public final class StateMap {
             }
         }
         for (KeyEntry entry : content.entries()) {
-            StateRecordId id = entry.version().id();
             if (update.changed.get(entry.key()) != null
-                    || id.number() > progressOf(id.origin()).number()
+                    || !progress.includes(entry.version())
                     || entry.version().timestamp() > removedTimestamp) {
                 update.copy(entry);
             } else if (entry.isTombstone()) {
@@ -498,6 +513,10 @@ public final class StateMap {
             boolean lacksTombstones = hasCopiedDeletion || each.removed() > applied(origin);
             advance(origin, lacksTombstones ? each : new OriginProgress(each.number(), each.timestamp(), 0));
         });
+        if (!other.forgotten().isEmpty()) {
+            progress.merge(other.forgotten());
+            unlogged.findAhead(entries.get(), progress);
+        }
         hasCopiedDeletion = false;
         removedTimestamp = Math.max(removedTimestamp, other.removedTimestamp());
     }
@@ -539,7 +558,7 @@ public final class StateMap {
             index.replace(entry, renamed);
             update.changed = update.changed.with(renamed);
             StateRecordId id = renamed.version().id();
-            if (id.number() > applied(id.origin())) {
+            if (!progress.includes(renamed.version())) {
                 unlogged.copiedAhead(id);
             }
         }

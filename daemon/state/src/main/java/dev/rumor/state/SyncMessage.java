@@ -50,7 +50,7 @@ sealed interface SyncMessage {
                 encode(encoder, ranges);
             }
             case Answer(long number, MapProgress progress, List<Content> contents, List<KeyRange> differing) -> {
-                encoder.number(2).number(number).number(progress == null ? 0 : 1);
+                encoder.number(2).number(number).number(progressKind(progress));
                 if (progress != null) {
                     encode(encoder, progress);
                 }
@@ -80,9 +80,20 @@ sealed interface SyncMessage {
         }
     }
 
+    /// Release 0.2 knows only the kinds 0 and 1. A cluster that contains it forgets no origins.
+    private static int progressKind(MapProgress progress) {
+        if (progress == null) {
+            return 0;
+        }
+        return progress.forgotten().isEmpty() ? 1 : 2;
+    }
+
     private static void encode(Encoder encoder, MapProgress progress) {
         encoder.number(progress.removedTimestamp()).number(progress.origins().size());
         progress.origins().forEach((origin, each) -> encoder.origin(origin).progress(each));
+        if (!progress.forgotten().isEmpty()) {
+            progress.forgotten().encode(encoder);
+        }
     }
 
     static SyncMessage decode(byte[] bytes) throws InvalidStateException {
@@ -101,12 +112,7 @@ sealed interface SyncMessage {
                         number,
                         ProgressMode.values()[(int) decoder.number("mode", ProgressMode.ALWAYS.ordinal())],
                         decodeRanges(decoder));
-            case 2 ->
-                new Answer(
-                        number,
-                        decoder.number() == 0 ? null : decodeProgress(decoder),
-                        decodeContents(decoder),
-                        decodeRanges(decoder));
+            case 2 -> new Answer(number, decodeProgress(decoder), decodeContents(decoder), decodeRanges(decoder));
             case 3 -> new NotReady(number);
             case 4, 5 -> new Time(number, kind == 5, decodeMillis(decoder), decodeMillis(decoder));
             default -> throw new InvalidStateException("a message has the unknown kind " + kind);
@@ -127,12 +133,17 @@ sealed interface SyncMessage {
     }
 
     private static MapProgress decodeProgress(Decoder decoder) throws InvalidStateException {
+        long kind = decoder.number("kind of progress", 2);
+        if (kind == 0) {
+            return null;
+        }
         long removedTimestamp = decoder.timestamp();
         SortedMap<Origin, OriginProgress> origins = new TreeMap<>();
         for (long count = decoder.number(); count > 0; count--) {
             origins.put(decoder.origin(), decoder.progress());
         }
-        return new MapProgress(origins, removedTimestamp);
+        return new MapProgress(
+                origins, removedTimestamp, kind == 2 ? ForgottenOrigins.decode(decoder) : ForgottenOrigins.NONE);
     }
 
     private static List<Content> decodeContents(Decoder decoder) throws InvalidStateException {

@@ -139,6 +139,23 @@ final class UnloggedChanges {
         ahead.computeIfPresent(origin, (any, number) -> number > upTo ? number : null);
     }
 
+    /// A copy does not contain the progress of forgotten origins, so no call of [#applied] follows their entries.
+    void findAhead(Entries entries, ProgressTable progress) {
+        if (!ahead.isEmpty()) {
+            Set<Origin> forgotten = new TreeSet<>(ahead.keySet());
+            entries.stream("")
+                    .filter(entry -> !progress.includes(entry.version()))
+                    .forEach(entry -> forgotten.remove(entry.version().id().origin()));
+            forgotten.forEach(ahead::remove);
+        }
+    }
+
+    /// No earlier cursor is valid after the map has forgotten origins.
+    void forget(List<Origin> origins) {
+        forgottenWriters = new TreeSet<>(forgottenWriters);
+        origins.forEach(origin -> forgottenWriters.remove(CursorMarks.tag(origin)));
+    }
+
     // --- branches
 
     /// Returns whether the branch is new.

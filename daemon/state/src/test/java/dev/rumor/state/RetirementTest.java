@@ -13,7 +13,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /// Short-lived members write a key each, and leave.
@@ -22,6 +24,7 @@ class RetirementTest {
     private final TestNode a = new TestNode("a");
     private final TestNode b = new TestNode("b");
     private final List<TestNode> writers = new ArrayList<>();
+    private final Set<Origin> expired = new TreeSet<>();
     private ClusterVersion version = ClusterVersion.V0_3;
     private boolean isCommitted = true;
 
@@ -52,7 +55,7 @@ class RetirementTest {
                 0,
                 version,
                 List.of());
-        Retirement.nextWrites(node.map, status).forEach(node::write);
+        Retirement.nextWrites(node.map, status, expired).forEach(node::write);
     }
 
     private void retire(TestNode node) {
@@ -88,6 +91,27 @@ class RetirementTest {
                     .extracting(KeyEntry::key)
                     .containsExactly("w7");
         }
+    }
+
+    @Test
+    void old_lists_are_deleted_although_one_of_their_origins_remains() {
+        addWriters(1_100, a);
+        retire(a);
+        Map<Origin, Long> cursor = a.map.snapshot().cursor();
+        writers.subList(1, 1_030).forEach(writer -> expired.add(writer.origin));
+        addWriters(8, a);
+        retire(a);
+        assertThat(a.map.listSystem("retired/")).hasSizeLessThan(Retirement.LISTS_PER_DELETION);
+        assertThat(a.map.snapshot().contains(cursor)).isTrue();
+    }
+
+    @Test
+    void a_current_list_that_another_member_has_deleted_is_written_again() throws InvalidStateException {
+        addWriters(16, a);
+        retire(a);
+        a.delete(RetiredList.key(a.map.retiredOrigins().lastId()));
+        retire(a);
+        assertThat(CursorTest.restart(a.map).retiredOrigins().ends()).hasSize(16);
     }
 
     @Test

@@ -91,7 +91,7 @@ class SnapshotTest {
         Snapshot.Reader reader = new Snapshot.Reader();
         reader.read(bytes(a));
         assertInvalid(reader, "010300", "there is more data after the end of the snapshot");
-        assertInvalid(new Snapshot.Reader(), "0104", "an item has the unknown kind 4");
+        assertInvalid(new Snapshot.Reader(), "0105", "an item has the unknown kind 5");
         assertInvalid(
                 new Snapshot.Reader(),
                 "03",

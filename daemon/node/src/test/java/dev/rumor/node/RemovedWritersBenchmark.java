@@ -1,0 +1,77 @@
+package dev.rumor.node;
+
+import dev.rumor.protocol.cluster.Removal;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.state.Snapshot;
+import dev.rumor.storage.DataDirectory;
+import dev.rumor.storage.DurableStore;
+import dev.rumor.storage.Store;
+import dev.rumor.wire.CursorCodec;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+
+/// Measures the cursor, the saved keys and the start of a node after [ShortLivedWriters] whose records have expired.
+/// Start it like [KeysBenchmark], with a new directory and the number of writers.
+final class RemovedWritersBenchmark {
+
+    private RemovedWritersBenchmark() {}
+
+    public static void main(String[] arguments) throws IOException, InterruptedException {
+        Path path = Path.of(arguments[0]);
+        int writers = Integer.parseInt(arguments[1]);
+        ShortLivedWriters.create(path, writers);
+        run(path, Duration.ofSeconds(20));
+        // All removals have arrived at once, so the node had no time to close the logs of the oldest ones.
+        withStore(path, store -> {
+            for (int k = 0; k < writers - Removal.MAX_KEPT; k++) {
+                store.forget(new Origin("job-" + k, k));
+            }
+        });
+        run(path, Duration.ofMinutes(3));
+        for (int k = 0; k < 7; k++) {
+            long begin = System.nanoTime();
+            try (Rumor node = start(path)) {
+                System.out.printf(
+                        "started in %d ms with %d keys%n",
+                        (System.nanoTime() - begin) / 1_000_000, node.list("").size());
+            }
+        }
+        withStore(path, store -> print(store.savedState(Long.MAX_VALUE)));
+    }
+
+    private static void print(Snapshot saved) {
+        System.out.printf(
+                "%d origins, a cursor of %d characters, a snapshot of %d bytes%n",
+                saved.versionVector().size(),
+                new CursorCodec("default").encode(saved.cursor()).length(),
+                saved.encode(Integer.MAX_VALUE).next().length);
+    }
+
+    private static void run(Path path, Duration time) throws IOException, InterruptedException {
+        try (Rumor _ = start(path)) {
+            Thread.sleep(time);
+        }
+    }
+
+    private static Rumor start(Path path) throws IOException {
+        return Rumor.start(Config.of(
+                        Map.of("name", "n1", "listen", "127.0.0.1:0", "data-dir", path.toString(), "retain-for", "1s")))
+                .ready()
+                .join();
+    }
+
+    private static void withStore(Path path, Consumer<Store> action) throws IOException {
+        try (ExecutorService loop = Executors.newSingleThreadExecutor();
+                Store store = new DurableStore(
+                        DataDirectory.open(path, "n1"), 1 << 28, event -> {}, loop, (count, nanos) -> {})) {
+            store.open(System.currentTimeMillis());
+            CompletableFuture.runAsync(() -> action.accept(store), loop).join();
+        }
+    }
+}
