@@ -135,7 +135,9 @@ final class MapAgreement {
     private void checkUnconfirmed(KeyEntry own, KeyEntry entry, ReportedMap other) {
         StateRecordId id = entry.version().id();
         boolean isAbsent = other.entries().get(entry.key()) == null;
-        boolean isNeeded = !ownProgress.includes(entry.version()) && isNewer(entry, own);
+        // Nobody repeats such a deletion if its record is lost, so this node must not wait for it.
+        boolean isDeletedEverywhere = own == null && isAbsent && entry.isTombstone();
+        boolean isNeeded = !ownProgress.includes(entry.version()) && isNewer(entry, own) && !isDeletedEverywhere;
         if (!progress.includes(entry.version())) {
             // A trusted copy advances only the trusted origins, and a full log may have no room for other records.
             if (isNeeded && (trusted.isEmpty() || trusted.contains(id.origin()))) {
@@ -146,8 +148,7 @@ final class MapAgreement {
                 && entry.version().timestamp() <= other.progress().removedTimestamp()) {
             accept(own, entry);
         } else {
-            boolean isDeletedEverywhere = own == null && isAbsent && entry.isTombstone();
-            isComplete &= !isNeeded || isDeletedEverywhere;
+            isComplete &= !isNeeded;
             boolean mayBeDeleted = entry.isTombstone() || !entry.lifetime().isPermanent() || !haveSameDeletions;
             if (!isAbsent || !mayBeDeleted) {
                 disputedKey = entry.key();

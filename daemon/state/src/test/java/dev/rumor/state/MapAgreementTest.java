@@ -12,28 +12,35 @@ class MapAgreementTest {
     private static final Origin WRITER = new Origin("writer", 1);
     private static final long LOG_END = 5;
 
-    private static MapAgreement copyWriteAfterLogFrom(String member) {
+    private static MapAgreement copyWriteAfterLogFrom(String member, byte[] value) {
         StateMap source = new StateMap();
-        Change change = new Change("key", new byte[1], Lifetime.PERMANENT, new Writes(0, List.of()));
+        Change change = new Change("key", value, Lifetime.PERMANENT, new Writes(0, List.of()));
         source.apply(new StateRecordId(WRITER, LOG_END + 1), 1, new StateRecord(1, List.of(change)));
         StateMap own = new StateMap();
         ReportedMap reported = new ReportedMap(member, own);
-        reported.merge(new SyncMessage.Content("a", "z", source.list("")), source.progress());
+        reported.merge(new SyncMessage.Content("a", "z", List.of(source.find("key"))), source.progress());
         reported.advance(source.progress());
         return new MapAgreement(own, reported, new ReportedMap("this node", own), Set.of(WRITER), _ -> LOG_END);
     }
 
     @Test
     void aCopyFromTheWriterNeedsNoRoomInTheLog() {
-        MapAgreement agreement = copyWriteAfterLogFrom(WRITER.name());
+        MapAgreement agreement = copyWriteAfterLogFrom(WRITER.name(), new byte[1]);
         assertThat(agreement.accepted()).extracting(KeyEntry::key).containsExactly("key");
         assertThat(agreement.hasAwaitedRecords(_ -> LOG_END)).isTrue();
         assertThat(agreement.progress().of(WRITER).number()).isEqualTo(LOG_END);
     }
 
     @Test
+    void aDeletionOfAKeyThatNobodyHasIsNotAwaited() {
+        MapAgreement agreement = copyWriteAfterLogFrom("other", null);
+        assertThat(agreement.accepted()).isEmpty();
+        assertThat(agreement.hasAwaitedRecords(_ -> LOG_END)).isTrue();
+    }
+
+    @Test
     void anotherMemberCannotReportWritesAfterTheLog() {
-        MapAgreement agreement = copyWriteAfterLogFrom("other");
+        MapAgreement agreement = copyWriteAfterLogFrom("other", new byte[1]);
         assertThat(agreement.accepted()).isEmpty();
         assertThat(agreement.hasAwaitedRecords(_ -> LOG_END)).isFalse();
     }
