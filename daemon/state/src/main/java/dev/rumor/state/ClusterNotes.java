@@ -39,30 +39,28 @@ public record ClusterNotes(
                 .number(synchronised.ordinal())
                 .fixed(contactMillis)
                 .fixed(clockCorrectionMillis)
-                .fixed(reachedMillis)
                 .number(hidden.size());
         hidden.forEach((origin, version) -> encoder.origin(origin).number(version));
         encoder.number(origins.size());
         origins.forEach(encoder::origin);
-        return encoder.attributes(Attributes.NONE).toBytes();
+        return encoder.attributes(Attributes.NONE).fixed(reachedMillis).toBytes();
     }
 
     public static ClusterNotes decode(byte[] bytes) throws InvalidStateException {
         Decoder decoder = Decoder.begin(bytes);
-        ClusterNotes notes = new ClusterNotes(
-                Synchronised.values()[(int) decoder.number("state", Synchronised.YES.ordinal())],
-                decoder.fixed(),
-                decoder.fixed(),
-                decoder.fixed(),
-                new TreeMap<>(),
-                new TreeSet<>());
+        Synchronised synchronised = Synchronised.values()[(int) decoder.number("state", Synchronised.YES.ordinal())];
+        long contactMillis = decoder.fixed();
+        long clockCorrectionMillis = decoder.fixed();
+        SortedMap<Origin, Long> hidden = new TreeMap<>();
+        SortedSet<Origin> origins = new TreeSet<>();
         for (long count = decoder.number(); count > 0; count--) {
-            notes.hidden.put(decoder.origin(), decoder.number());
+            hidden.put(decoder.origin(), decoder.number());
         }
         for (long count = decoder.number(); count > 0; count--) {
-            notes.origins.add(decoder.origin());
+            origins.add(decoder.origin());
         }
         decoder.attributes();
-        return notes;
+        long reachedMillis = decoder.hasMore() ? decoder.fixed() : 0; // older files end before this field
+        return new ClusterNotes(synchronised, contactMillis, clockCorrectionMillis, reachedMillis, hidden, origins);
     }
 }
