@@ -35,6 +35,11 @@ final class LogIndex {
         return Collections.unmodifiableMap(new TreeMap<>(logs));
     }
 
+    /// In no particular order.
+    Collection<OriginIndex> all() {
+        return Collections.unmodifiableCollection(logs.values());
+    }
+
     // --- changes
 
     /// Adds a run, and keeps it in memory.
@@ -63,6 +68,10 @@ final class LogIndex {
 
     void forget(Origin origin) {
         logs.remove(origin);
+    }
+
+    void forgetAllExcept(Collection<Origin> origins) {
+        logs.keySet().retainAll(origins);
     }
 
     // --- queries

@@ -6,7 +6,9 @@ import dev.rumor.protocol.log.Gap;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -56,7 +58,7 @@ final class LogState {
         }
     }
 
-    private final TreeMap<Origin, StoredLog> logs = new TreeMap<>();
+    private final Map<Origin, StoredLog> logs = new HashMap<>();
     private final TreeMap<String, Entry> entries = new TreeMap<>();
 
     /// Older segments contain the moved runs under their old origin.
@@ -156,9 +158,7 @@ final class LogState {
     /// Removes trimmed records from the index, and adds gaps for missing ones. The index can contain more
     /// records than the state if the disk could not read them at the last start.
     void correct(LogIndex index) {
-        index.logs().keySet().stream()
-                .filter(origin -> !logs.containsKey(origin))
-                .forEach(index::forget);
+        index.forgetAllExcept(logs.keySet());
         logs.forEach((of, log) -> {
             OriginIndex found = index.getOrCreate(of);
             found.setRange(log.begin, log.end);
@@ -171,7 +171,7 @@ final class LogState {
         List<StateChange> changes = new ArrayList<>();
         changes.add(new StateChange.Snapshot(lastClock));
         origin().ifPresent(own -> changes.add(new StateChange.OriginOpened(own)));
-        logs.forEach((of, log) -> {
+        new TreeMap<>(logs).forEach((of, log) -> {
             changes.add(new StateChange.Log(of, log.begin, log.end));
             log.skipped.forEach(gap -> changes.add(new StateChange.Skipped(of, gap)));
         });

@@ -105,7 +105,7 @@ final class Recovery {
     /// it deleted the file.
     private void deleteObsoleteSegments() throws IOException {
         Set<Long> used = new HashSet<>();
-        for (OriginIndex log : index.logs().values()) {
+        for (OriginIndex log : index.all()) {
             log.forEachRun(0, (end, location) -> used.add(Segment.numberAt(location)));
         }
         for (Segment segment : List.copyOf(segments)) {

@@ -285,7 +285,8 @@ final class LogFollower {
     }
 
     boolean isReading(Origin origin) {
-        return reads.containsValue(origin);
+        Log log = logs.get(origin);
+        return log != null && log.read != 0;
     }
 
     /// Whether the map has advanced over missing records since the last call of [#hasGaps].

@@ -9,7 +9,9 @@ import dev.rumor.protocol.log.Origin;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -36,7 +38,7 @@ final class Members {
     private final TreeSet<Origin> known = new TreeSet<>();
 
     /// The newest removals with their times, at most [Replica.Host#keptRemovals] after each update.
-    private final TreeMap<Origin, Long> removals = new TreeMap<>();
+    private final Map<Origin, Long> removals = new LinkedHashMap<>();
 
     /// The members whose values are hidden, with the version of their entry. A member that returns publishes a
     /// newer one. A restarted node does not know yet that they are absent.
@@ -87,7 +89,7 @@ final class Members {
     private void dropOldRemovals() {
         if (removals.size() > host.keptRemovals()) {
             List<Origin> byAge = new ArrayList<>(removals.keySet());
-            byAge.sort(Comparator.comparing(removals::get));
+            byAge.sort(Comparator.<Origin, Long>comparing(removals::get).thenComparing(Comparator.naturalOrder()));
             byAge.subList(0, byAge.size() - host.keptRemovals()).forEach(removals::remove);
         }
     }
@@ -110,7 +112,7 @@ final class Members {
         dropOldRemovals();
         TreeMap<Origin, Long> hiddenNow = new TreeMap<>();
         map.setClusterVersion(status.clusterVersion());
-        TreeMap<Origin, WriterState> presences = new TreeMap<>();
+        Map<Origin, WriterState> presences = new LinkedHashMap<>();
         for (MemberStatus each : status.members()) {
             boolean isHidden = isHidden(each);
             if (isHidden) {
@@ -122,24 +124,21 @@ final class Members {
             }
         }
         hidden = hiddenNow;
-        TreeMap<Origin, LogStatus> logs = new TreeMap<>();
-        status.logs().forEach(log -> logs.put(log.origin(), log));
+        known.addAll(presences.keySet());
         for (Origin origin : map.versionVector().keySet()) {
-            if (!presences.containsKey(origin) && !known.contains(origin) && missingNanos(origin) >= UNKNOWN_NANOS) {
+            if (!known.contains(origin) && missingNanos(origin) >= UNKNOWN_NANOS) {
                 known.add(origin);
             }
         }
-        for (Origin origin : known) {
-            if (!presences.containsKey(origin)) {
-                LogStatus log = logs.get(origin);
-                boolean isComplete =
-                        log == null || log.committed() >= log.stored().number();
-                presences.put(origin, isComplete ? WriterState.COMPLETE : WriterState.REMOVED);
+        for (LogStatus log : status.logs()) {
+            if (log.committed() < log.stored().number()) {
+                presences.putIfAbsent(log.origin(), WriterState.REMOVED);
             }
         }
-        known.addAll(presences.keySet());
         List<StateEvent> events = new ArrayList<>();
-        presences.forEach((origin, presence) -> events.addAll(map.setPresence(origin, presence)));
+        for (Origin origin : known) {
+            events.addAll(map.setPresence(origin, presences.getOrDefault(origin, WriterState.COMPLETE)));
+        }
         return events;
     }
 
