@@ -98,14 +98,21 @@ public sealed interface Effect {
         /// @param limit returns the last record of a log that may be removed
         public Trim limitedTo(ToLongFunction<Origin> limit) {
             List<Removable> limited = removable.stream()
-                    .map(each -> new Removable(each.origin(), Math.min(each.upTo(), limit.applyAsLong(each.origin()))))
+                    .map(each -> new Removable(
+                            each.origin(), Math.min(each.upTo(), limit.applyAsLong(each.origin())), each.isExpired()))
                     .toList();
             return new Trim(limited, maxBytes, maxAgeMillis);
         }
     }
 
     /// @param upTo number of the last record that can be removed
-    record Removable(Origin origin, long upTo) {}
+    /// @param isExpired whether to remove these records regardless of size and age
+    record Removable(Origin origin, long upTo, boolean isExpired) {
+
+        public Removable(Origin origin, long upTo) {
+            this(origin, upTo, false);
+        }
+    }
 
     /// Move all records of `from` that follow this position to another origin, which has no records yet.
     record MoveRecords(Origin from, Position after, Origin to) implements Effect {}

@@ -495,6 +495,17 @@ final class Membership {
         return removals.get(origin);
     }
 
+    /// The removed origins, without this number of the newest ones.
+    List<Origin> removedBeforeNewest(int count) {
+        return removals.size() <= count
+                ? List.of()
+                : removals.values().stream()
+                        .sorted(Membership::compareAge)
+                        .limit(removals.size() - count)
+                        .map(Removal::origin)
+                        .toList();
+    }
+
     boolean hasRemovals() {
         return !removals.isEmpty();
     }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /// Removes old records when the logs exceed their size or age.
@@ -102,6 +103,17 @@ final class Retention {
             graceUntil = Context.NEVER;
         }
         logs.allowOverflow(logs.hasReachedLimit() ? neededOrigins() : any -> false);
+    }
+
+    /// Removes the committed records of these origins, unless a trim is in progress. See [ClosedLogs].
+    void expire(Set<Origin> origins) {
+        if (!isTrimming && !origins.isEmpty()) {
+            List<Effect.Removable> expired = removable(false).stream()
+                    .filter(each -> origins.contains(each.origin()))
+                    .map(each -> new Effect.Removable(each.origin(), each.upTo(), true))
+                    .toList();
+            trim(new Attempt(), expired, limits.bytes());
+        }
     }
 
     private void checkFull() {

@@ -263,7 +263,7 @@ final class TestHost {
             TreeMap<Long, Run> log = logs.getOrDefault(each.origin(), new TreeMap<>());
             Position begin = null;
             while (!isKeepingRecords
-                    && storedBytes > trim.maxBytes()
+                    && (storedBytes > trim.maxBytes() || each.isExpired())
                     && !log.isEmpty()
                     && log.firstEntry().getValue().end().number() <= each.upTo()) {
                 Run first = log.pollFirstEntry().getValue();

@@ -425,7 +425,7 @@ public final class DurableStore implements Store {
     private void delete(List<Segment> found, List<Effect.Removable> removable) {
         TrimResult result = segments.remove(found, removable);
         Event trimmed = new Event.Trimmed(result.logs(), result.bytes());
-        if (result.segments().isEmpty()) {
+        if (result.segments().isEmpty() && result.logs().isEmpty()) {
             post.accept(trimmed);
             return;
         }

@@ -90,7 +90,7 @@ public final class MemoryStore implements Store {
         while (!candidates.isEmpty()) {
             Candidate oldest = candidates.poll();
             Run run = index.fromMemory(oldest.removable.origin(), oldest.first.end());
-            if (bytes > targetBytes || run.clock() < minClock) {
+            if (bytes > targetBytes || run.clock() < minClock || oldest.removable.isExpired()) {
                 bytes -= run.cost();
                 index.removeFromMemory(run);
                 lastRemoved.put(oldest.removable.origin(), oldest);

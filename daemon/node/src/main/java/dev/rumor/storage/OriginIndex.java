@@ -145,6 +145,20 @@ final class OriginIndex {
         return false;
     }
 
+    /// Removes the runs and gaps that end at or before this number.
+    ///
+    /// @return whether there are any
+    boolean removeRowsUpTo(long number) {
+        for (Extent extent : extents.headMap(number, false).descendingMap().values()) {
+            int rows = extent.findAfter(number);
+            if (rows > 0) {
+                removeUpTo(extent.end(rows - 1));
+                return true;
+            }
+        }
+        return false;
+    }
+
     /// Removes gaps at the begin of the log.
     ///
     /// @param maxNumber the last damaged record that can be removed

@@ -74,6 +74,7 @@ final class RetainedSegments {
     }
 
     /// Removes the result of [#findRemovable], except for the newest segment, because the log continues there.
+    /// Expired runs leave their logs at once, and occupy the disk until their segment is deleted.
     TrimResult remove(List<Segment> found, List<Effect.Removable> removable) {
         List<Segment> removed = new ArrayList<>(found);
         removed.remove(newest());
@@ -85,9 +86,13 @@ final class RetainedSegments {
             bytes += segment.cost();
         }
         List<Event.LogBegin> logs = new ArrayList<>();
-        for (Effect.Removable each : removed.isEmpty() ? List.<Effect.Removable>of() : removable) {
-            OriginIndex log = index.get(each.origin());
-            if (log != null && log.removeLocations(location -> numbers.contains(Segment.numberAt(location)))) {
+        for (Effect.Removable each : removable) {
+            OriginIndex log = removed.isEmpty() && !each.isExpired() ? null : index.get(each.origin());
+            if (log == null) {
+                continue;
+            }
+            boolean hasExpired = each.isExpired() && log.removeRowsUpTo(each.upTo());
+            if (log.removeLocations(location -> numbers.contains(Segment.numberAt(location))) || hasExpired) {
                 log.removeFirstGaps(each.upTo());
                 logs.add(new Event.LogBegin(each.origin(), log.begin()));
             }

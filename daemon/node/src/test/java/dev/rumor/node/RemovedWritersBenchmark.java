@@ -1,7 +1,6 @@
 package dev.rumor.node;
 
 import dev.rumor.protocol.cluster.Removal;
-import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.Snapshot;
 import dev.rumor.storage.DataDirectory;
 import dev.rumor.storage.DurableStore;
@@ -26,14 +25,8 @@ final class RemovedWritersBenchmark {
         Path path = Path.of(arguments[0]);
         int writers = Integer.parseInt(arguments[1]);
         ShortLivedWriters.create(path, writers);
-        run(path, Duration.ofSeconds(20));
-        // All removals have arrived at once, so the node had no time to close the logs of the oldest ones.
-        withStore(path, store -> {
-            for (int k = 0; k < writers - Removal.MAX_KEPT; k++) {
-                store.forget(new Origin("job-" + k, k));
-            }
-        });
-        run(path, Duration.ofMinutes(3));
+        // All removals arrive at once, and a log that has outlived its removal remains for ten minutes.
+        run(path, Duration.ofMinutes(writers > Removal.MAX_KEPT ? 15 : 3));
         for (int k = 0; k < 7; k++) {
             long begin = System.nanoTime();
             try (Rumor node = start(path)) {

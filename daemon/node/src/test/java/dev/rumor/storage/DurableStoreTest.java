@@ -66,6 +66,25 @@ class DurableStoreTest {
     }
 
     @Test
+    void expiredRunsLeaveASegmentThatRemains() throws IOException {
+        try (TestStore store = TestStore.create(disk)) {
+            store.appendAndWait(run(A, 1, 3), run(B, 1, 3), run(B, 4, 6));
+            assertThat(store.trim(1 << 20, 0, new Removable(A, 3), new Removable(B, 5, true)))
+                    .isEqualTo(new Event.Trimmed(List.of(new Event.LogBegin(B, position(B, 3))), 0));
+        }
+        try (TestStore store = TestStore.open(disk)) {
+            assertThat(store.read(B, 0, 3)).isEmpty();
+            assertThat(store.read(B, 3, 6)).containsExactly(run(B, 4, 6));
+            store.trim(1 << 20, 0, new Removable(B, 6, true));
+            store.durableStore.forget(B);
+        }
+        try (TestStore store = TestStore.open(disk)) {
+            assertThat(store.started.logs()).extracting(Event.StoredLog::origin).containsExactly(A);
+            assertThat(store.read(A, 0, 3)).containsExactly(run(A, 1, 3));
+        }
+    }
+
+    @Test
     void recordsAndStateSurviveARestart() throws IOException {
         List<Entry> entries = List.of(
                 new Absence(B, 7),

@@ -50,6 +50,13 @@ class MemoryStoreTest {
     }
 
     @Test
+    void expiredRunsAreRemovedFromASmallLog() {
+        List.of(run(A, 1, 3), run(B, 1, 3), run(B, 4, 6)).forEach(store::append);
+        store.trim(List.of(new Removable(A, 3), new Removable(B, 5, true)), 1 << 20, 0);
+        assertThat(store.logs()).containsExactly(new Store.LogRange(A, 0, 3), new Store.LogRange(B, 3, 6));
+    }
+
+    @Test
     void aReadStartsWithTheRunThatContainsTheNextRecord() {
         store.append(run(A, 1, 3));
         store.append(run(A, 4, 6));

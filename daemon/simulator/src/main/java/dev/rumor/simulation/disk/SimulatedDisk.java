@@ -193,15 +193,16 @@ public final class SimulatedDisk {
     /// Removes the oldest runs in the order of the writes.
     private Event.Trimmed trim(Effect.Trim request, long wallMillis) {
         long minClock = request.maxAgeMillis() == 0 ? 0 : wallMillis - request.maxAgeMillis() << Run.CLOCK_COUNTER_BITS;
-        Map<Origin, Long> removable = new HashMap<>();
-        request.removable().forEach(each -> removable.put(each.origin(), each.upTo()));
+        Map<Origin, Effect.Removable> removable = new HashMap<>();
+        request.removable().forEach(each -> removable.put(each.origin(), each));
         Map<Origin, Position> begins = new TreeMap<>();
         long bytesBefore = bytes;
         bytes -= unusedBytes;
         unusedBytes = 0;
         for (Run run : writeOrder) {
-            long upTo = removable.getOrDefault(run.origin(), 0L);
-            if ((bytes > request.maxBytes() || run.clock() < minClock)
+            Effect.Removable limit = removable.get(run.origin());
+            long upTo = limit == null ? 0 : limit.upTo();
+            if ((bytes > request.maxBytes() || run.clock() < minClock || limit != null && limit.isExpired())
                     && run.end().number() <= upTo) {
                 DiskLog log = logs.get(run.origin());
                 long freed = log == null ? 0 : log.removeFirst(run, upTo);
