@@ -60,6 +60,9 @@ final class StateSaver {
 
     private final List<Runnable> afterNextSave = new ArrayList<>();
 
+    /// See [StateMap#repairs].
+    private long savedRepairs;
+
     /// The size of the records between the last save and the current one.
     private long savingBytes;
 
@@ -132,8 +135,10 @@ final class StateSaver {
     }
 
     private boolean isRestorable() {
-        return map.versionVector().entrySet().stream()
-                .allMatch(each -> logs.contains(each.getKey(), saved.getOrDefault(each.getKey(), 0L), each.getValue()));
+        return map.repairs() == savedRepairs
+                && map.versionVector().entrySet().stream()
+                        .allMatch(each ->
+                                logs.contains(each.getKey(), saved.getOrDefault(each.getKey(), 0L), each.getValue()));
     }
 
     /// Removes old records from the log, but only those whose changes are saved. If a save is in progress, this
@@ -192,12 +197,14 @@ final class StateSaver {
         unsavedBytes = 0;
         changedBytes = 0;
         Map<Origin, Long> applied = map.versionVector();
+        long repairs = map.repairs();
         long start = nanos.getAsLong();
         writer.accept(map.snapshot(), isSaved -> {
             long now = nanos.getAsLong();
             pausedUntil = now + (isSaved ? PAUSE_FACTOR * (now - start) : PAUSE_AFTER_FAILURE_NANOS);
             if (isSaved) {
                 saved = applied;
+                savedRepairs = repairs;
             } else if (!saving.isEmpty()) {
                 saving.forEach((origin, number) -> unsaved.merge(origin, number, Math::min));
                 unsavedBytes = Long.MAX_VALUE / 2; // tries again at the next opportunity

@@ -28,8 +28,9 @@ final class SimulatedSaver {
     private final Map<Origin, Long> unsaved = new HashMap<>();
 
     private long unsavedBytes;
-    private boolean isSaving;
     private boolean isQuietSinceTrim;
+    private long savedRepairs;
+    private boolean isSaving;
 
     SimulatedSaver(SimulatedHost host, Simulation simulation, SimulatedProcess process, StateMap map) {
         this.host = host;
@@ -76,14 +77,17 @@ final class SimulatedSaver {
     }
 
     private boolean isRestorable() {
-        return map.versionVector().entrySet().stream()
-                .allMatch(each -> disk.contains(each.getKey(), saved.getOrDefault(each.getKey(), 0L), each.getValue()));
+        return map.repairs() == savedRepairs
+                && map.versionVector().entrySet().stream()
+                        .allMatch(each ->
+                                disk.contains(each.getKey(), saved.getOrDefault(each.getKey(), 0L), each.getValue()));
     }
 
     void save() {
         Snapshot snapshot = map.snapshot();
         disk.saveMap(snapshot);
         saved = snapshot.versionVector();
+        savedRepairs = map.repairs();
         unsaved.clear();
         unsavedBytes = 0;
         simulation.observers().mapSaved(host);

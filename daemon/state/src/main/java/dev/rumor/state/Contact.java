@@ -213,7 +213,7 @@ public final class Contact {
     }
 
     void valuesExpired() {
-        if (clock.isOutdated(saved.reachedMillis())) {
+        if (clock.correction() != saved.clockCorrectionMillis() || clock.isOutdated(saved.reachedMillis())) {
             save(() -> {});
         }
     }

@@ -76,7 +76,7 @@ final class CopyVerifier {
     }
 
     private List<StateEvent> apply(ReportedMap first, ReportedMap second, Set<Origin> trusted) {
-        MapAgreement agreement = new MapAgreement(map, first, second, trusted, follower::available);
+        MapAgreement agreement = new MapAgreement(map, first, second, trusted, follower::available, follower.gaps());
         needsAnotherMap = agreement.disputedKey() != null;
         if (needsAnotherMap) {
             host.copyRefused(
@@ -190,10 +190,12 @@ final class CopyVerifier {
     /// The map must apply an awaited record first if it can. Otherwise it would skip an older write of the same
     /// key, and the node would confirm that write without having either of them.
     private long position(Origin origin) {
-        boolean isBlocked = follower.isPaused()
-                || follower.isStopped(origin)
-                || follower.gaps().contains(origin);
-        return isBlocked ? follower.available(origin) : Math.min(follower.available(origin), map.applied(origin));
+        if (follower.isPaused() || follower.isStopped(origin)) {
+            return follower.available(origin);
+        }
+        long agreed =
+                Math.max(map.applied(origin), waiting.progress().of(origin).number());
+        return follower.gaps().contains(origin) ? follower.readableAfter(origin, agreed) : follower.position(origin);
     }
 
     boolean isWaiting() {

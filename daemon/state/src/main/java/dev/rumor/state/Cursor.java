@@ -19,18 +19,21 @@ import org.jspecify.annotations.Nullable;
 ///     incomplete copy contains such changes
 /// @param view null for a cursor of release 0.2
 /// @param forgotten the [ForgottenOrigins#hash] of the map
+/// @param losses the [LostRecords#hash] of the map
 @NullMarked
 record Cursor(
         Map<Origin, Long> vector,
         Map<Origin, Long> ahead,
         @Nullable ViewSummary view,
-        long forgotten) {
+        long forgotten,
+        long losses) {
 
     private static final char VIEW = 'v';
     private static final char TEMPORARY = 't';
     private static final char WHILE_UP = 'u';
     private static final char AHEAD = 'a';
     private static final char FORGOTTEN = 'f';
+    private static final char LOSSES = 'l';
 
     /// The name of a mark has room for this many tags.
     private static final int WRITERS_PER_MARK = 8;
@@ -41,6 +44,19 @@ record Cursor(
 
     long number(Origin origin) {
         return vector.getOrDefault(origin, 0L);
+    }
+
+    /// Whether the lifetime of this entry can have changed what the watcher shows. A map keeps many tombstones of
+    /// values that had ended before the cursor.
+    boolean isAffectedByLifetime(KeyEntry entry) {
+        Lifetime lifetime = entry.lifetime();
+        if (view == null || !entry.isTombstone()) {
+            return !lifetime.isPermanent();
+        }
+        return lifetime.isWhileUp()
+                ? view.whileUpTags()
+                        .contains(CursorMarks.tag(entry.version().id().origin()))
+                : !lifetime.isPermanent() && lifetime.expiresMillis() >= view.nextExpiry();
     }
 
     /// The records of which the watcher may have changes.
@@ -56,6 +72,9 @@ record Cursor(
             parts.putIfAbsent(origin, 0L);
             CursorMarks.add(parts, AHEAD, CursorMarks.tag(origin), number);
         });
+        if (losses != 0) {
+            CursorMarks.add(parts, LOSSES, 0, losses);
+        }
         if (forgotten != 0) {
             CursorMarks.add(parts, FORGOTTEN, 0, forgotten);
         }
@@ -92,12 +111,15 @@ record Cursor(
         for (Origin origin : vector.keySet()) {
             ahead.compute(origin, (any, none) -> aheadByTag.get(CursorMarks.tag(origin)));
         }
-        long forgotten = marks.stream()
-                .filter(mark -> mark.is(FORGOTTEN, 1))
+        return new Cursor(vector, ahead, decodeView(marks), number(marks, FORGOTTEN), number(marks, LOSSES));
+    }
+
+    private static long number(List<CursorMarks.Mark> marks, char kind) {
+        return marks.stream()
+                .filter(mark -> mark.is(kind, 1))
                 .mapToLong(mark -> mark.get(0))
                 .findFirst()
                 .orElse(0);
-        return new Cursor(vector, ahead, decodeView(marks), forgotten);
     }
 
     private static @Nullable ViewSummary decodeView(List<CursorMarks.Mark> marks) {

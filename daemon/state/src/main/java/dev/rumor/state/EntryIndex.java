@@ -113,6 +113,17 @@ final class EntryIndex {
         return tombstones.isEmpty() ? 0 : tombstones.last().time();
     }
 
+    /// The lowest timestamp that at most this many tombstones exceed.
+    long beforeNewestTombstones(int count) {
+        return tombstones.size() <= count
+                ? 0
+                : tombstones.descendingSet().stream()
+                        .skip(count)
+                        .findFirst()
+                        .orElseThrow()
+                        .time();
+    }
+
     /// The tombstones before this timestamp that a call has already found at least `keepNanos` ago.
     List<String> removableTombstones(long timestamp, long nanos, long keepNanos) {
         return tombstones.headSet(new Key(timestamp, "")).stream()

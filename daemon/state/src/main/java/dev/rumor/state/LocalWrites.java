@@ -4,7 +4,6 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.state.Preparation.Rejected.Kind;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -86,34 +85,6 @@ public final class LocalWrites {
         StateRecord record = new StateRecord(nextTimestamp(nowMillis), List.copyOf(changes.values()), attributes);
         writeLimits.reserve(record);
         return new Preparation.Ready(record);
-    }
-
-    /// Repeats the last changes of a member that was removed, and now returns with another origin.
-    ///
-    /// The others have removed tombstones without waiting for its old records, so these would have different
-    /// effects on different nodes. The new records decide for all: each key gets the value that it has here.
-    /// Deletions, and values that are newer than all removed tombstones, are not repeated. They have the same
-    /// effect everywhere, and a new record could undo a later write that has not arrived here.
-    ///
-    /// Before this call, the map must have merged the snapshot of another member.
-    ///
-    /// @param unsent records of removed origins that this node has and the other member lacks
-    public List<Draft> repeat(Map<StateRecordId, StateRecord> unsent) {
-        TreeMap<String, Draft> drafts = new TreeMap<>();
-        long removedTimestamp = map.progress().removedTimestamp();
-        for (StateRecord record : unsent.values()) {
-            for (Change change : record.changes()) {
-                KeyEntry entry = map.find(change.key());
-                if (change.value() == null || record.timestamp() > removedTimestamp) {
-                    drafts.remove(change.key()); // this change replaces the earlier ones on every node
-                } else if (entry == null || entry.isTombstone()) {
-                    drafts.put(change.key(), Draft.delete(change.key()));
-                } else if (unsent.containsKey(entry.version().id())) {
-                    drafts.put(change.key(), Draft.repeat(entry));
-                }
-            }
-        }
-        return List.copyOf(drafts.values());
     }
 
     private String findProblem(Draft draft, Attributes ofRecord) {

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// Applies the records of all logs to the map, in the order of each log.
 ///
@@ -19,11 +20,18 @@ import java.util.function.Consumer;
 /// release can decode is skipped, as release 0.2 has done.
 ///
 /// A log also stops at a record for which the map has no memory, see [MemoryShortage].
+///
+/// The follower also reads the records that a copy has already covered. The other map can have given them up, or
+/// can have followed another continuation of the log.
 final class LogFollower {
+    private static final int MAX_GAPS = 64;
 
     private static final class Log {
         /// The last record that can be read.
         private long available;
+
+        /// The last record that was read or passed. A copy can advance the map beyond it.
+        private long position;
 
         /// The log does not contain the next records up to this number. 0 if it contains them.
         private long missingUpTo;
@@ -39,6 +47,9 @@ final class LogFollower {
 
         /// The records that the node had skipped before its start.
         private List<Gap> skipped = List.of();
+
+        /// The records that it has skipped since then, unless the map has passed them.
+        private final List<Gap> newlySkipped = new ArrayList<>();
 
         /// The memory that the next record needs in addition, if the log has stopped for that reason.
         private long missingMemory;
@@ -96,12 +107,21 @@ final class LogFollower {
     }
 
     void resume() {
+        if (isPaused) {
+            logs.forEach((origin, log) -> log.position = Math.min(log.available, map.applied(origin)));
+        }
         isPaused = false;
         readNext();
     }
 
     boolean isBehind(Origin origin) {
-        return map.applied(origin) < available(origin);
+        return position(origin) < available(origin);
+    }
+
+    /// The map has the changes of this log up to this number.
+    long position(Origin origin) {
+        Log log = logs.get(origin);
+        return log == null ? 0 : Math.min(Math.max(log.position, log.missingUpTo), map.applied(origin));
     }
 
     boolean isPaused() {
@@ -161,10 +181,11 @@ final class LogFollower {
     /// Skips records without changes if the map has applied all records before them, and returns whether it did.
     boolean skip(Origin origin, long after, long upTo) {
         Log log = logs.get(origin);
-        if (log == null || log.available != after || map.applied(origin) != after) {
+        if (log == null || log.available != after || position(origin) != after) {
             return false;
         }
         log.available = upTo;
+        log.position = upTo;
         map.skip(origin, upTo);
         return true;
     }
@@ -183,9 +204,9 @@ final class LogFollower {
             full.remove(origin);
         }
         isReading = true;
-        for (long before = -1; log.read == 0 && before < map.applied(origin) && !full.contains(origin); ) {
-            before = map.applied(origin);
-            if (before < log.available && before >= log.missingUpTo && before >= log.undecodable) {
+        for (long before = -1; log.read == 0 && before < position(origin) && !full.contains(origin); ) {
+            before = position(origin);
+            if (before < log.available && before >= log.missingUpTo && !isStopped(origin)) {
                 log.read = ++lastRead;
                 reads.put(log.read, origin);
                 host.read(log.read, origin, before, log.available);
@@ -207,8 +228,10 @@ final class LogFollower {
                     publisher.accept(events);
                     return;
                 }
+                log.position = Math.max(log.position, each.number());
             }
-            if (upTo > map.applied(origin) || !records.isEmpty()) {
+            if (upTo > position(origin) || !records.isEmpty()) {
+                log.position = Math.max(log.position, upTo);
                 map.skip(origin, upTo);
                 publisher.accept(events);
                 readNext(origin, log);
@@ -222,21 +245,24 @@ final class LogFollower {
 
     /// Returns false if the log stops at this record.
     private boolean apply(StateRecordId id, LoggedRecord logged, Log log, List<StateEvent> events) {
+        boolean isCopied = id.number() <= map.applied(id.origin());
         try {
-            if (id.number() > map.applied(id.origin())) {
-                StateRecord record = logged.decode();
-                if (!hasMemoryFor(record, id.origin(), log)) {
-                    return false;
-                }
-                if (!log.hasForgottenWrites && map.isForgotten(new WriteVersion(record.timestamp(), id))) {
-                    log.hasForgottenWrites = true;
-                    host.warn("ignoring old changes of keys from " + id + " on, because the cluster has forgotten"
-                            + " their writer; set a key again if its change has never reached the cluster");
-                }
-                events.addAll(map.apply(id, logged.clock(), record));
+            StateRecord record = isCopied ? map.missingPart(id, logged.decode()) : logged.decode();
+            if (!hasMemoryFor(record, id.origin(), log)) {
+                return false;
             }
+            if (!isCopied && !log.hasForgottenWrites && map.isForgotten(new WriteVersion(record.timestamp(), id))) {
+                log.hasForgottenWrites = true;
+                host.warn("ignoring old changes of keys from " + id
+                        + " on if their keys may have been deleted, because the"
+                        + " cluster has forgotten their writer; set a key again if it is missing");
+            }
+            events.addAll(isCopied ? map.repair(id, logged.clock(), record) : map.apply(id, logged.clock(), record));
             return true;
         } catch (InvalidStateException e) {
+            if (isCopied) {
+                return true;
+            }
             if (logged.isInvalidInAllReleases()) {
                 host.undecodable("the record " + id + " is invalid, and no node applies it: " + e.getMessage());
                 return true;
@@ -274,8 +300,32 @@ final class LogFollower {
             Log log = logs.get(origin);
             log.read = 0;
             log.missingUpTo = upTo;
-            gaps.add(origin);
+            if (upTo > map.applied(origin)) {
+                gaps.add(origin);
+            } else {
+                readNext(origin, log);
+            }
         }
+    }
+
+    void skipped(Origin origin, Gap gap) {
+        List<Gap> skipped = logs.computeIfAbsent(origin, any -> new Log()).newlySkipped;
+        skipped.removeIf(each -> each.upTo().number() <= map.applied(origin));
+        // A map that has stopped must not collect gaps without a limit.
+        boolean joinsLast = skipped.size() >= MAX_GAPS
+                && skipped.getLast().upTo().number() < gap.upTo().number();
+        skipped.add(joinsLast ? new Gap(skipped.removeLast().after(), gap.upTo()) : gap);
+    }
+
+    /// The last record that the log contains without a gap after this number.
+    long readableAfter(Origin origin, long number) {
+        Log log = logs.get(origin);
+        return log == null
+                ? 0
+                : Stream.concat(log.skipped.stream(), log.newlySkipped.stream())
+                        .filter(gap -> gap.upTo().number() > number)
+                        .mapToLong(gap -> gap.after().number())
+                        .reduce(log.available, Math::min);
     }
 
     /// The last record of this log, or 0.
@@ -329,12 +379,17 @@ final class LogFollower {
     }
 
     /// A node trims only changes that it has saved or never applied. Without a saved map, it may have lost the file.
-    void skippedBeforeStart(Event.StoredLog stored, boolean hasSavedMap) {
+    void start(Event.StoredLog stored, boolean hasSavedMap) {
         List<Gap> skipped = new ArrayList<>(stored.skipped());
         if (hasSavedMap && stored.begin().number() > 0) {
             skipped.add(new Gap(Position.START, stored.begin()));
         }
-        logs.computeIfAbsent(stored.origin(), any -> new Log()).skipped = skipped;
+        Position end =
+                stored.runEnds().isEmpty() ? stored.begin() : stored.runEnds().getLast();
+        Log log = logs.computeIfAbsent(stored.origin(), any -> new Log());
+        log.skipped = skipped;
+        log.position = Math.min(end.number(), map.applied(stored.origin()));
+        extended(stored.origin(), end.number());
     }
 
     void moved(Origin from, long after, Origin to) {
@@ -342,6 +397,8 @@ final class LogFollower {
         if (log != null) {
             long available = log.available;
             forgotten(from);
+            logs.computeIfAbsent(from, any -> new Log()).position = Math.min(log.position, after);
+            logs.computeIfAbsent(to, any -> new Log()).position = log.position;
             extended(from, Math.min(available, after));
             extended(to, available);
         }

@@ -19,6 +19,7 @@ final class MapAgreement {
     private final ReportedMap second;
     private final Set<Origin> trusted;
     private final ToLongFunction<Origin> lastRecord;
+    private final List<Origin> gaps;
     private final MapProgress ownProgress;
     private final MapProgress progress;
     private final List<KeyEntry> accepted = new ArrayList<>();
@@ -35,16 +36,19 @@ final class MapAgreement {
 
     /// @param trusted the origins whose new records need only the report of the first member
     /// @param lastRecord returns the end of a log of this node
+    /// @param gaps the origins whose next records this node lacks
     MapAgreement(
             StateMap own,
             ReportedMap first,
             ReportedMap second,
             Set<Origin> trusted,
-            ToLongFunction<Origin> lastRecord) {
+            ToLongFunction<Origin> lastRecord,
+            List<Origin> gaps) {
         this.first = first;
         this.second = second;
         this.trusted = trusted;
         this.lastRecord = lastRecord;
+        this.gaps = gaps;
         ownProgress = own.progress();
         progress = commonProgress();
         bothKnowOwnDeletions = first.progress().includesDeletionsOf(ownProgress)
@@ -76,7 +80,8 @@ final class MapAgreement {
         return new MapProgress(
                 common,
                 Math.min(first.progress().removedTimestamp(), second.progress().removedTimestamp()),
-                first.progress().forgotten().intersection(second.progress().forgotten()));
+                first.progress().forgotten().intersection(second.progress().forgotten()),
+                first.progress().lost().with(second.progress().lost(), any -> 0));
     }
 
     /// Each entry is null if its map lacks the key.
@@ -86,7 +91,10 @@ final class MapAgreement {
             unshared.add(own);
         }
         if (ofFirst == null && (ofSecond == null || hasTrustedDeletions)) {
-            if (own != null && progress.includes(own.version())) {
+            // A map that has given up records, or has followed another continuation of a log, also lacks keys.
+            if (own != null
+                    && progress.includes(own.version())
+                    && first.progress().mayHaveRemoved(own.version())) {
                 accepted.add(own.toTombstone());
             }
         } else if (ofFirst != null && ofSecond != null && isSameWrite(ofFirst, ofSecond)) {
@@ -94,9 +102,9 @@ final class MapAgreement {
         } else if (ofFirst != null && isTrusted(ofFirst.version())) {
             accept(own, ofFirst);
         } else if (isNewer(ofFirst, ofSecond)) {
-            checkUnconfirmed(own, ofFirst, second);
+            checkUnconfirmed(own, ofFirst, first, second);
         } else {
-            checkUnconfirmed(own, ofSecond, first);
+            checkUnconfirmed(own, ofSecond, second, first);
         }
     }
 
@@ -126,19 +134,24 @@ final class MapAgreement {
     /// If this node has applied the write and lacks the key, the key was deleted, and must not return. But if both
     /// members know all those deletions and still have the value, this node has lost it.
     private void accept(KeyEntry own, KeyEntry entry) {
-        if (own != null || !ownProgress.includes(entry.version()) || bothKnowOwnDeletions && !entry.isTombstone()) {
+        boolean isLost = bothKnowOwnDeletions || !ownProgress.mayHaveRemoved(entry.version());
+        if (own != null || !ownProgress.includes(entry.version()) || isLost && !entry.isTombstone()) {
             accepted.add(entry);
         }
     }
 
     /// @param other the map that lacks the entry
-    private void checkUnconfirmed(KeyEntry own, KeyEntry entry, ReportedMap other) {
+    private void checkUnconfirmed(KeyEntry own, KeyEntry entry, ReportedMap source, ReportedMap other) {
         StateRecordId id = entry.version().id();
         boolean isAbsent = other.entries().get(entry.key()) == null;
         // Nobody repeats such a deletion if its record is lost, so this node must not wait for it.
         boolean isDeletedEverywhere = own == null && isAbsent && entry.isTombstone();
         boolean isNeeded = !ownProgress.includes(entry.version()) && isNewer(entry, own) && !isDeletedEverywhere;
-        if (!progress.includes(entry.version())) {
+        if (isNeeded
+                && gaps.contains(id.origin())
+                && source.member().equals(id.origin().name())) {
+            accept(own, entry); // the record may never arrive, and its writer could sign any value
+        } else if (!progress.includes(entry.version())) {
             // A trusted copy advances only the trusted origins, and a full log may have no room for other records.
             if (isNeeded && (trusted.isEmpty() || trusted.contains(id.origin()))) {
                 awaited.merge(id.origin(), id.number(), Math::max);

@@ -7,7 +7,11 @@ import java.util.TreeMap;
 /// What a map has received from all origins.
 ///
 /// @param removedTimestamp the highest timestamp of a tombstone that was removed, or 0
-record MapProgress(SortedMap<Origin, OriginProgress> origins, long removedTimestamp, ForgottenOrigins forgotten) {
+record MapProgress(
+        SortedMap<Origin, OriginProgress> origins,
+        long removedTimestamp,
+        ForgottenOrigins forgotten,
+        LostRecords lost) {
 
     boolean includes(WriteVersion write) {
         return write.id().number() <= of(write.id().origin()).number() || forgotten.covers(write);
@@ -15,7 +19,11 @@ record MapProgress(SortedMap<Origin, OriginProgress> origins, long removedTimest
 
     /// Whether the map can have applied this write, and then have removed the tombstone of its key.
     boolean mayHaveRemoved(WriteVersion write) {
-        return includes(write) && write.timestamp() <= removedTimestamp;
+        return includes(write) && write.timestamp() <= removedTimestamp && !lost.contains(write.id());
+    }
+
+    MapProgress with(LostRecords newLost) {
+        return new MapProgress(origins, removedTimestamp, forgotten, newLost);
     }
 
     OriginProgress of(Origin origin) {
@@ -27,7 +35,7 @@ record MapProgress(SortedMap<Origin, OriginProgress> origins, long removedTimest
         TreeMap<Origin, OriginProgress> merged = new TreeMap<>(origins);
         merged.replaceAll((origin, each) -> each.merge(new OriginProgress(
                 0, 0, Math.min(each.number(), later.of(origin).removed()))));
-        return new MapProgress(merged, Math.max(removedTimestamp, later.removedTimestamp), forgotten);
+        return new MapProgress(merged, Math.max(removedTimestamp, later.removedTimestamp), forgotten, lost);
     }
 
     /// Whether this map has applied all deletions whose tombstones the other map has removed.

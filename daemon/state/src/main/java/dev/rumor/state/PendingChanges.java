@@ -52,7 +52,20 @@ final class PendingChanges {
 
     private long applied(Origin origin) {
         Skipped gap = unsaved.isEmpty() ? null : unsaved.get(origin);
-        return gap == null ? map.applied(origin) : Math.min(map.applied(origin), gap.after());
+        return Math.min(follower.position(origin), gap == null ? Long.MAX_VALUE : gap.after());
+    }
+
+    /// A node that restarts serves the keys before a gap, so it must not confirm the stored records after it.
+    void start(Origin origin) {
+        long applied = follower.position(origin);
+        long readable = Math.max(applied, follower.readableAfter(origin, applied));
+        long upTo = follower.available(origin);
+        if (readable < upTo) {
+            unsaved.put(origin, new Skipped(readable, upTo));
+            Event.ChangesPending event = new Event.ChangesPending(origin, applied, upTo);
+            pending.put(origin, event);
+            host.post(event);
+        }
     }
 
     void skipped(Origin origin, Gap gap) {

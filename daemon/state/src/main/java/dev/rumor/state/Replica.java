@@ -8,7 +8,6 @@ import dev.rumor.protocol.cluster.Entry;
 import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Hash;
 import dev.rumor.protocol.log.Origin;
-import dev.rumor.protocol.log.Position;
 import dev.rumor.state.SyncMessage.ProgressMode;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -124,9 +123,6 @@ public final class Replica {
     private static final long COMPARE_NANOS = Duration.ofSeconds(30).toNanos();
     private static final long RETRY_NANOS = Duration.ofMillis(200).toNanos();
 
-    /// How long a removable tombstone remains, so that a watcher that reconnects gets the deletion and no reset.
-    private static final long RESUME_NANOS = Duration.ofMinutes(1).toNanos();
-
     /// How long other members are asked for records that are not in the log any more.
     private static final long GIVE_UP_NANOS = Duration.ofSeconds(30).toNanos();
 
@@ -138,7 +134,7 @@ public final class Replica {
 
     private final Host host;
     private final StateMap map;
-    private final Limits limits;
+    private final TombstoneRetention tombstones;
     private final LocalWrites writes;
     private final LogFollower follower;
     private final Copier copier;
@@ -161,12 +157,6 @@ public final class Replica {
 
     /// The previous origin of this node.
     private Origin previous;
-
-    /// Null if this node has not returned with a new origin, or if it has repeated its writes.
-    private ReturnedWrites returned;
-
-    /// Negative, because the other reads have positive numbers.
-    private long lastReturned;
 
     private boolean isLoaded;
 
@@ -196,7 +186,7 @@ public final class Replica {
     public Replica(Host host, StateMap map, Limits limits, Duration hideAfter) {
         this.host = host;
         this.map = map;
-        this.limits = limits;
+
         this.writes = new LocalWrites(map, limits);
         this.follower = new LogFollower(host, map, limits);
         this.verifier = new CopyVerifier(host, map, follower);
@@ -208,6 +198,7 @@ public final class Replica {
         this.contact = new Contact(host, notes, clock, members, returning);
         this.pending = new PendingChanges(host, map, follower);
         this.shortage = new MemoryShortage(host, map, limits, follower, writes.limits());
+        this.tombstones = new TombstoneRetention(map, limits, shortage, follower);
     }
 
     public StateMap map() {
@@ -320,6 +311,7 @@ public final class Replica {
             case Effect.Deliver deliver -> extendLog(deliver.origin(), deliver.upTo());
             case Effect.Skip skip -> {
                 pending.skipped(skip.origin(), skip.gap());
+                follower.skipped(skip.origin(), skip.gap());
                 extendLog(skip.origin(), skip.gap().upTo().number());
             }
             case Effect.MoveRecords move -> moveLog(move.from(), move.after().number(), move.to());
@@ -352,9 +344,8 @@ public final class Replica {
         started.entries().forEach(this::changeMembers);
         boolean hasSavedMap = !map.versionVector().isEmpty();
         for (Event.StoredLog log : started.logs()) {
-            Position end = log.runEnds().isEmpty() ? log.begin() : log.runEnds().getLast();
-            follower.skippedBeforeStart(log, hasSavedMap);
-            follower.extended(log.origin(), end.number());
+            follower.start(log, hasSavedMap);
+            pending.start(log.origin());
         }
     }
 
@@ -362,20 +353,16 @@ public final class Replica {
         own = origin;
         returning.opened(origin);
         follower.setOwnOrigin(origin);
-        unapplied.values().forEach(writes::finish); // they belong to the previous origin
-        unapplied.clear();
+        if (!unapplied.isEmpty()) {
+            // Each of these records can be in the log of either origin. This one follows all of them.
+            append(writes.announcement(host.wallMillis()));
+        }
         Status status = host.status();
         boolean hasNewOrigin = previous != null && !previous.equals(origin);
         isRejoining = hasNewOrigin || returning.origins().size() > 1; // a restart can interrupt a rejoin
         isIncomplete = !isActive(status) || isRejoining;
         if (hasNewOrigin) {
             copier.restart(); // the answers before the removal do not count
-            Origin former = previous;
-            returned = status.logs().stream()
-                    .filter(log -> log.origin().equals(former))
-                    .findFirst()
-                    .map(log -> new ReturnedWrites(host, log, --lastReturned))
-                    .orElse(null);
         }
         previous = origin;
         checkOwnLog();
@@ -428,22 +415,14 @@ public final class Replica {
     ///     before the read, the replica tries again later
     /// @param records the records that change the map
     public void recordsRead(long read, long upTo, List<LoggedRecord> records) {
-        if (returned != null && read == returned.read()) {
-            returned.received(upTo, records);
-        } else {
-            expire();
-            follower.received(read, upTo, records, this::publish);
-        }
+        expire();
+        follower.received(read, upTo, records, this::publish);
         proceed();
     }
 
     /// The log does not contain the next records up to this number.
     public void recordsMissing(long read, long upTo) {
-        if (returned != null && read == returned.read()) {
-            returned.received(upTo, List.of());
-        } else {
-            follower.receivedGap(read, upTo);
-        }
+        follower.receivedGap(read, upTo);
         proceed();
     }
 
@@ -612,12 +591,9 @@ public final class Replica {
             shortage.update(status, isComplete() && !needsCopy());
             if (shortage.isTooSmall()) {
                 makeRoom();
-            } else if (isComplete() && !keepsTombstones(status)) {
+            } else if (isComplete() && !tombstones.keepsAll(status)) {
                 announce();
-                // The records behind a gap can be older than a tombstone, even if their writer was removed.
-                if (!follower.hasGaps()) {
-                    map.removeTombstones(host.nanos(), usesLessThan(2) ? RESUME_NANOS : 0);
-                }
+                tombstones.removeOthers(status, host.nanos());
             }
         }
     }
@@ -637,19 +613,6 @@ public final class Replica {
             isLoaded = false;
             host.cleared();
         }
-    }
-
-    /// A node that is alone may not have reached its cluster yet. It needs its tombstones to detect conflicts
-    /// with the writes of that cluster, so it keeps them while they need little room.
-    private boolean keepsTombstones(Status status) {
-        return status.members().size() < 2 && usesLessThan(10);
-    }
-
-    /// Whether the map is smaller than all limits, divided by this number.
-    private boolean usesLessThan(int divisor) {
-        return map.size() < limits.maxKeys() / divisor
-                && map.cost() < limits.maxBytes() / divisor
-                && shortage.hasRoomFor(divisor);
     }
 
     /// Does nothing while a record with a later timestamp is on its way. If the oldest one has not arrived since the
@@ -708,9 +671,7 @@ public final class Replica {
             return;
         }
         unconfirmedSince = Long.MAX_VALUE;
-        if (returned != null && isComplete()) {
-            repeatReturned();
-        } else if (host.nanos() >= nextComparison) {
+        if (host.nanos() >= nextComparison) {
             nextComparison = host.nanos() + COMPARE_NANOS - jitter();
             copier.restartInAnotherOrder();
             verifier.reset();
@@ -774,17 +735,6 @@ public final class Replica {
         copier.restart();
         nextCopy = host.nanos() + CONFIRM_RETRY_NANOS;
         proceed();
-    }
-
-    private void repeatReturned() {
-        if (returned.isComplete()) {
-            List<Draft> drafts = new ArrayList<>(writes.repeat(returned.records()));
-            drafts.removeIf(each -> writes.isWriting(each.key())); // a newer write of this node decides
-            returned = null;
-            repeat(drafts);
-        } else {
-            returned.readNext();
-        }
     }
 
     private void restoreValues() {

@@ -72,11 +72,11 @@ final class ReturningValues {
 
     /// Returns the writes for the values of former origins, and forgets the origins that have no values any more.
     List<Draft> drafts(Origin own) {
-        if (origins.size() < 2) {
+        if (origins.size() < 2 || isReadingOwnRecords()) {
             return List.of();
         }
         origins.removeIf(origin -> !origin.equals(own)
-                && map.applied(origin) >= follower.available(origin)
+                && !follower.isBehind(origin)
                 && map.whileUpValues(origin).isEmpty());
         return origins.stream()
                 .filter(origin -> !origin.equals(own))

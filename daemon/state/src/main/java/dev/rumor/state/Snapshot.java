@@ -58,7 +58,7 @@ public final class Snapshot {
     }
 
     MapProgress progress() {
-        return new MapProgress(origins.toMap(), removedTimestamp, origins.forgotten());
+        return new MapProgress(origins.toMap(), removedTimestamp, origins.forgotten(), unlogged.lost());
     }
 
     Entries entries() {
@@ -83,7 +83,8 @@ public final class Snapshot {
                         retired.shorten(origins.numbers()),
                         unlogged.ahead(),
                         view(),
-                        origins.forgotten().hash())
+                        origins.forgotten().hash(),
+                        unlogged.lost().hash())
                 .encode();
     }
 
@@ -154,7 +155,7 @@ public final class Snapshot {
         return entries.stream(prefix)
                 .filter(entry -> !SystemKeys.contains(entry.key()))
                 .filter(entry -> !includes(decoded, entry)
-                        || !entry.lifetime().isPermanent()
+                        || decoded.isAffectedByLifetime(entry)
                         || unlogged.isRepaired(entry.key()))
                 .toList();
     }
@@ -272,7 +273,7 @@ public final class Snapshot {
                     forgotten = ForgottenOrigins.decode(decoder);
                 } else if (kind == END) {
                     isComplete = true;
-                    MapProgress all = new MapProgress(progress, decoder.timestamp(), forgotten);
+                    MapProgress all = new MapProgress(progress, decoder.timestamp(), forgotten, LostRecords.NONE);
                     UnloggedChanges unlogged =
                             UnloggedChanges.decode(decoder.attributes().unloggedChanges(), all);
                     Entries sorted = Entries.of(entries);

@@ -46,6 +46,7 @@ public final class StateMap {
     private boolean hasCopiedDeletion;
 
     private ExpiryTime time = ExpiryTime.confirmed(0);
+    private long repairs;
 
     /// See [#keepValuesOf].
     private Predicate<Origin> isOwn = origin -> false;
@@ -135,22 +136,66 @@ public final class StateMap {
         if (id.number() <= known.number()) {
             return List.of();
         }
-        WriteVersion version = new WriteVersion(record.timestamp(), id);
         Update update = new Update();
-        for (Change change : isForgotten(version) ? List.<Change>of() : record.changes()) {
-            update.write(new KeyEntry(
-                    change.key(),
-                    version,
-                    clock >>> Run.CLOCK_COUNTER_BITS,
-                    change.value(),
-                    change.lifetime(),
-                    false,
-                    change.seen().with(version),
-                    record.attributes().with(change.attributes())));
+        boolean mayBeApplied = isForgotten(new WriteVersion(record.timestamp(), id));
+        for (Change change : (mayBeApplied ? missingPart(id, record) : record).changes()) {
+            update.write(entry(id, clock, record, change));
         }
         lastChange = record.changes().isEmpty() ? lastChange : id;
         advance(id.origin(), new OriginProgress(id.number(), record.timestamp(), 0));
         return update.publish();
+    }
+
+    private static KeyEntry entry(StateRecordId id, long clock, StateRecord record, Change change) {
+        WriteVersion version = new WriteVersion(record.timestamp(), id);
+        return new KeyEntry(
+                change.key(),
+                version,
+                clock >>> Run.CLOCK_COUNTER_BITS,
+                change.value(),
+                change.lifetime(),
+                false,
+                change.seen().with(version),
+                record.attributes().with(change.attributes()));
+    }
+
+    /// The changes that the map lacks, although their record counts as applied.
+    StateRecord missingPart(StateRecordId id, StateRecord record) {
+        List<Change> missing = record.changes().stream()
+                .filter(change -> lacks(entry(id, 0, record, change)))
+                .toList();
+        return new StateRecord(record.timestamp(), missing, record.attributes());
+    }
+
+    private boolean lacks(KeyEntry written) {
+        WriteVersion write = written.version();
+        KeyEntry known = find(written.key());
+        if (known == null) {
+            return !mayHaveRemoved(written) || isReturning(written);
+        }
+        if (known.version().isSameWrite(write)) {
+            return known.isTombstone() && isReturning(written);
+        }
+        return write.compareTo(known.version()) > 0 || known.writes().lacks(write);
+    }
+
+    /// Whether a deletion can be the reason why the map lacks this entry of an applied record.
+    private boolean mayHaveRemoved(KeyEntry entry) {
+        WriteVersion write = entry.version();
+        return write.timestamp() <= removedTimestamp
+                && (entry.isTombstone() || !unlogged.lost().contains(write.id()));
+    }
+
+    /// Applies the result of [#missingPart].
+    List<StateEvent> repair(StateRecordId id, long clock, StateRecord missing) {
+        return write(missing.changes().stream()
+                .map(change -> entry(id, clock, missing, change))
+                .toList());
+    }
+
+    /// Increases with each change that the records of the log would not repeat after a restart.
+    public long repairs() {
+        return repairs;
     }
 
     /// The records of this origin up to this number contain no changes of the map.
@@ -160,6 +205,7 @@ public final class StateMap {
 
     /// No member has the next records of this origin up to this number any more.
     void giveUp(Origin origin, long upTo) {
+        unlogged.setLost(unlogged.lost().with(origin, applied(origin), upTo));
         skip(origin, upTo);
         recordsMayBeLost();
     }
@@ -195,6 +241,11 @@ public final class StateMap {
         return new TreeMap<>(progress.numbers());
     }
 
+    /// The map does not know all deletions up to this timestamp any more.
+    public long removedTimestamp() {
+        return removedTimestamp;
+    }
+
     /// A new record needs a higher timestamp than this one.
     long latestTimestamp() {
         return Math.max(
@@ -220,7 +271,7 @@ public final class StateMap {
                 replace(null, written);
                 return;
             }
-            if (isKept(known) && known.version().equals(written.version())) {
+            if ((isKept(known) || isKept(written)) && known.version().isSameWrite(written.version())) {
                 replace(known, known.mergeKeepingValue(written));
                 return;
             }
@@ -239,11 +290,12 @@ public final class StateMap {
             write(copied);
             KeyEntry after = changed.get(copied.key());
             StateRecordId id = after.version().id();
-            boolean isNew =
-                    before == null ? !after.isTombstone() : !before.version().equals(after.version());
+            boolean isNew = (before == null || before.isTombstone()) && !after.isTombstone()
+                    || before != null && !before.version().equals(after.version());
             if (!progress.includes(after.version())) {
                 unlogged.copiedAhead(id);
             } else if (isNew) {
+                repairs++;
                 unlogged.repaired(after, latestTimestamp());
             }
         }
@@ -261,6 +313,7 @@ public final class StateMap {
                 unlogged.replaced(valid.key());
             } else if (wasVisible && valid.isTombstone() && before.lifetime().isPermanent()) {
                 hasCopiedDeletion = true;
+                repairs++;
                 unlogged.repaired(valid, latestTimestamp());
             }
             index.replace(before, valid);
@@ -309,6 +362,11 @@ public final class StateMap {
 
     private boolean isKept(KeyEntry entry) {
         return entry.lifetime().isWhileUp() && isOwn.test(entry.version().id().origin());
+    }
+
+    /// Whether other members can have deleted this value of this node only because they have removed its origin.
+    private boolean isReturning(KeyEntry entry) {
+        return isKept(entry) && presences.get(entry.version().id().origin()) != WriterState.REACHABLE;
     }
 
     /// The values that exist only while this writer is a member.
@@ -406,22 +464,29 @@ public final class StateMap {
     /// A member that has sent a later timestamp has sent all its older writes before. The same applies to
     /// removed members, until all members have received the same records of them.
     public void removeTombstones() {
-        removeTombstones(0, 0);
+        removeTombstones(0, 0, 0, id -> true);
     }
 
     /// @param nanos monotonic time
     /// @param keepNanos how long a tombstone remains after a call has found that it is not needed
-    void removeTombstones(long nanos, long keepNanos) {
+    /// @param keepCount how many of the newest tombstones remain even after that time
+    /// @param isShared whether all members have the changes of a record
+    void removeTombstones(long nanos, long keepNanos, int keepCount, Predicate<StateRecordId> isShared) {
         long complete = presences.isEmpty() ? 0 : Long.MAX_VALUE;
         for (Map.Entry<Origin, WriterState> each : presences.entrySet()) {
             if (each.getValue() != WriterState.COMPLETE) {
                 complete = Math.min(complete, progressOf(each.getKey()).timestamp());
             }
         }
+        // If another member has removed newer tombstones, the older ones would make each comparison differ.
+        long before = Math.min(complete, Math.max(index.beforeNewestTombstones(keepCount), removedTimestamp) + 1);
         Update update = new Update();
-        for (String key : index.removableTombstones(complete, nanos, keepNanos)) {
+        for (String key : index.removableTombstones(before, nanos, keepNanos)) {
             KeyEntry tombstone = update.changed.get(key);
             StateRecordId id = tombstone.version().id();
+            if (!isShared.test(id)) {
+                continue;
+            }
             if (!isForgotten(tombstone.version())) {
                 progress.merge(id.origin(), new OriginProgress(0, 0, id.number()));
             }
@@ -456,7 +521,12 @@ public final class StateMap {
     }
 
     MapProgress progress() {
-        return new MapProgress(progress.toMap(), removedTimestamp, progress.forgotten());
+        return new MapProgress(progress.toMap(), removedTimestamp, progress.forgotten(), unlogged.lost());
+    }
+
+    /// The part of [#progress] that all members can decode.
+    MapProgress sharedProgress() {
+        return unlogged.isSaved() ? progress() : progress().with(LostRecords.NONE);
     }
 
     /// Merges a range of another map, see [MapSync].
@@ -472,14 +542,15 @@ public final class StateMap {
         content.entries().forEach(entry -> theirs.put(entry.key(), entry));
         Update update = new Update();
         for (KeyEntry own : update.changed.list(content.from(), content.to())) {
-            if (!theirs.containsKey(own.key()) && !isKept(own) && other.mayHaveRemoved(own.version())) {
+            if (!theirs.containsKey(own.key()) && !isReturning(own) && other.mayHaveRemoved(own.version())) {
                 update.replace(own, own.toTombstone());
             }
         }
         for (KeyEntry entry : content.entries()) {
+            // A tombstone whose record is lost would otherwise return to each map that has removed it.
             if (update.changed.get(entry.key()) != null
-                    || !progress.includes(entry.version())
-                    || entry.version().timestamp() > removedTimestamp) {
+                    || !progress.includes(entry.version()) && (!entry.isTombstone() || other.includes(entry.version()))
+                    || !mayHaveRemoved(entry)) {
                 update.copy(entry);
             } else if (entry.isTombstone()) {
                 // This map has removed the tombstone, and the other one still waits for a later timestamp.
@@ -500,6 +571,7 @@ public final class StateMap {
     ///
     /// If this map has applied a deletion itself, watchers can resume until it removes its own tombstone.
     void advance(MapProgress other) {
+        unlogged.setLost(unlogged.lost().with(other.lost(), this::applied));
         List<Origin> missed = other.origins().keySet().stream()
                 .filter(origin -> other.of(origin).removed() > applied(origin))
                 .toList();

@@ -80,12 +80,13 @@ sealed interface SyncMessage {
         }
     }
 
-    /// Release 0.2 knows only the kinds 0 and 1. A cluster that contains it forgets no origins.
+    /// The kinds 2 and 4 have forgotten origins, and 3 and 4 have lost records. Release 0.2 knows only 0 and 1, so a
+    /// cluster that contains it sends neither.
     private static int progressKind(MapProgress progress) {
         if (progress == null) {
             return 0;
         }
-        return progress.forgotten().isEmpty() ? 1 : 2;
+        return (progress.forgotten().isEmpty() ? 1 : 2) + (progress.lost().isEmpty() ? 0 : 2);
     }
 
     private static void encode(Encoder encoder, MapProgress progress) {
@@ -93,6 +94,9 @@ sealed interface SyncMessage {
         progress.origins().forEach((origin, each) -> encoder.origin(origin).progress(each));
         if (!progress.forgotten().isEmpty()) {
             progress.forgotten().encode(encoder);
+        }
+        if (!progress.lost().isEmpty()) {
+            progress.lost().encode(encoder);
         }
     }
 
@@ -133,7 +137,7 @@ sealed interface SyncMessage {
     }
 
     private static MapProgress decodeProgress(Decoder decoder) throws InvalidStateException {
-        long kind = decoder.number("kind of progress", 2);
+        long kind = decoder.number("kind of progress", 4);
         if (kind == 0) {
             return null;
         }
@@ -143,7 +147,10 @@ sealed interface SyncMessage {
             origins.put(decoder.origin(), decoder.progress());
         }
         return new MapProgress(
-                origins, removedTimestamp, kind == 2 ? ForgottenOrigins.decode(decoder) : ForgottenOrigins.NONE);
+                origins,
+                removedTimestamp,
+                kind % 2 == 0 ? ForgottenOrigins.decode(decoder) : ForgottenOrigins.NONE,
+                kind > 2 ? LostRecords.decode(decoder) : LostRecords.NONE);
     }
 
     private static List<Content> decodeContents(Decoder decoder) throws InvalidStateException {

@@ -37,6 +37,8 @@ final class UnloggedChanges {
 
     private long forgottenRepair;
 
+    private LostRecords lost = LostRecords.NONE;
+
     /// See [Cursor#ahead].
     private final Map<Origin, Long> ahead = new TreeMap<>();
 
@@ -51,6 +53,7 @@ final class UnloggedChanges {
         copy.forgottenTimestamp = forgottenTimestamp;
         copy.forgottenWriters = forgottenWriters;
         copy.repaired = repaired;
+        copy.lost = lost;
         copy.lastRepair = lastRepair;
         copy.forgottenRepair = forgottenRepair;
         copy.ahead.putAll(ahead);
@@ -115,6 +118,14 @@ final class UnloggedChanges {
     void recordsLost(long timestamp) {
         lastRepair = Math.max(lastRepair, timestamp);
         forgottenRepair = lastRepair;
+    }
+
+    LostRecords lost() {
+        return lost;
+    }
+
+    void setLost(LostRecords records) {
+        lost = records;
     }
 
     /// The key has another version now, or no entry.
@@ -192,6 +203,7 @@ final class UnloggedChanges {
         }
         boolean lacksRepair = forgottenRepair > 0 && (view == null || view.timestamp() <= forgottenRepair);
         return !lacksRepair
+                && cursor.losses() == lost.hash()
                 && !canHaveEndedValue(view, own)
                 && branches.stream().noneMatch(each -> mixes(cursor, each));
     }
@@ -213,18 +225,26 @@ final class UnloggedChanges {
 
     // --- encoding
 
+    boolean isSaved() {
+        return isSaved;
+    }
+
     void setClusterVersion(ClusterVersion version) {
         isSaved = version.compareTo(Format.TAGGED.clusterVersion) >= 0;
     }
 
     /// Empty if the snapshot needs no fields, or must not have them.
     byte[] encode(MapProgress progress) {
-        return !isSaved || progress.removedTimestamp() == 0 && lastRepair == 0
+        return !isSaved || progress.removedTimestamp() == 0 && lastRepair == 0 && lost.isEmpty()
                 ? new byte[0]
                 : new Encoder()
                         .number(forgottenExpiry)
                         .number(forgottenTimestamp)
                         .number(repaired.size() == 0 ? forgottenRepair : lastRepair)
+                        .raw(
+                                lost.isEmpty()
+                                        ? new byte[0]
+                                        : lost.encode(new Encoder()).toBytes())
                         .toBytes();
     }
 
@@ -241,6 +261,7 @@ final class UnloggedChanges {
             changes.forgottenExpiry = decoder.number();
             changes.forgottenTimestamp = decoder.timestamp();
             changes.recordsMoved(decoder.timestamp());
+            changes.lost = decoder.hasMore() ? LostRecords.decode(decoder) : LostRecords.NONE;
             changes.isSaved = true;
         }
         return changes;

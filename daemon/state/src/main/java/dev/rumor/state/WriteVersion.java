@@ -15,6 +15,13 @@ public record WriteVersion(long timestamp, StateRecordId id) implements Comparab
         return byOrigin != 0 ? byOrigin : Long.compare(id.number(), other.id.number());
     }
 
+    /// Also true if only one of two maps has moved the record to a branch.
+    boolean isSameWrite(WriteVersion other) {
+        return timestamp == other.timestamp
+                && id.number() == other.id.number()
+                && id.origin().name().equals(other.id.origin().name());
+    }
+
     WriteVersion rename(UnaryOperator<StateRecordId> ids) {
         return new WriteVersion(timestamp, ids.apply(id));
     }

@@ -37,6 +37,11 @@ public record Writes(long upTo, List<WriteVersion> newest) {
                                 && each.id().number() >= write.id().number());
     }
 
+    /// Whether the node has certainly not received this write.
+    boolean lacks(WriteVersion write) {
+        return newest.size() < MAX_WRITERS && !covers(write);
+    }
+
     Writes with(WriteVersion write) {
         return merge(new Writes(0, List.of(write)));
     }

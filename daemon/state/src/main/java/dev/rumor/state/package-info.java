@@ -11,8 +11,8 @@
 ///
 /// **Deleted keys** leave a tombstone, because an older write can still arrive. The timestamps of an origin only
 /// increase, and its records arrive in order. When a later timestamp has arrived from every member, the older
-/// writes have arrived too, and the tombstone is removed. Members that do not write anything announce a timestamp
-/// in a record without changes, but only while there are tombstones.
+/// writes have arrived too, and [TombstoneRetention] can remove the tombstone. Members that do not write anything
+/// announce a timestamp in a record without changes, but only while there are tombstones.
 ///
 /// **Lifetimes** are evaluated by each node, and never change a version. A value that has expired becomes a
 /// tombstone, so an older value cannot return.

@@ -56,6 +56,25 @@ class CursorTest {
         watcher.assertIsResetAt(b.map);
     }
 
+    @Test
+    void a_watcher_of_a_map_that_has_given_up_a_record_is_reset_where_the_record_exists() {
+        b.map.giveUp(a.origin, a.put("lost", "1").id().number());
+        Watcher watcher = Watcher.of(b.map);
+        a.put("later", "2");
+        watcher.assertIsResetAt(a.map);
+    }
+
+    @Test
+    void an_expiry_before_the_cursor_is_not_repeated() {
+        a.write(put("old", Lifetime.until(a.now + 1)), put("new", Lifetime.until(a.now + 2)));
+        a.map.expire(a.now + 1);
+        Watcher watcher = Watcher.of(a.map);
+        a.map.expire(a.now + 2);
+        assertThat(a.map.snapshot().changesSince(watcher.cursor(), ""))
+                .extracting(KeyEntry::key)
+                .containsExactly("new");
+    }
+
     private static Draft put(String key, Lifetime lifetime) {
         return Draft.put(key, key.getBytes(UTF_8)).with(lifetime);
     }

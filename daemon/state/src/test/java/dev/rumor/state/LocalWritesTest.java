@@ -8,8 +8,6 @@ import dev.rumor.state.Preparation.Rejected;
 import dev.rumor.state.TestNode.Logged;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class LocalWritesTest {
@@ -66,30 +64,23 @@ class LocalWritesTest {
     /// While A was removed, it has changed three keys. The others have changed one of them later, and deleted
     /// another one.
     @Test
-    void a_returning_member_repeats_its_changes() {
+    void the_late_changes_of_a_returning_member_replace_no_newer_ones() {
         TestNode b = new TestNode("b");
         b.receive(a.put("newer", "0"), a.put("deleted", "0"), a.put("kept", "0"));
-        Map<StateRecordId, StateRecord> unsent = new TreeMap<>();
-        for (String key : List.of("newer", "deleted", "kept")) {
-            Logged write = a.put(key, "a");
-            unsent.put(write.id(), write.record());
-        }
-        for (Logged write : List.of(a.put("gone", "a"), a.delete("gone"))) {
-            unsent.put(write.id(), write.record());
-        }
+        List.of("newer", "deleted", "kept", "gone").forEach(key -> a.put(key, "a"));
+        a.delete("gone");
         b.now += 1;
         b.put("newer", "b");
         b.delete("deleted");
 
         a.syncFrom(b);
-        assertThat(a.writes.repeat(unsent)).as("while all tombstones exist").isEmpty();
 
         b.delete("other");
         b.removeTombstones(b);
+        b.receiveAll(a);
         a.syncFrom(b);
-        assertThat(a.writes.repeat(unsent))
-                .usingRecursiveFieldByFieldElementComparator()
-                .containsExactly(Draft.delete("deleted"), Draft.put("kept", new byte[] {'a'}));
+        b.syncFrom(a);
+        assertThat(a.values()).containsExactly("kept=a", "newer=b").isEqualTo(b.values());
     }
 
     // --- limits

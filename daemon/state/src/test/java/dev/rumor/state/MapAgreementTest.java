@@ -20,7 +20,8 @@ class MapAgreementTest {
         ReportedMap reported = new ReportedMap(member, own);
         reported.merge(new SyncMessage.Content("a", "z", List.of(source.find("key"))), source.progress());
         reported.advance(source.progress());
-        return new MapAgreement(own, reported, new ReportedMap("this node", own), Set.of(WRITER), _ -> LOG_END);
+        return new MapAgreement(
+                own, reported, new ReportedMap("this node", own), Set.of(WRITER), _ -> LOG_END, List.of());
     }
 
     @Test

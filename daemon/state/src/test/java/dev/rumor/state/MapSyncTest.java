@@ -3,6 +3,7 @@ package dev.rumor.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rumor.protocol.version.ClusterVersion;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -196,5 +197,24 @@ class MapSyncTest {
                 assertThat(e).hasMessageNotContaining("null");
             }
         }
+    }
+
+    @Test
+    void a_map_that_has_given_up_a_record_does_not_delete_its_value() throws InvalidStateException {
+        TestNode holder = new TestNode("holder");
+        TestNode other = new TestNode("other");
+        other.map.setClusterVersion(ClusterVersion.V0_3);
+        other.map.giveUp(holder.origin, holder.put("kept", "1").id().number());
+        other.now += 1;
+        other.delete("unrelated");
+        other.removeTombstones(other);
+        TestNode newcomer = new TestNode("newcomer");
+        newcomer.map.setClusterVersion(ClusterVersion.V0_3);
+        TestNode.sync(newcomer.map, CursorTest.restart(other.map), newcomer.events);
+
+        holder.syncFrom(newcomer);
+        newcomer.syncFrom(holder);
+
+        assertThat(holder.values()).containsExactly("kept=1").isEqualTo(newcomer.values());
     }
 }

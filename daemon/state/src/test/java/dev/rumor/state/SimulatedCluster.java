@@ -214,24 +214,12 @@ final class SimulatedCluster {
     private void returnRemoved() {
         Node node = removed.remove(random.nextInt(removed.size()));
         Node source = randomMember();
-        Map<StateRecordId, StateRecord> unsent = new TreeMap<>();
-        for (Origin log : removedOrigins) {
-            for (int k = source.received(log); k < node.received(log); k++) {
-                Logged each = logs.get(log).get(k);
-                unsent.put(each.id(), each.record());
-            }
-        }
         node.unwritten.clear();
         node.origin = newOrigin();
         members.add(node);
         describeMembers();
         node.copyState(source);
         node.writes = new LocalWrites(node.map, LIMITS);
-        List<Draft> drafts = node.writes.repeat(unsent);
-        if (!drafts.isEmpty()) {
-            node.prepare(drafts);
-            node.write();
-        }
     }
 
     // --- random steps

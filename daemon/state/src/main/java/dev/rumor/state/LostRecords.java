@@ -1,0 +1,83 @@
+package dev.rumor.state;
+
+import dev.rumor.protocol.log.Origin;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.NullMarked;
+
+/// The records that count as applied in a map, although it has given them up or has copied a map that did. An
+/// absent member can still have their values. The lack of such a value does not prove that its key was deleted.
+///
+/// @param ranges at most one for each origin, the newest first
+@NullMarked
+record LostRecords(List<Range> ranges) {
+
+    static final LostRecords NONE = new LostRecords(List.of());
+
+    /// The encoded ranges must fit into the [Attributes] of a snapshot.
+    private static final int MAX_ORIGINS = 32;
+
+    record Range(long after, StateRecordId upTo) {}
+
+    boolean contains(StateRecordId id) {
+        return ranges.stream()
+                .anyMatch(each -> each.upTo.origin().equals(id.origin())
+                        && each.after < id.number()
+                        && id.number() <= each.upTo.number());
+    }
+
+    LostRecords with(Origin origin, long after, long upTo) {
+        if (after >= upTo) {
+            return this;
+        }
+        long first = after;
+        long last = upTo;
+        List<Range> all = new ArrayList<>();
+        for (Range each : ranges) {
+            if (each.upTo.origin().equals(origin)) {
+                first = Math.min(first, each.after);
+                last = Math.max(last, each.upTo.number());
+            } else {
+                all.add(each);
+            }
+        }
+        all.add(new Range(first, new StateRecordId(origin, last)));
+        all.sort(Comparator.comparingLong((Range each) -> -each.upTo.number()).thenComparing(Range::upTo));
+        return new LostRecords(all.stream().limit(MAX_ORIGINS).toList());
+    }
+
+    /// Adds the ranges of another map that this map has not passed.
+    LostRecords with(LostRecords other, ToLongFunction<Origin> applied) {
+        LostRecords merged = this;
+        for (Range each : other.ranges) {
+            Origin origin = each.upTo.origin();
+            merged = merged.with(origin, Math.max(each.after, applied.applyAsLong(origin)), each.upTo.number());
+        }
+        return merged;
+    }
+
+    boolean isEmpty() {
+        return ranges.isEmpty();
+    }
+
+    /// 0 if there are no ranges.
+    long hash() {
+        return ranges.stream().mapToLong(each -> each.upTo.hash() + each.after).sum();
+    }
+
+    Encoder encode(Encoder encoder) {
+        encoder.number(ranges.size());
+        ranges.forEach(each -> encoder.number(each.after).id(each.upTo));
+        return encoder;
+    }
+
+    static LostRecords decode(Decoder decoder) throws InvalidStateException {
+        List<Range> ranges = new ArrayList<>();
+        for (long count = decoder.number("number of lost ranges", MAX_ORIGINS); count > 0; count--) {
+            ranges.add(new Range(decoder.number(), decoder.id()));
+        }
+        return new LostRecords(List.copyOf(ranges));
+    }
+}

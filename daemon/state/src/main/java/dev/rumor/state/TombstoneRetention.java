@@ -1,0 +1,65 @@
+package dev.rumor.state;
+
+import dev.rumor.protocol.Status;
+import dev.rumor.protocol.log.Origin;
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.NullMarked;
+
+/// Decides which tombstones remain although no member can send an older write any more.
+@NullMarked
+public final class TombstoneRetention {
+
+    /// The newest tombstones remain while there is room, because a removed member, a backup or a copy of a
+    /// directory can bring an older write at any time.
+    public static final int KEPT = 10_000;
+
+    /// How long the others remain, so that a watcher that reconnects gets the deletion and no reset.
+    private static final long RESUME_NANOS = Duration.ofMinutes(1).toNanos();
+
+    private final StateMap map;
+    private final Limits limits;
+    private final MemoryShortage shortage;
+    private final LogFollower follower;
+
+    TombstoneRetention(StateMap map, Limits limits, MemoryShortage shortage, LogFollower follower) {
+        this.map = map;
+        this.limits = limits;
+        this.shortage = shortage;
+        this.follower = follower;
+    }
+
+    /// A node that is alone may not have reached its cluster yet. It needs its tombstones to detect conflicts
+    /// with the writes of that cluster, so it keeps them while they need little room.
+    boolean keepsAll(Status status) {
+        return status.members().size() < 2 && usesLessThan(10);
+    }
+
+    /// A tombstone remains until its record is committed, because it is the only copy if the record is damaged.
+    void removeOthers(Status status, long nanos) {
+        if (follower.hasGaps()) {
+            return; // the records behind a gap can be older than a tombstone, even if their writer was removed
+        }
+        Map<Origin, Long> committed = new TreeMap<>();
+        // A member that is too small confirms nothing, and needs the room.
+        if (shortage.hasRoomFor(1)) {
+            status.logs().stream()
+                    .filter(log -> log.committed() < follower.available(log.origin()))
+                    .forEach(log -> committed.put(log.origin(), log.committed()));
+        }
+        boolean hasRoom = usesLessThan(2);
+        map.removeTombstones(
+                nanos,
+                hasRoom ? RESUME_NANOS : 0,
+                hasRoom ? KEPT : 0,
+                id -> id.number() <= committed.getOrDefault(id.origin(), Long.MAX_VALUE));
+    }
+
+    /// Whether the map is smaller than all limits, divided by this number.
+    private boolean usesLessThan(int divisor) {
+        return map.size() < limits.maxKeys() / divisor
+                && map.cost() < limits.maxBytes() / divisor
+                && shortage.hasRoomFor(divisor);
+    }
+}
