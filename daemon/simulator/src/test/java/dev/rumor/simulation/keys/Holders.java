@@ -3,6 +3,7 @@ package dev.rumor.simulation.keys;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
@@ -23,6 +24,9 @@ final class Holders implements SimulationObserver {
     private static final class Content {
         private final BitSet inLog = new BitSet();
         private final BitSet inSavedMap = new BitSet();
+
+        /// A fault can damage a run before the node is notified that it is stored.
+        private final BitSet damaged = new BitSet();
     }
 
     private final Simulation simulation;
@@ -44,10 +48,19 @@ final class Holders implements SimulationObserver {
         return simulation.hosts().stream().anyMatch(host -> holds(host, write));
     }
 
-    /// Whether a write of this key is destroyed, and a copy of its directory has run under the same origin.
+    /// Whether a copy of a directory has continued its log without a write of this key, and the nodes cannot find
+    /// the two continuations, because one of them is destroyed.
     boolean hasLostBranch(String key) {
         return history.of(key).stream()
-                .anyMatch(write -> copiedOrigins.contains(write.version.id().origin()) && !survives(write));
+                .anyMatch(write -> copiedOrigins.contains(write.version.id().origin()) && !survives(write)
+                        || history.bypassing(write).anyMatch(end -> !isStored(end)));
+    }
+
+    private boolean isStored(Position end) {
+        return simulation.hosts().stream()
+                .map(SimulatedHost::disk)
+                .flatMap(disk -> disk.origins().stream().flatMap(origin -> disk.readableRuns(origin).stream()))
+                .anyMatch(run -> run.end().equals(end));
     }
 
     private Content content(SimulatedHost host) {
@@ -75,6 +88,12 @@ final class Holders implements SimulationObserver {
         if (event instanceof Event.Stored stored) {
             BitSet inLog = content(host).inLog;
             history.forEach(stored.after(), stored.upTo(), write -> inLog.set(write.index));
+            inLog.andNot(content(host).damaged);
+        }
+        for (Effect effect : effects) {
+            if (effect instanceof Effect.Append(Run run)) {
+                history.of(run).forEach(write -> content(host).damaged.clear(write.index));
+            }
         }
     }
 
@@ -82,7 +101,9 @@ final class Holders implements SimulationObserver {
     public void mapSaved(SimulatedHost host) {
         for (String key : history.keys()) {
             KeyEntry entry = host.replica().map().find(key);
-            if (entry != null) {
+            // The tombstone of a while-up value does not let its writer set the value again.
+            if (entry != null
+                    && !(entry.value() == null && entry.lifetime().isWhileUp() && history.find(entry).host == host)) {
                 content(host).inSavedMap.set(history.find(entry).index);
             }
         }
@@ -90,6 +111,7 @@ final class Holders implements SimulationObserver {
 
     @Override
     public void diskCorrupted(SimulatedHost host, Run run) {
-        history.of(run).forEach(write -> content(host).inLog.clear(write.index));
+        history.of(run).forEach(write -> content(host).damaged.set(write.index));
+        content(host).inLog.andNot(content(host).damaged);
     }
 }

@@ -2,6 +2,7 @@ package dev.rumor.simulation.keys;
 
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
+import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.simulation.SimulatedHost;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// All writes of keys that any node has ever put into a record. Each value of a client is unique.
 final class KeyHistory implements SimulationObserver {
@@ -33,7 +35,7 @@ final class KeyHistory implements SimulationObserver {
     /// @param replaced the write that the node had for each key
     private record Request(long number, Map<String, KeyWrite> replaced) {}
 
-    private record RunWrites(Position previous, List<KeyWrite> writes) {}
+    private record RunWrites(Origin origin, Position previous, List<KeyWrite> writes) {}
 
     private final Simulation simulation;
     private final List<KeyWrite> all = new ArrayList<>();
@@ -71,6 +73,17 @@ final class KeyHistory implements SimulationObserver {
         for (Position end = upTo; end.number() > after.number(); end = byRunEnd.get(end).previous) {
             byRunEnd.get(end).writes.forEach(action);
         }
+    }
+
+    /// The ends of the runs with which a copy of the directory has passed the number of this write.
+    Stream<Position> bypassing(KeyWrite write) {
+        StateRecordId id = write.version.id();
+        return byRunEnd.entrySet().stream()
+                .filter(run -> run.getValue().origin.equals(id.origin())
+                        && run.getValue().previous.number() < id.number()
+                        && run.getKey().number() >= id.number()
+                        && !run.getValue().writes.contains(write))
+                .map(Map.Entry::getKey);
     }
 
     /// Returns the write that has created this entry of a map.
@@ -117,7 +130,8 @@ final class KeyHistory implements SimulationObserver {
                 add(host, new StateRecordId(run.origin(), run.first() + k), decode(content));
             }
         }
-        byRunEnd.put(run.end(), new RunWrites(run.previous(), List.copyOf(all.subList(first, all.size()))));
+        byRunEnd.put(
+                run.end(), new RunWrites(run.origin(), run.previous(), List.copyOf(all.subList(first, all.size()))));
     }
 
     private static StateRecord decode(byte[] content) {

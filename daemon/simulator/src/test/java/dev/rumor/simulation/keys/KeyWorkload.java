@@ -4,6 +4,7 @@ import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.invariant.Violation;
 import dev.rumor.state.Limits;
+import dev.rumor.state.TombstoneRetention;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +31,8 @@ public final class KeyWorkload {
         this.simulation = simulation;
         this.random = random;
         int keys = 1 + random.nextInt(random.nextBoolean() ? 10 : 100); // a copy of many keys has several parts
-        if (random.nextBoolean()) {
+        boolean isNearLimit = random.nextBoolean();
+        if (isNearLimit) {
             // A map near its limits removes a tombstone as soon as it may, so a wrong decision has an effect.
             simulation.useKeys(new Limits(keys + 1, 1L << 30, 1 << 20));
         } else {
@@ -39,11 +41,12 @@ public final class KeyWorkload {
         writers = new KeyWriters(random.split(), keys);
         KeyHistory history = new KeyHistory(simulation);
         Holders holders = new Holders(simulation, history);
-        Strangers strangers = new Strangers(simulation);
+        Strangers strangers = new Strangers(simulation, history);
         Lifetimes lifetimes = new Lifetimes(simulation, history, holders, strangers);
         readiness = new ReadinessChecker(simulation);
         reappearance = new ReappearanceChecker(simulation, history);
-        convergence = new MapConvergence(simulation, history, lifetimes);
+        convergence = new MapConvergence(
+                simulation, history, lifetimes, isNearLimit ? (keys + 1) / 2 : TombstoneRetention.KEPT);
         lostWrites = new LostWriteCheck(simulation, history, holders, lifetimes, strangers);
         List.of(
                         history,
@@ -52,7 +55,7 @@ public final class KeyWorkload {
                         lifetimes,
                         readiness,
                         reappearance,
-                        new WaitAllChecker(simulation, history, lifetimes))
+                        new WaitAllChecker(simulation, history, lifetimes, strangers))
                 .forEach(simulation::observe);
         for (int k = 0; k < WATCHERS; k++) {
             watchers.add(new RoamingWatcher(simulation, holders, random.split(), steps));

@@ -30,7 +30,10 @@ final class LostWriteCheck {
             KeyEntry entry = simulation.host(0).replica().map().get(key);
             KeyWrite current = entry == null ? null : history.find(entry);
             for (KeyWrite write : history.of(key)) {
-                if (write.isAcknowledged && holders.survives(write) && (current == null || current.original != write)) {
+                if (write.isAcknowledged
+                        && holders.survives(write)
+                        && (current == null || current.original != write)
+                        && !seemsDeleted(write)) {
                     if (current == null) {
                         checkAbsent(write);
                     } else {
@@ -42,7 +45,14 @@ final class LostWriteCheck {
         }
     }
 
-    /// A node that returns repeats its deletions. Such a deletion can win a conflict, which the nodes then report.
+    /// A node that has followed the other continuation of a log counts this write as applied. If it has also removed
+    /// a newer tombstone, it has the same state as a node that has applied the write and then its deletion.
+    private boolean seemsDeleted(KeyWrite write) {
+        return strangers.precedesRemovedTombstone(write)
+                && history.bypassing(write).findAny().isPresent();
+    }
+
+    /// A node repeats a deletion whose record is lost. Such a deletion can win a conflict, which the nodes then report.
     private void checkAbsent(KeyWrite write) {
         boolean isEnded = history.of(write.key()).stream()
                 .anyMatch(other -> !write.isNewerThan(other)
@@ -69,11 +79,12 @@ final class LostWriteCheck {
 
     /// A repeated write is newer than the original, but must not undo a deletion of this value. A member that
     /// rejoins cannot wait for all others before it sets its while-up values again, so these can win a reported
-    /// conflict.
+    /// conflict. Without the tombstone, no node knows whether a client or the removal has deleted the value.
     private boolean undoes(KeyWrite current, KeyWrite write) {
         return write.isDeletion()
                 && write.follows(current.original)
-                && !(current.change.lifetime().isWhileUp() && hasLostConflict(write));
+                && !(current.change.lifetime().isWhileUp()
+                        && (hasLostConflict(write) || strangers.precedesRemovedTombstone(write)));
     }
 
     private boolean hasLostConflict(KeyWrite write) {

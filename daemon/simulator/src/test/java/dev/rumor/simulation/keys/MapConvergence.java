@@ -1,11 +1,13 @@
 package dev.rumor.simulation.keys;
 
+import dev.rumor.protocol.Status.LogStatus;
 import dev.rumor.protocol.Status.MemberStatus;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.invariant.Violation;
 import dev.rumor.state.KeyEntry;
 import dev.rumor.state.Lifetime;
+import dev.rumor.state.StateMap;
 import java.time.Duration;
 import java.util.Arrays;
 
@@ -24,7 +26,11 @@ final class MapConvergence {
     private final KeyHistory history;
     private final Lifetimes lifetimes;
 
-    MapConvergence(Simulation simulation, KeyHistory history, Lifetimes lifetimes) {
+    private final int roomForEntries;
+
+    /// @param roomForEntries only a map with fewer entries may keep its tombstones
+    MapConvergence(Simulation simulation, KeyHistory history, Lifetimes lifetimes, int roomForEntries) {
+        this.roomForEntries = roomForEntries;
         this.simulation = simulation;
         this.history = history;
         this.lifetimes = lifetimes;
@@ -46,9 +52,14 @@ final class MapConvergence {
             if (!host.isUp() || !host.replica().isReady()) {
                 return host + " has no complete map";
             }
+            for (LogStatus log : host.status().logs()) {
+                if (host.replica().map().applied(log.origin()) < log.stored().number()) {
+                    return host + " has not applied " + log;
+                }
+            }
             for (String key : history.keys()) {
                 KeyEntry entry = find(host, key);
-                if (entry != null && (!entry.isVisible() || hasEnded(host, entry))) {
+                if (entry != null && mustBeRemoved(host, entry)) {
                     return host + " has not removed the deleted, hidden or ended value " + history.find(entry);
                 }
                 if (!isSame(entry, find(simulation.host(0), key))) {
@@ -57,6 +68,13 @@ final class MapConvergence {
             }
         }
         return "";
+    }
+
+    private boolean mustBeRemoved(SimulatedHost host, KeyEntry entry) {
+        StateMap map = host.replica().map();
+        return entry.value() == null
+                ? map.size() >= roomForEntries || entry.version().timestamp() <= map.removedTimestamp()
+                : entry.isHidden() || hasEnded(host, entry);
     }
 
     private KeyEntry find(SimulatedHost host, String key) {

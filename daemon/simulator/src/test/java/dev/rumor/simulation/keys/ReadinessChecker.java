@@ -52,8 +52,7 @@ final class ReadinessChecker implements SimulationObserver {
     private Directory directory(SimulatedHost host) {
         return directories.computeIfAbsent(host.disk(), disk -> {
             Directory directory = new Directory();
-            directory.needsNoMember = disk.entries().stream()
-                    .anyMatch(entry -> !entry.origin().name().equals(host.name()));
+            directory.needsNoMember = knowsOthers(host);
             // A copy of a disk lacks the saved map.
             directory.isDamaged = !disk.origins().isEmpty();
             return directory;
@@ -67,8 +66,9 @@ final class ReadinessChecker implements SimulationObserver {
         directory.idleSince = simulation.now();
         if (directory.met.isEmpty() && !directory.needsNoMember) {
             directory.isFounder = host.seeds().isEmpty();
-            directory.wasReady = false;
         }
+        // A directory that has never stored another member is not synchronised any more when it gets seeds.
+        directory.wasReady &= knowsOthers(host);
     }
 
     @Override
@@ -123,6 +123,11 @@ final class ReadinessChecker implements SimulationObserver {
                     "%s was synchronised once, but is not ready while it is alone",
                     host);
         }
+    }
+
+    private static boolean knowsOthers(SimulatedHost host) {
+        return host.disk().entries().stream()
+                .anyMatch(entry -> !entry.origin().name().equals(host.name()));
     }
 
     private static boolean hasConnections(SimulatedHost host) {

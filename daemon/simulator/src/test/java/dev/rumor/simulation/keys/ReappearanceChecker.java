@@ -57,7 +57,8 @@ final class ReappearanceChecker implements SimulationObserver {
                 boolean hasExpired = after.lifetime().expiresMillis() <= simulation.wallMillis();
                 if (after.isVisible()) {
                     check(host, host.replica().map().get(after.key()));
-                } else if (before.version().equals(after.version()) && (after.isHidden() || hasExpired)) {
+                } else if (before.version().equals(after.version())
+                        && (after.isHidden() && !host.runsRelease02() || hasExpired)) {
                     disappeared(host).add(history.find(before));
                 }
             }

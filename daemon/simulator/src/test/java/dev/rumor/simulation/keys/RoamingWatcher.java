@@ -84,7 +84,7 @@ final class RoamingWatcher implements SimulationObserver {
         }
         if (cursor != null && map.canResume(cursor)) {
             map.changesSince(cursor, "").forEach(this::apply);
-            lastResume = "resumed at " + host + " after " + simulation.now() / 1e9 + " s";
+            lastResume += ", resumed at " + host + " after " + simulation.now() / 1e9 + " s";
         } else {
             reset(map);
         }

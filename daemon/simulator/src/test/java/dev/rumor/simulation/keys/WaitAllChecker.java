@@ -26,6 +26,7 @@ final class WaitAllChecker implements SimulationObserver {
     private final Simulation simulation;
     private final KeyHistory history;
     private final Lifetimes lifetimes;
+    private final Strangers strangers;
 
     /// With a copied disk, two hosts can answer for one member.
     private final Set<String> copiedNames = new HashSet<>();
@@ -37,7 +38,8 @@ final class WaitAllChecker implements SimulationObserver {
 
     private final Set<SimulatedDisk> knownDisks = new HashSet<>();
 
-    WaitAllChecker(Simulation simulation, KeyHistory history, Lifetimes lifetimes) {
+    WaitAllChecker(Simulation simulation, KeyHistory history, Lifetimes lifetimes, Strangers strangers) {
+        this.strangers = strangers;
         this.simulation = simulation;
         this.history = history;
         this.lifetimes = lifetimes;
@@ -71,7 +73,8 @@ final class WaitAllChecker implements SimulationObserver {
             boolean isActive = members.stream()
                     .anyMatch(each -> each.member().isActive()
                             && each.member().origin().equals(host.disk().origin()));
-            if (isActive && host != write.host && !host.runsRelease02() && !copiedNames.contains(host.name())) {
+            boolean isCopy = copiedNames.contains(host.name()) || !knownDisks.contains(host.disk());
+            if (isActive && host != write.host && !host.runsRelease02() && !isCopy) {
                 promised(host).merge(write.key(), write, (one, other) -> one.isNewerThan(other) ? one : other);
                 check(host, write.key());
             }
@@ -101,6 +104,16 @@ final class WaitAllChecker implements SimulationObserver {
         }
     }
 
+    /// The member had the confirmed write, and has removed its tombstone before the write of a stranger arrived.
+    private boolean hasOutlivedTombstone(SimulatedHost host, KeyWrite current, KeyWrite write) {
+        return strangers.hasWritten(current)
+                && history.of(write.key()).stream()
+                        .anyMatch(other -> !write.isNewerThan(other)
+                                && lifetimes.canBeAbsent(other)
+                                && other.version.timestamp()
+                                        <= host.replica().map().removedTimestamp());
+    }
+
     private void check(SimulatedHost host, String key) {
         KeyWrite write = promised(host).get(key);
         if (write == null || !host.isUp() || !host.replica().isReady()) {
@@ -108,7 +121,7 @@ final class WaitAllChecker implements SimulationObserver {
         }
         KeyEntry entry = host.replica().map().find(key);
         boolean isCurrent = entry != null && entry.value() != null
-                ? !write.isNewerThan(history.find(entry))
+                ? !write.isNewerThan(history.find(entry)) || hasOutlivedTombstone(host, history.find(entry), write)
                 : history.of(key).stream().anyMatch(other -> !write.isNewerThan(other) && lifetimes.canBeAbsent(other));
         Violation.unless(
                 isCurrent,
