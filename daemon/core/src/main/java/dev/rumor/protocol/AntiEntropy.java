@@ -239,7 +239,7 @@ final class AntiEntropy {
                 - settings.deliveryBudget().toMillis();
         long cutoff = isComplete ? Long.MAX_VALUE : newest << Run.CLOCK_COUNTER_BITS;
         // An equal hash counts as a receipt for all records. A different one makes the peer ask for the details.
-        long vector = logs.vectorHash(cutoff) + (logs.hasUnconfirmedRecords() ? 1 : 0);
+        long vector = logs.vectorHash(cutoff) + (logs.hasUnconfirmedRecords(membership.activeHash()) ? 1 : 0);
         context.send(link, new Message.Digest(cutoff, vector, commitHash(), entriesHash(cutoff)));
     }
 

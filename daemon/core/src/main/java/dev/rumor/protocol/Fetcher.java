@@ -1,5 +1,7 @@
 package dev.rumor.protocol;
 
+import dev.rumor.protocol.cluster.Removal;
+import dev.rumor.protocol.cluster.Entry;
 import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Gap;
@@ -136,6 +138,20 @@ final class Fetcher {
                 && upTo.number() > log.damaged().getFirst().after().number()
                 && log.positions.contains(upTo)) {
             offered(link, new Key(origin, true), upTo.number(), false);
+        }
+    }
+
+    /// The version vector of the peer omits the logs that it has closed. If too few members confirm that, this node
+    /// must reach the same end itself.
+    void offeredClosedLogs(Link link, List<Entry> entries) {
+        for (Entry entry : entries) {
+            Removal known = membership.removal(entry.origin());
+            if (entry instanceof Removal removal
+                    && known != null
+                    && logs.get(known.origin()) != null
+                    && removal.storedUpTo() > Math.max(known.storedUpTo(), logs.received(known.origin()).number())) {
+                offered(link, new Key(known.origin(), false), removal.storedUpTo(), false);
+            }
         }
     }
 

@@ -340,9 +340,10 @@ final class Logs {
     }
 
     /// Whether the positions of the logs say more than this node would confirm in its receipts.
-    boolean hasUnconfirmedRecords() {
+    /// A commit that does not include this node does not include its gaps either.
+    boolean hasUnconfirmedRecords(int activeHash) {
         return logs.values().stream()
-                .anyMatch(log -> log.isPending() || log.memberGaps.own().upTo() > log.committed && log.isInVector());
+                .anyMatch(log -> log.isPending() || log.memberGaps.own().upTo() > log.committedBy(activeHash) && log.isInVector());
     }
 
     /// The store cannot read these records any more.

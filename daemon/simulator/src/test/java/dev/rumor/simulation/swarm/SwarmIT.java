@@ -54,6 +54,16 @@ class SwarmIT {
         assertThat(Swarm.findViolation(26_056_366)).isNull();
     }
 
+    @Test
+    void theDigestOfANewMemberDoesNotHideItsGap() {
+        assertThat(Swarm.findViolation(1_003_733)).isNull();
+    }
+
+    @Test
+    void halvesOfASecureClusterAgreeOnTheEndOfAClosedLog() {
+        assertThat(Swarm.findViolation(1_007_223)).isNull();
+    }
+
     /// After an intended change of the protocol or the simulator, record new hashes with
     /// -Dsimulation.hashes.update=true.
     @Test
