@@ -1,9 +1,9 @@
 package dev.rumor.protocol;
 
-import dev.rumor.protocol.cluster.Removal;
-import dev.rumor.protocol.cluster.Entry;
 import dev.rumor.protocol.cluster.Details;
+import dev.rumor.protocol.cluster.Entry;
 import dev.rumor.protocol.cluster.Member;
+import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Gap;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
@@ -149,7 +149,10 @@ final class Fetcher {
             if (entry instanceof Removal removal
                     && known != null
                     && logs.get(known.origin()) != null
-                    && removal.storedUpTo() > Math.max(known.storedUpTo(), logs.received(known.origin()).number())) {
+                    && removal.storedUpTo()
+                            > Math.max(
+                                    known.storedUpTo(),
+                                    logs.received(known.origin()).number())) {
                 offered(link, new Key(known.origin(), false), removal.storedUpTo(), false);
             }
         }

@@ -343,7 +343,8 @@ final class Logs {
     /// A commit that does not include this node does not include its gaps either.
     boolean hasUnconfirmedRecords(int activeHash) {
         return logs.values().stream()
-                .anyMatch(log -> log.isPending() || log.memberGaps.own().upTo() > log.committedBy(activeHash) && log.isInVector());
+                .anyMatch(log -> log.isPending()
+                        || log.memberGaps.own().upTo() > log.committedBy(activeHash) && log.isInVector());
     }
 
     /// The store cannot read these records any more.

@@ -252,7 +252,7 @@ public final class Node implements Links.Listener, Routing.Listener {
         Member member = membership.get(link.hello.origin());
         if (member != null && !routes.trustsForwardedReceipts()) {
             receipts.receivedRemovals(member, message.entries());
-fetcher.offeredClosedLogs(link, message.entries());
+            fetcher.offeredClosedLogs(link, message.entries());
         }
     }
 

@@ -41,6 +41,7 @@ final class CopyVerifier {
     private Origin wanted;
 
     private boolean needsAnotherMap;
+    private boolean ignoresGaps;
 
     /// The agreement that waits for records, or null.
     private MapAgreement waiting;
@@ -170,11 +171,18 @@ final class CopyVerifier {
     boolean tryAdvance() {
         if (waiting != null && waiting.hasAwaitedRecords(this::position)) {
             map.advance(waiting.progress());
+            ignoresGaps = false;
             waiting = null;
             return true;
         }
         waiting = host.nanos() >= deadline ? null : waiting;
         return false;
+    }
+
+    /// The next agreement does not wait for the records in a gap. A joining node does not answer, and the others can
+    /// need its answer before they fill the same gap.
+    void ignoreGaps() {
+        ignoresGaps = true;
     }
 
     /// The map with which the next one will be compared, or null.
@@ -190,7 +198,9 @@ final class CopyVerifier {
     /// The map must apply an awaited record first if it can. Otherwise it would skip an older write of the same
     /// key, and the node would confirm that write without having either of them.
     private long position(Origin origin) {
-        if (follower.isPaused() || follower.isStopped(origin)) {
+        if (follower.isPaused()
+                || follower.isStopped(origin)
+                || ignoresGaps && follower.gaps().contains(origin)) {
             return follower.available(origin);
         }
         long agreed =

@@ -300,6 +300,9 @@ final class LogFollower {
             Log log = logs.get(origin);
             log.read = 0;
             log.missingUpTo = upTo;
+            if (map.precedesBranch(new StateRecordId(origin, upTo))) {
+                map.skip(origin, upTo);
+            }
             if (upTo > map.applied(origin)) {
                 gaps.add(origin);
             } else {

@@ -306,6 +306,9 @@ public final class Replica {
             case Effect.Accept accept -> {
                 contact.linked(accept.link(), accept.name());
                 copier.linked(accept.link(), accept.name());
+                if (map.hasLostRecords()) {
+                    nextComparison = host.nanos(); // this member can have their changes
+                }
                 proceed();
             }
             case Effect.Deliver deliver -> extendLog(deliver.origin(), deliver.upTo());
@@ -732,6 +735,9 @@ public final class Replica {
             publish(verifier.trustLastMap());
         }
         verifier.endRound(waited >= CONFIRM_GAP_NANOS);
+        if (lacksValues() && waited >= CONFIRM_GAP_NANOS) {
+            verifier.ignoreGaps();
+        }
         copier.restart();
         nextCopy = host.nanos() + CONFIRM_RETRY_NANOS;
         proceed();

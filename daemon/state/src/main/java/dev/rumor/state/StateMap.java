@@ -601,6 +601,17 @@ public final class StateMap {
         return isAffected ? List.of(new StateEvent.Reset()) : List.of();
     }
 
+    /// Whether the origin is a branch that begins later. The earlier records remain in the log that was divided.
+    boolean precedesBranch(StateRecordId id) {
+        return unlogged.branches().stream()
+                .anyMatch(each -> each.target().equals(id.origin())
+                        && id.number() < each.first().number());
+    }
+
+    boolean hasLostRecords() {
+        return !unlogged.lost().isEmpty();
+    }
+
     /// Forgets all entries and all applied records, so that another map can be copied into the free memory. The
     /// timestamps remain, because later writes need higher ones.
     void clear() {

@@ -169,6 +169,10 @@ final class UnloggedChanges {
 
     // --- branches
 
+    List<Branch> branches() {
+        return branches;
+    }
+
     /// Returns whether the branch is new.
     boolean add(Branch branch) {
         boolean isNew = !branches.contains(branch);

@@ -44,6 +44,10 @@ final class Holders implements SimulationObserver {
         return content != null && (content.inLog.get(write.index) || content.inSavedMap.get(write.index));
     }
 
+    boolean isDamaged(SimulatedHost host, KeyWrite write) {
+        return content(host).damaged.get(write.index);
+    }
+
     boolean survives(KeyWrite write) {
         return simulation.hosts().stream().anyMatch(host -> holds(host, write));
     }

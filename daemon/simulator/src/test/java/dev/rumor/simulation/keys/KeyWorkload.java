@@ -55,7 +55,7 @@ public final class KeyWorkload {
                         lifetimes,
                         readiness,
                         reappearance,
-                        new WaitAllChecker(simulation, history, lifetimes, strangers))
+                        new WaitAllChecker(simulation, history, lifetimes, strangers, holders))
                 .forEach(simulation::observe);
         for (int k = 0; k < WATCHERS; k++) {
             watchers.add(new RoamingWatcher(simulation, holders, random.split(), steps));

@@ -58,7 +58,7 @@ final class ReappearanceChecker implements SimulationObserver {
                 if (after.isVisible()) {
                     check(host, host.replica().map().get(after.key()));
                 } else if (before.version().equals(after.version())
-                        && (after.isHidden() && !host.runsRelease02() || hasExpired)) {
+                        && (after.isHidden() && after.lifetime().isWhileUp() && !host.runsRelease02() || hasExpired)) {
                     disappeared(host).add(history.find(before));
                 }
             }

@@ -27,6 +27,7 @@ final class WaitAllChecker implements SimulationObserver {
     private final KeyHistory history;
     private final Lifetimes lifetimes;
     private final Strangers strangers;
+    private final Holders holders;
 
     /// With a copied disk, two hosts can answer for one member.
     private final Set<String> copiedNames = new HashSet<>();
@@ -38,7 +39,9 @@ final class WaitAllChecker implements SimulationObserver {
 
     private final Set<SimulatedDisk> knownDisks = new HashSet<>();
 
-    WaitAllChecker(Simulation simulation, KeyHistory history, Lifetimes lifetimes, Strangers strangers) {
+    WaitAllChecker(
+            Simulation simulation, KeyHistory history, Lifetimes lifetimes, Strangers strangers, Holders holders) {
+        this.holders = holders;
         this.strangers = strangers;
         this.simulation = simulation;
         this.history = history;
@@ -74,7 +77,7 @@ final class WaitAllChecker implements SimulationObserver {
                     .anyMatch(each -> each.member().isActive()
                             && each.member().origin().equals(host.disk().origin()));
             boolean isCopy = copiedNames.contains(host.name()) || !knownDisks.contains(host.disk());
-            if (isActive && host != write.host && !host.runsRelease02() && !isCopy) {
+            if (isActive && host != write.host && !host.runsRelease02() && !isCopy && !holders.isDamaged(host, write)) {
                 promised(host).merge(write.key(), write, (one, other) -> one.isNewerThan(other) ? one : other);
                 check(host, write.key());
             }

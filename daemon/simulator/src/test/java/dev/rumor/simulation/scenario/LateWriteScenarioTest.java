@@ -1,17 +1,17 @@
 package dev.rumor.simulation.scenario;
 
-import dev.rumor.state.StateEvent;
-import dev.rumor.simulation.SimulationObserver;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.simulation.SimulatedHost;
+import dev.rumor.simulation.SimulationObserver;
 import dev.rumor.simulation.SimulationOptions;
 import dev.rumor.state.Draft;
 import dev.rumor.state.KeyEntry;
 import dev.rumor.state.Lifetime;
 import dev.rumor.state.Limits;
+import dev.rumor.state.StateEvent;
 import dev.rumor.state.TombstoneRetention;
 import java.util.List;
 import java.util.stream.IntStream;
