@@ -162,10 +162,13 @@ final class QuorumWaits {
                 : isCommitted || isMajority;
     }
 
-    /// A commit can count enough members, but other ones than those for which the client waits.
+    /// A commit can count enough members, but other ones than those for which the client waits. A member that has
+    /// become active since the request already answers reads.
     private boolean includesKnownMembers(int committedHash, Members known) {
         return committedHash == membership.activeHash()
                 || committedHash == known.activeHash
-                        && known.origins.stream().allMatch(each -> membership.activeSince(each) <= known.activeVersion);
+                        && membership.all().stream()
+                                .filter(Member::isActive)
+                                .allMatch(each -> membership.activeSince(each.origin()) <= known.activeVersion);
     }
 }

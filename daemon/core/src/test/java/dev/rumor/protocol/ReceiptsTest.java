@@ -109,6 +109,17 @@ class ReceiptsTest {
     }
 
     @Test
+    void a_commit_does_not_include_a_member_that_has_replaced_one_of_its_members() {
+        startTreeWith(active(B));
+        Position end = writeForAll();
+        merge(active(C), new Removal(B, Removal.Reason.EVICTED, 1, 0));
+        commit(end, 0, host.origin(), A, B);
+        assertThat(isConfirmed()).isFalse();
+        commit(end, 0, host.origin(), A, C);
+        assertThat(isConfirmed()).isTrue();
+    }
+
+    @Test
     void a_commit_confirms_all_after_one_of_its_members_was_removed() {
         startTreeWith(active(B), active(C));
         Position end = writeForAll();
