@@ -104,9 +104,7 @@ final class StateSaver {
     void saveIfLogIsIncomplete() {
         if (!isSaving
                 && !isPaused()
-                && (!afterNextSave.isEmpty()
-                        || !isRestorable()
-                        || map.versionVector().size() > saved.size() + MAX_UNSAVED_ORIGINS)) {
+                && (!afterNextSave.isEmpty() || !isRestorable() || unsavedOrigins() > MAX_UNSAVED_ORIGINS)) {
             save();
         }
     }
@@ -128,6 +126,12 @@ final class StateSaver {
         if (!isSaving) {
             save();
         }
+    }
+
+    private long unsavedOrigins() {
+        return map.versionVector().keySet().stream()
+                .filter(origin -> !saved.containsKey(origin))
+                .count();
     }
 
     private boolean isPaused() {

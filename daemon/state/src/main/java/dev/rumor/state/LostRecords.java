@@ -10,22 +10,36 @@ import org.jspecify.annotations.NullMarked;
 /// The records that count as applied in a map, although it has given them up or has copied a map that did. An
 /// absent member can still have their values. The lack of such a value does not prove that its key was deleted.
 ///
-/// @param ranges at most one for each origin, the newest first
+/// @param ranges those of an origin do not touch each other. The highest numbers come first, and remain at the limit
 @NullMarked
 record LostRecords(List<Range> ranges) {
 
     static final LostRecords NONE = new LostRecords(List.of());
 
     /// The encoded ranges must fit into the [Attributes] of a snapshot.
-    private static final int MAX_ORIGINS = 32;
+    private static final int MAX_RANGES = 32;
 
-    record Range(long after, StateRecordId upTo) {}
+    record Range(long after, StateRecordId upTo) {
+
+        boolean overlaps(Origin origin, long otherAfter, long otherUpTo) {
+            return upTo.origin().equals(origin) && after < otherUpTo && otherAfter < upTo.number();
+        }
+    }
 
     boolean contains(StateRecordId id) {
-        return ranges.stream()
-                .anyMatch(each -> each.upTo.origin().equals(id.origin())
-                        && each.after < id.number()
-                        && id.number() <= each.upTo.number());
+        return overlaps(new Range(id.number() - 1, id));
+    }
+
+    private boolean overlaps(Range range) {
+        return ranges.stream().anyMatch(each -> each.overlaps(range.upTo.origin(), range.after, range.upTo.number()));
+    }
+
+    /// Removes the ranges whose changes a copy of the other map has provided.
+    LostRecords withoutApplied(MapProgress other) {
+        return new LostRecords(ranges.stream()
+                .filter(each -> other.of(each.upTo.origin()).number() < each.upTo.number()
+                        || other.lost().overlaps(each))
+                .toList());
     }
 
     LostRecords with(Origin origin, long after, long upTo) {
@@ -36,7 +50,7 @@ record LostRecords(List<Range> ranges) {
         long last = upTo;
         List<Range> all = new ArrayList<>();
         for (Range each : ranges) {
-            if (each.upTo.origin().equals(origin)) {
+            if (each.overlaps(origin, after - 1, upTo + 1)) {
                 first = Math.min(first, each.after);
                 last = Math.max(last, each.upTo.number());
             } else {
@@ -45,7 +59,7 @@ record LostRecords(List<Range> ranges) {
         }
         all.add(new Range(first, new StateRecordId(origin, last)));
         all.sort(Comparator.comparingLong((Range each) -> -each.upTo.number()).thenComparing(Range::upTo));
-        return new LostRecords(all.stream().limit(MAX_ORIGINS).toList());
+        return new LostRecords(all.stream().limit(MAX_RANGES).toList());
     }
 
     /// Adds the ranges of another map that this map has not passed.
@@ -75,7 +89,7 @@ record LostRecords(List<Range> ranges) {
 
     static LostRecords decode(Decoder decoder) throws InvalidStateException {
         List<Range> ranges = new ArrayList<>();
-        for (long count = decoder.number("number of lost ranges", MAX_ORIGINS); count > 0; count--) {
+        for (long count = decoder.number("number of lost ranges", MAX_RANGES); count > 0; count--) {
             ranges.add(new Range(decoder.number(), decoder.id()));
         }
         return new LostRecords(List.copyOf(ranges));

@@ -306,8 +306,8 @@ public final class Replica {
             case Effect.Accept accept -> {
                 contact.linked(accept.link(), accept.name());
                 copier.linked(accept.link(), accept.name());
-                if (map.hasLostRecords()) {
-                    nextComparison = host.nanos(); // this member can have their changes
+                if (map.hasLostRecords() && copier.linkedMembers() == 1) {
+                    nextComparison = host.nanos(); // a node that is alone gives up records that other members have
                 }
                 proceed();
             }

@@ -137,9 +137,12 @@ public final class StateMap {
             return List.of();
         }
         Update update = new Update();
-        boolean mayBeApplied = isForgotten(new WriteVersion(record.timestamp(), id));
-        for (Change change : (mayBeApplied ? missingPart(id, record) : record).changes()) {
-            update.write(entry(id, clock, record, change));
+        if (isForgotten(new WriteVersion(record.timestamp(), id))) {
+            missingPart(id, record).changes().forEach(change -> update.copy(entry(id, clock, record, change)));
+        } else {
+            for (Change change : record.changes()) {
+                update.write(entry(id, clock, record, change));
+            }
         }
         lastChange = record.changes().isEmpty() ? lastChange : id;
         advance(id.origin(), new OriginProgress(id.number(), record.timestamp(), 0));
@@ -571,7 +574,9 @@ public final class StateMap {
     ///
     /// If this map has applied a deletion itself, watchers can resume until it removes its own tombstone.
     void advance(MapProgress other) {
-        unlogged.setLost(unlogged.lost().with(other.lost(), this::applied));
+        // At the cluster version 0.2, the other map does not report its lost records.
+        LostRecords lost = unlogged.isSaved() ? unlogged.lost().withoutApplied(other) : unlogged.lost();
+        unlogged.setLost(lost.with(other.lost(), this::applied));
         List<Origin> missed = other.origins().keySet().stream()
                 .filter(origin -> other.of(origin).removed() > applied(origin))
                 .toList();

@@ -65,6 +65,19 @@ class CursorTest {
     }
 
     @Test
+    void a_watcher_gets_the_late_write_of_a_forgotten_member() {
+        a.receive(b.put("sent", "1"));
+        TestNode.Logged late = b.put("late", "2");
+        c.now += 1;
+        a.receive(c.put("newer", "3"));
+        a.map.forget(List.of(b.origin, c.origin));
+        Watcher watcher = Watcher.of(a.map);
+        a.receive(late);
+        assertThat(a.get("late")).isEqualTo("2");
+        watcher.assertResumesAt(a.map);
+    }
+
+    @Test
     void an_expiry_before_the_cursor_is_not_repeated() {
         a.write(put("old", Lifetime.until(a.now + 1)), put("new", Lifetime.until(a.now + 2)));
         a.map.expire(a.now + 1);

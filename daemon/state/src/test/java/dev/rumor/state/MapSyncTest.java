@@ -216,5 +216,22 @@ class MapSyncTest {
         newcomer.syncFrom(holder);
 
         assertThat(holder.values()).containsExactly("kept=1").isEqualTo(newcomer.values());
+        assertThat(newcomer.map.hasLostRecords()).isFalse();
+    }
+
+    @Test
+    void a_deleted_value_between_two_lost_records_does_not_return() {
+        TestNode writer = new TestNode("writer");
+        TestNode other = new TestNode("other");
+        other.map.giveUp(writer.origin, writer.put("first", "1").id().number());
+        other.receive(writer.put("deleted", "2"));
+        other.map.giveUp(writer.origin, writer.put("last", "3").id().number());
+        other.now += 1;
+        other.delete("deleted");
+        other.removeTombstones(other);
+
+        other.syncFrom(writer);
+
+        assertThat(other.values()).containsExactly("first=1", "last=3");
     }
 }
