@@ -2,6 +2,7 @@ package dev.rumor.simulation.keys;
 
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
+import dev.rumor.protocol.cluster.Branch;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
@@ -10,6 +11,8 @@ import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.SimulationObserver;
 import dev.rumor.simulation.disk.SimulatedDisk;
 import dev.rumor.state.KeyEntry;
+import dev.rumor.state.StateRecordId;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,6 +30,8 @@ final class Holders implements SimulationObserver {
 
         /// A fault can damage a run before the node is notified that it is stored.
         private final BitSet damaged = new BitSet();
+
+        private final List<Run> damagedRuns = new ArrayList<>();
     }
 
     private final Simulation simulation;
@@ -44,8 +49,16 @@ final class Holders implements SimulationObserver {
         return content != null && (content.inLog.get(write.index) || content.inSavedMap.get(write.index));
     }
 
+    /// Whether a fault has damaged the log of this write on the host, up to its record. A map cannot pass the damage.
     boolean isDamaged(SimulatedHost host, KeyWrite write) {
-        return content(host).damaged.get(write.index);
+        StateRecordId id = write.version.id();
+        return content(host).damagedRuns.stream()
+                .anyMatch(run -> history.of(run).contains(write)
+                        || run.origin().equals(id.origin()) && run.first() <= id.number());
+    }
+
+    boolean isOnAllDisks(KeyWrite write) {
+        return simulation.hosts().stream().allMatch(host -> holds(host, write));
     }
 
     boolean survives(KeyWrite write) {
@@ -57,7 +70,13 @@ final class Holders implements SimulationObserver {
     boolean hasLostBranch(String key) {
         return history.of(key).stream()
                 .anyMatch(write -> copiedOrigins.contains(write.version.id().origin()) && !survives(write)
-                        || history.bypassing(write).anyMatch(end -> !isStored(end)));
+                        || history.bypassing(write).anyMatch(end -> !isStored(end) && !isFound(end)));
+    }
+
+    private boolean isFound(Position end) {
+        return simulation.host(0).disk().entries().stream()
+                .anyMatch(entry ->
+                        entry instanceof Branch branch && branch.first().equals(end));
     }
 
     private boolean isStored(Position end) {
@@ -97,6 +116,7 @@ final class Holders implements SimulationObserver {
         for (Effect effect : effects) {
             if (effect instanceof Effect.Append(Run run)) {
                 history.of(run).forEach(write -> content(host).damaged.clear(write.index));
+                content(host).damagedRuns.removeIf(each -> each.end().equals(run.end()));
             }
         }
     }
@@ -115,6 +135,7 @@ final class Holders implements SimulationObserver {
 
     @Override
     public void diskCorrupted(SimulatedHost host, Run run) {
+        content(host).damagedRuns.add(run);
         history.of(run).forEach(write -> content(host).damaged.set(write.index));
         content(host).inLog.andNot(content(host).damaged);
     }

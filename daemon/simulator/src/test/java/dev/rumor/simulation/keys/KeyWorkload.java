@@ -41,7 +41,7 @@ public final class KeyWorkload {
         writers = new KeyWriters(random.split(), keys);
         KeyHistory history = new KeyHistory(simulation);
         Holders holders = new Holders(simulation, history);
-        Strangers strangers = new Strangers(simulation, history);
+        Strangers strangers = new Strangers(simulation, history, holders);
         Lifetimes lifetimes = new Lifetimes(simulation, history, holders, strangers);
         readiness = new ReadinessChecker(simulation);
         reappearance = new ReappearanceChecker(simulation, history);

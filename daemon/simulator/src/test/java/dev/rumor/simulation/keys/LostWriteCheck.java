@@ -33,7 +33,7 @@ final class LostWriteCheck {
                 if (write.isAcknowledged
                         && holders.survives(write)
                         && (current == null || current.original != write)
-                        && !seemsDeleted(write)) {
+                        && !isUndecidable(write)) {
                     if (current == null) {
                         checkAbsent(write);
                     } else {
@@ -45,11 +45,17 @@ final class LostWriteCheck {
         }
     }
 
-    /// A node that has followed the other continuation of a log counts this write as applied. If it has also removed
-    /// a newer tombstone, it has the same state as a node that has applied the write and then its deletion.
-    private boolean seemsDeleted(KeyWrite write) {
-        return strangers.precedesRemovedTombstone(write)
-                && history.bypassing(write).findAny().isPresent();
+    /// After a fork, the number of a write does not show whether a node has applied it. If the node has also removed
+    /// a newer tombstone, it has the same state whether it has missed the write or has applied its deletion.
+    private boolean isUndecidable(KeyWrite write) {
+        return strangers.isForgottenBefore(write, write)
+                && (hasMoved(write) || history.bypassing(write).findAny().isPresent());
+    }
+
+    /// A node that had trimmed the record knows it only under its former id.
+    private boolean hasMoved(KeyWrite write) {
+        KeyEntry entry = simulation.host(0).replica().map().get(write.key());
+        return entry != null && write.has(entry.version()) && !entry.version().equals(write.version);
     }
 
     /// A node repeats a deletion whose record is lost. Such a deletion can win a conflict, which the nodes then report.
@@ -84,7 +90,7 @@ final class LostWriteCheck {
         return write.isDeletion()
                 && write.follows(current.original)
                 && !(current.change.lifetime().isWhileUp()
-                        && (hasLostConflict(write) || strangers.precedesRemovedTombstone(write)));
+                        && (hasLostConflict(write) || strangers.isForgottenBefore(write, current)));
     }
 
     private boolean hasLostConflict(KeyWrite write) {
@@ -95,11 +101,11 @@ final class LostWriteCheck {
     /// Tombstones cannot wait forever for a node that is not a member. If an older write of such a node arrives
     /// later, nobody knows any more that its key was deleted.
     private boolean hasOutlivedTombstone(KeyWrite current, KeyWrite write) {
-        return strangers.hasWritten(current)
-                && history.of(write.key()).stream()
-                        .anyMatch(other -> !write.isNewerThan(other)
-                                && lifetimes.canBeAbsent(other)
-                                && !other.follows(current.original));
+        return history.of(write.key()).stream()
+                .filter(other -> !write.isNewerThan(other) && lifetimes.canBeAbsent(other))
+                .filter(strangers::precedesRemovedTombstone)
+                .anyMatch(other ->
+                        isUndecidable(current) || strangers.hasWritten(current) && !other.follows(current.original));
     }
 
     private void checkReported(KeyWrite write) {

@@ -9,8 +9,10 @@ import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.SimulationObserver;
 import dev.rumor.state.StateRecord;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /// The writers that some node does not count as members. That node removes tombstones without waiting for their
@@ -19,14 +21,19 @@ final class Strangers implements SimulationObserver {
 
     private final Simulation simulation;
     private final KeyHistory history;
+    private final Holders holders;
     private final Set<Origin> removed = new HashSet<>();
 
     /// The timestamps of the writes whose origin was unknown to another node at that time.
     private final Set<Long> unknown = new HashSet<>();
 
+    /// The newest tombstone that any node has removed, and the same for the time until all disks had a write.
     private long removedTimestamp;
 
-    Strangers(Simulation simulation, KeyHistory history) {
+    private final Map<KeyWrite, Long> removedBeforeArrival = new HashMap<>();
+
+    Strangers(Simulation simulation, KeyHistory history, Holders holders) {
+        this.holders = holders;
         this.history = history;
         this.simulation = simulation;
     }
@@ -46,9 +53,17 @@ final class Strangers implements SimulationObserver {
         return write.version.timestamp() <= removedTimestamp;
     }
 
+    /// Whether a node has removed the tombstones up to `forgotten` while a disk still lacked the other write.
+    boolean isForgottenBefore(KeyWrite forgotten, KeyWrite arriving) {
+        return forgotten.version.timestamp() <= removedBeforeArrival.get(arriving);
+    }
+
     private void noteRemovedTombstones(SimulatedHost host) {
-        if (host.isUp()) {
-            removedTimestamp = Math.max(removedTimestamp, host.replica().map().removedTimestamp());
+        if (host.isUp() && host.replica().map().removedTimestamp() > removedTimestamp) {
+            removedTimestamp = host.replica().map().removedTimestamp();
+            history.all().stream()
+                    .filter(write -> !holders.isOnAllDisks(write))
+                    .forEach(write -> removedBeforeArrival.put(write, removedTimestamp));
         }
     }
 
@@ -62,6 +77,7 @@ final class Strangers implements SimulationObserver {
     /// A request can wait for the disk while its node gets a new origin.
     @Override
     public void recordsEncoded(SimulatedHost writer, Run run) {
+        history.of(run).forEach(write -> removedBeforeArrival.put(write, removedTimestamp));
         if (isUnknown(run.origin())) {
             history.of(run).forEach(write -> unknown.add(write.version.timestamp()));
         }

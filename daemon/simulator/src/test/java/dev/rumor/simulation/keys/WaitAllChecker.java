@@ -90,7 +90,7 @@ final class WaitAllChecker implements SimulationObserver {
 
     @Override
     public void diskCorrupted(SimulatedHost host, Run run) {
-        promised(host).values().removeAll(history.of(run));
+        promised(host).values().removeIf(write -> holders.isDamaged(host, write));
     }
 
     @Override
