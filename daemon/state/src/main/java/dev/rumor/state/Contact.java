@@ -95,6 +95,10 @@ public final class Contact {
         }
     }
 
+    boolean isRelease02(long link) {
+        return !newer.contains(link);
+    }
+
     void linked(long link, String member) {
         links.put(link, member);
         if (isWaiting()) { // the peer must know this when it receives the time

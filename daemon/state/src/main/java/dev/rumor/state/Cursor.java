@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 ///     incomplete copy contains such changes
 /// @param view null for a cursor of release 0.2
 /// @param forgotten the [ForgottenOrigins#hash] of the map
-/// @param losses the [LostRecords#hash] of the map
+/// @param losses a hash of the records that have another effect in this map than in others: lost and late ones
 @NullMarked
 record Cursor(
         Map<Origin, Long> vector,

@@ -118,7 +118,7 @@ final class MapSync {
         boolean hasProgress =
                 request.mode() == ProgressMode.ALWAYS || request.mode() == ProgressMode.IF_DIFFERENT && !isEqual;
         return new Answer(
-                request.number(), hasProgress ? map.sharedProgress() : null, comparison.contents, comparison.differing);
+                request.number(), hasProgress ? map.progress() : null, comparison.contents, comparison.differing);
     }
 
     private static final class Comparison {

@@ -504,8 +504,7 @@ public final class Replica {
                     boolean mayBeBehind = host.verifiesCopies() || shortage.isTooSmall();
                     boolean canAnswer =
                             isComplete() || mayBeBehind && own != null && !lacksValues() && shortage.allowsAnswers();
-                    SyncMessage answer =
-                            canAnswer ? MapSync.answer(request, map) : new SyncMessage.NotReady(request.number());
+                    SyncMessage answer = canAnswer ? answer(link, request) : new SyncMessage.NotReady(request.number());
                     host.send(link, answer.encode());
                 }
                 case SyncMessage.Answer answer -> {
@@ -537,6 +536,11 @@ public final class Replica {
             repeat(lost);
         }
         proceed();
+    }
+
+    private SyncMessage answer(long link, SyncMessage.Request request) {
+        SyncMessage.Answer answer = MapSync.answer(request, map);
+        return contact.isRelease02(link) ? answer.withoutLostRecords() : answer;
     }
 
     private void copied() {

@@ -84,7 +84,7 @@ public final class Snapshot {
                         unlogged.ahead(),
                         view(),
                         origins.forgotten().hash(),
-                        unlogged.lost().hash())
+                        unlogged.losses())
                 .encode();
     }
 

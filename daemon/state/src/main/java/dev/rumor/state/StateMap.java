@@ -271,6 +271,9 @@ public final class StateMap {
             latestTimestamp = Math.max(latestTimestamp, written.version().timestamp());
             KeyEntry known = changed.get(written.key());
             if (known == null) {
+                if (!written.isTombstone() && written.version().timestamp() <= removedTimestamp) {
+                    unlogged.lateWriteApplied(written.version());
+                }
                 replace(null, written);
                 return;
             }
@@ -300,6 +303,12 @@ public final class StateMap {
             } else if (isNew) {
                 repairs++;
                 unlogged.repaired(after, latestTimestamp());
+            }
+            if (before != null
+                    && before.isVisible()
+                    && after.isTombstone()
+                    && before.version().equals(after.version())) {
+                repairs++; // the clock of this node may not end the value again after a restart
             }
         }
 
@@ -467,14 +476,14 @@ public final class StateMap {
     /// A member that has sent a later timestamp has sent all its older writes before. The same applies to
     /// removed members, until all members have received the same records of them.
     public void removeTombstones() {
-        removeTombstones(0, 0, 0, id -> true);
+        removeTombstones(0, 0, 0, any -> true);
     }
 
     /// @param nanos monotonic time
     /// @param keepNanos how long a tombstone remains after a call has found that it is not needed
     /// @param keepCount how many of the newest tombstones remain even after that time
-    /// @param isShared whether all members have the changes of a record
-    void removeTombstones(long nanos, long keepNanos, int keepCount, Predicate<StateRecordId> isShared) {
+    /// @param isRemovable a further condition
+    void removeTombstones(long nanos, long keepNanos, int keepCount, Predicate<KeyEntry> isRemovable) {
         long complete = presences.isEmpty() ? 0 : Long.MAX_VALUE;
         for (Map.Entry<Origin, WriterState> each : presences.entrySet()) {
             if (each.getValue() != WriterState.COMPLETE) {
@@ -487,7 +496,7 @@ public final class StateMap {
         for (String key : index.removableTombstones(before, nanos, keepNanos)) {
             KeyEntry tombstone = update.changed.get(key);
             StateRecordId id = tombstone.version().id();
-            if (!isShared.test(id)) {
+            if (!isRemovable.test(tombstone)) {
                 continue;
             }
             if (!isForgotten(tombstone.version())) {
@@ -525,11 +534,6 @@ public final class StateMap {
 
     MapProgress progress() {
         return new MapProgress(progress.toMap(), removedTimestamp, progress.forgotten(), unlogged.lost());
-    }
-
-    /// The part of [#progress] that all members can decode.
-    MapProgress sharedProgress() {
-        return unlogged.isSaved() ? progress() : progress().with(LostRecords.NONE);
     }
 
     /// Merges a range of another map, see [MapSync].
@@ -574,7 +578,7 @@ public final class StateMap {
     ///
     /// If this map has applied a deletion itself, watchers can resume until it removes its own tombstone.
     void advance(MapProgress other) {
-        // At the cluster version 0.2, the other map does not report its lost records.
+        // At the cluster version 0.2, the other map may not know its lost records.
         LostRecords lost = unlogged.isSaved() ? unlogged.lost().withoutApplied(other) : unlogged.lost();
         unlogged.setLost(lost.with(other.lost(), this::applied));
         List<Origin> missed = other.origins().keySet().stream()
@@ -611,6 +615,10 @@ public final class StateMap {
         return unlogged.branches().stream()
                 .anyMatch(each -> each.target().equals(id.origin())
                         && id.number() < each.first().number());
+    }
+
+    boolean hasApplied(Writes writes) {
+        return writes.newest().stream().allMatch(progress::includes);
     }
 
     boolean hasLostRecords() {

@@ -26,7 +26,13 @@ sealed interface SyncMessage {
     /// @param differing ranges that differ, without their entries. The receiver compares them with its own map,
     ///     and requests those that differ there too
     record Answer(long number, MapProgress progress, List<Content> contents, List<KeyRange> differing)
-            implements SyncMessage {}
+            implements SyncMessage {
+
+        /// The part that release 0.2 can decode.
+        Answer withoutLostRecords() {
+            return progress == null ? this : new Answer(number, progress.with(LostRecords.NONE), contents, differing);
+        }
+    }
 
     /// The sender still copies the map of another member.
     record NotReady(long number) implements SyncMessage {}
@@ -80,8 +86,8 @@ sealed interface SyncMessage {
         }
     }
 
-    /// The kinds 2 and 4 have forgotten origins, and 3 and 4 have lost records. Release 0.2 knows only 0 and 1, so a
-    /// cluster that contains it sends neither.
+    /// The kinds 2 and 4 have forgotten origins, and 3 and 4 have lost records. Release 0.2 knows only 0 and 1.
+    /// A cluster that contains it forgets no origins.
     private static int progressKind(MapProgress progress) {
         if (progress == null) {
             return 0;

@@ -5,6 +5,7 @@ import dev.rumor.protocol.log.Origin;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
 /// Decides which tombstones remain although no member can send an older write any more.
@@ -48,12 +49,16 @@ public final class TombstoneRetention {
                     .filter(log -> log.committed() < follower.available(log.origin()))
                     .forEach(log -> committed.put(log.origin(), log.committed()));
         }
+        Predicate<KeyEntry> isCommitted = tombstone -> {
+            StateRecordId id = tombstone.version().id();
+            return id.number() <= committed.getOrDefault(id.origin(), Long.MAX_VALUE);
+        };
         boolean hasRoom = usesLessThan(2);
-        map.removeTombstones(
-                nanos,
-                hasRoom ? RESUME_NANOS : 0,
-                hasRoom ? KEPT : 0,
-                id -> id.number() <= committed.getOrDefault(id.origin(), Long.MAX_VALUE));
+        if (!hasRoom) {
+            // The deleted value can still be on its way if its writer is not a member.
+            map.removeTombstones(nanos, 0, 0, isCommitted.and(tombstone -> map.hasApplied(tombstone.writes())));
+        }
+        map.removeTombstones(nanos, RESUME_NANOS, hasRoom ? KEPT : 0, isCommitted);
     }
 
     /// Whether the map is smaller than all limits, divided by this number.

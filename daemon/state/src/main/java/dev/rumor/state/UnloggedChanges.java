@@ -39,6 +39,9 @@ final class UnloggedChanges {
 
     private LostRecords lost = LostRecords.NONE;
 
+    /// See [#lateWriteApplied].
+    private long lateWrites;
+
     /// See [Cursor#ahead].
     private final Map<Origin, Long> ahead = new TreeMap<>();
 
@@ -54,6 +57,7 @@ final class UnloggedChanges {
         copy.forgottenWriters = forgottenWriters;
         copy.repaired = repaired;
         copy.lost = lost;
+        copy.lateWrites = lateWrites;
         copy.lastRepair = lastRepair;
         copy.forgottenRepair = forgottenRepair;
         copy.ahead.putAll(ahead);
@@ -118,6 +122,17 @@ final class UnloggedChanges {
     void recordsLost(long timestamp) {
         lastRepair = Math.max(lastRepair, timestamp);
         forgottenRepair = lastRepair;
+    }
+
+    /// The write is older than a removed tombstone. Another map can have applied it before the deletion of its key,
+    /// so both differ although they have the same records. Maps that show the same late writes do not.
+    void lateWriteApplied(WriteVersion write) {
+        lateWrites += write.id().hash();
+    }
+
+    /// See [Cursor#losses].
+    long losses() {
+        return lost.hash() + lateWrites;
     }
 
     LostRecords lost() {
@@ -207,7 +222,7 @@ final class UnloggedChanges {
         }
         boolean lacksRepair = forgottenRepair > 0 && (view == null || view.timestamp() <= forgottenRepair);
         return !lacksRepair
-                && cursor.losses() == lost.hash()
+                && cursor.losses() == losses()
                 && !canHaveEndedValue(view, own)
                 && branches.stream().noneMatch(each -> mixes(cursor, each));
     }

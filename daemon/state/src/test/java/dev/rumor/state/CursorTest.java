@@ -78,6 +78,20 @@ class CursorTest {
     }
 
     @Test
+    void a_watcher_of_a_late_write_is_reset_where_its_key_is_deleted() {
+        TestNode.Logged late = c.put("key", "1");
+        a.now += 1;
+        a.delete("key");
+        a.removeTombstones(a);
+        a.receive(late);
+        assertThat(a.get("key")).isEqualTo("1");
+        Watcher watcher = Watcher.of(a.map);
+        b.receiveAll(a, c);
+        b.put("other", "2");
+        watcher.assertIsResetAt(b.map);
+    }
+
+    @Test
     void an_expiry_before_the_cursor_is_not_repeated() {
         a.write(put("old", Lifetime.until(a.now + 1)), put("new", Lifetime.until(a.now + 2)));
         a.map.expire(a.now + 1);

@@ -13,6 +13,8 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SwarmIT {
 
@@ -62,6 +64,17 @@ class SwarmIT {
     @Test
     void halvesOfASecureClusterAgreeOnTheEndOfAClosedLog() {
         assertThat(Swarm.findViolation(1_007_223)).isNull();
+    }
+
+    @ParameterizedTest(name = "{1}")
+    @CsvSource({
+        "1027768, a map does not wait for the records before a branch",
+        "2066948, members report lost records before the cluster version has risen",
+        "2084748, a tombstone waits for the value that it has deleted",
+        "2087786, a copied expiry survives a restart with a slow clock"
+    })
+    void keysSurviveRareCombinationsOfFaults(long seed, String behaviour) {
+        assertThat(Swarm.findViolation(seed)).as(behaviour).isNull();
     }
 
     /// After an intended change of the protocol or the simulator, record new hashes with
