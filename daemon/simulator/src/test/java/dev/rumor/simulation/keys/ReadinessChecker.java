@@ -64,7 +64,7 @@ final class ReadinessChecker implements SimulationObserver {
         Directory directory = directory(host);
         directory.needsNoMember |= host.runsRelease02();
         directory.idleSince = simulation.now();
-        if (directory.met.isEmpty() && !directory.needsNoMember) {
+        if (host.seeds().isEmpty() || directory.met.isEmpty() && !directory.needsNoMember) {
             directory.isFounder = host.seeds().isEmpty();
         }
         // A directory that has never stored another member is not synchronised any more when it gets seeds.

@@ -32,6 +32,11 @@ final class WaitAllChecker implements SimulationObserver {
     /// With a copied disk, two hosts can answer for one member.
     private final Set<String> copiedNames = new HashSet<>();
 
+    private record Receipt(SimulatedDisk disk, KeyWrite write) {}
+
+    /// Release 0.2 confirms a record before it applies it, and that receipt still counts after an upgrade.
+    private final Set<Receipt> storedByRelease02 = new HashSet<>();
+
     private final Set<Long> requests = new HashSet<>();
 
     /// For each disk, the newest confirmed write of each key.
@@ -57,6 +62,15 @@ final class WaitAllChecker implements SimulationObserver {
     }
 
     @Override
+    public void processEnded(SimulatedHost host, String reason) {
+        if (host.runsRelease02()) {
+            history.all().stream()
+                    .filter(write -> holders.holds(host, write))
+                    .forEach(write -> storedByRelease02.add(new Receipt(host.disk(), write)));
+        }
+    }
+
+    @Override
     public void eventHandled(SimulatedHost host, Event event, List<Effect> effects) {
         if (event instanceof Event.BroadcastRequested request
                 && request.quorum().equals(Quorum.ALL)) {
@@ -77,7 +91,12 @@ final class WaitAllChecker implements SimulationObserver {
                     .anyMatch(each -> each.member().isActive()
                             && each.member().origin().equals(host.disk().origin()));
             boolean isCopy = copiedNames.contains(host.name()) || !knownDisks.contains(host.disk());
-            if (isActive && host != write.host && !host.runsRelease02() && !isCopy && !holders.isDamaged(host, write)) {
+            if (isActive
+                    && host != write.host
+                    && !host.runsRelease02()
+                    && !isCopy
+                    && !storedByRelease02.contains(new Receipt(host.disk(), write))
+                    && !holders.isDamaged(host, write)) {
                 promised(host).merge(write.key(), write, (one, other) -> one.isNewerThan(other) ? one : other);
                 check(host, write.key());
             }

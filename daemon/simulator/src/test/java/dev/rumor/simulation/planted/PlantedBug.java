@@ -194,7 +194,7 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "state/StateMap.java",
                     "complete = Math.min(complete, progressOf(each.getKey()).timestamp());",
                     // The map also keeps no tombstone for watchers, as when it is near its limits.
-                    "complete = Math.min(complete, Long.MAX_VALUE); keepNanos = 0;"),
+                    "complete = Math.min(complete, Long.MAX_VALUE); keepNanos = 0; keepCount = 0;"),
             new PlantedBug(
                     "the write that arrives last wins",
                     184,
