@@ -13,7 +13,7 @@ record PlantedBug(String description, long seed, String file, String original, S
             // The author of these bugs had not read the checks of the swarm.
             new PlantedBug(
                     "a comparison that excludes the newest records counts as a receipt for them",
-                    1,
+                    6,
                     "protocol/AntiEntropy.java",
                     "return digest.vector() == logs.vectorHash(Long.MAX_VALUE);",
                     "return isEqual;"),
@@ -140,7 +140,7 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "written = gap.upTo().equals(written) ? gap.upTo() : written;"),
             new PlantedBug(
                     "a node replaces damaged records in any order, and forgets those that are still missing",
-                    380,
+                    1_147,
                     "protocol/OriginLog.java",
                     "run.previous().equals(repairs.getOrDefault(gap.after(), gap.after()))",
                     "run.previous().number() >= gap.after().number()"),
@@ -190,7 +190,7 @@ record PlantedBug(String description, long seed, String file, String original, S
             // The replicated map.
             new PlantedBug(
                     "a deleted key is forgotten before all members have sent their older writes",
-                    57,
+                    232,
                     "state/StateMap.java",
                     "complete = Math.min(complete, progressOf(each.getKey()).timestamp());",
                     // The map also keeps no tombstone for watchers, as when it is near its limits.
@@ -215,13 +215,13 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "&& true) {"),
             new PlantedBug(
                     "a member does not send the values that are not in the log",
-                    2,
+                    6,
                     "state/MapSync.java",
                     "if (own.hash() == theirs.hash()) {",
                     "if (own.hash() == own.hash()) {"),
             new PlantedBug(
                     "a member never announces that it has sent its older writes",
-                    2,
+                    7,
                     "state/StateMap.java",
                     "return newest > 0 && newest >= progressOf(own).timestamp();",
                     "return newest < 0;"),
@@ -241,7 +241,7 @@ record PlantedBug(String description, long seed, String file, String original, S
                             + ".equals(other.writes.newest().stream().skip(1).findFirst()) && !isExpired"),
             new PlantedBug(
                     "a node claims to have copied a map after the first part",
-                    16,
+                    42,
                     "state/MapSync.java",
                     "differing.addAll(answer.differing());",
                     "map.advance(progress);"),
