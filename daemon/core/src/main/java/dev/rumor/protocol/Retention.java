@@ -154,7 +154,8 @@ final class Retention {
                 .filter(log -> log.received().number() > Math.max(log.committed, removableWhenFull(log)))
                 .map(log -> log.origin)
                 .min(Comparator.naturalOrder());
-        return origin -> first.isEmpty() || origin.compareTo(first.get()) <= 0;
+        // Without an active member, nothing is committed until one member has all records.
+        return origin -> first.isEmpty() || membership.activeMembers() == 0 || origin.compareTo(first.get()) <= 0;
     }
 
     private boolean isKeptForMap(OriginLog log) {

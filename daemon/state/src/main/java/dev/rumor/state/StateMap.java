@@ -173,13 +173,21 @@ public final class StateMap {
     private boolean lacks(KeyEntry written) {
         WriteVersion write = written.version();
         KeyEntry known = find(written.key());
-        if (known == null) {
+        if (isAtMostOlderTombstone(known, written)) {
             return !mayHaveRemoved(written) || isReturning(written);
         }
         if (known.version().isSameWrite(write)) {
             return known.isTombstone() && isReturning(written);
         }
         return write.compareTo(known.version()) > 0 || known.writes().lacks(write);
+    }
+
+    /// A comparison deletes a value under its own version. Such a tombstone does not show that a newer write is
+    /// missing, because the real deletion can follow both.
+    private static boolean isAtMostOlderTombstone(KeyEntry known, KeyEntry other) {
+        return known == null
+                || known.isTombstone()
+                        && known.version().timestamp() < other.version().timestamp();
     }
 
     /// Whether a deletion can be the reason why the map lacks this entry of an applied record.
@@ -555,7 +563,8 @@ public final class StateMap {
         }
         for (KeyEntry entry : content.entries()) {
             // A tombstone whose record is lost would otherwise return to each map that has removed it.
-            if (update.changed.get(entry.key()) != null
+            KeyEntry own = update.changed.get(entry.key());
+            if (!isAtMostOlderTombstone(own, entry)
                     || !progress.includes(entry.version()) && (!entry.isTombstone() || other.includes(entry.version()))
                     || !mayHaveRemoved(entry)) {
                 update.copy(entry);

@@ -234,4 +234,21 @@ class MapSyncTest {
 
         assertThat(other.values()).containsExactly("first=1", "last=3");
     }
+
+    @Test
+    void an_older_map_does_not_undo_a_copied_deletion() {
+        TestNode writer = new TestNode("writer");
+        TestNode oldest = new TestNode("oldest");
+        TestNode older = new TestNode("older");
+        oldest.receive(writer.put("key", "1"));
+        writer.put("key", "2");
+        older.receiveAll(writer);
+        writer.delete("key");
+        writer.removeTombstones(writer);
+
+        oldest.syncFrom(writer);
+        oldest.syncFrom(older);
+
+        assertThat(oldest.values()).isEmpty();
+    }
 }
