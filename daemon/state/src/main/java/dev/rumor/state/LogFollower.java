@@ -391,7 +391,8 @@ final class LogFollower {
                 stored.runEnds().isEmpty() ? stored.begin() : stored.runEnds().getLast();
         Log log = logs.computeIfAbsent(stored.origin(), any -> new Log());
         log.skipped = skipped;
-        log.position = Math.min(end.number(), map.applied(stored.origin()));
+        // The saved map can be older than the branch, and can have followed the other continuation.
+        log.position = map.hasBranch(stored.origin()) ? 0 : Math.min(end.number(), map.applied(stored.origin()));
         extended(stored.origin(), end.number());
     }
 

@@ -619,6 +619,10 @@ public final class StateMap {
         return isAffected ? List.of(new StateEvent.Reset()) : List.of();
     }
 
+    boolean hasBranch(Origin origin) {
+        return unlogged.branches().stream().anyMatch(each -> each.origin().equals(origin));
+    }
+
     /// Whether the origin is a branch that begins later. The earlier records remain in the log that was divided.
     boolean precedesBranch(StateRecordId id) {
         return unlogged.branches().stream()

@@ -76,7 +76,7 @@ final class ReappearanceChecker implements SimulationObserver {
         if (entry != null && !host.runsRelease02()) {
             KeyWrite write = history.find(entry);
             Violation.unless(
-                    !disappeared(host).contains(write) || isAliveByClockOfOtherHost(host, write),
+                    !disappeared(host).remove(write) || isAliveByClockOfOtherHost(host, write),
                     "%s shows the %s value %s again",
                     host,
                     isWhileUp(write) ? "hidden" : "expired",
