@@ -58,7 +58,10 @@ class MemberRemovalIT {
         await("its removal").until(() -> states(n2).equals(Map.of("n1", "active", "n2", "active")));
 
         n3.start().awaitReady();
-        assertThat(n3.log()).anyMatch(line -> line.contains("was removed from the cluster; its node continues as n3~"));
+        // A node that reaches no member within two seconds is ready before it learns of its removal.
+        await("its new origin")
+                .untilAsserted(() -> assertThat(n3.log())
+                        .anyMatch(line -> line.contains("was removed from the cluster; its node continues as n3~")));
         daemons.forEach(this::awaitAllRecords);
         awaitCommitted(daemons);
         awaitConnected();
