@@ -179,8 +179,8 @@ final class CopyVerifier {
         return false;
     }
 
-    /// The next agreement does not wait for the records in a gap. A joining node does not answer, and the others can
-    /// need its answer before they fill the same gap.
+    /// The next agreement does not wait for the records in a gap. If only one member has their values, the others
+    /// would wait for each other forever.
     void ignoreGaps() {
         ignoresGaps = true;
     }

@@ -739,7 +739,7 @@ public final class Replica {
             publish(verifier.trustLastMap());
         }
         verifier.endRound(waited >= CONFIRM_GAP_NANOS);
-        if (lacksValues() && waited >= CONFIRM_GAP_NANOS) {
+        if (waited >= (lacksValues() ? CONFIRM_GAP_NANOS : GIVE_UP_NANOS)) {
             verifier.ignoreGaps();
         }
         copier.restart();

@@ -73,6 +73,7 @@ class SwarmIT {
         "2015162, full logs do not block a cluster without active members",
         "2033097, the first node remains synchronised after it has left",
         "2040134, a restart reads a divided log again",
+        "2046527, secure members do not wait forever for the values in a gap",
         "2066948, members report lost records before the cluster version has risen",
         "2084748, a tombstone waits for the value that it has deleted",
         "2087786, a copied expiry survives a restart with a slow clock"
