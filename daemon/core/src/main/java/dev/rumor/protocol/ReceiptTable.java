@@ -230,7 +230,7 @@ final class ReceiptTable {
         return storedBy(member, log) >= number && !isSkippedBy(member, log, number) && knowsGaps(member, log, number);
     }
 
-    /// Whether this node would know it if the member had skipped this record. A commit does not say who has a gap.
+    /// Whether this node would know it if the member had skipped this record. A commit lists no gaps.
     boolean knowsGaps(Member member, OriginLog log, long number) {
         Origin origin = member.origin();
         if (directory.isOwn(origin)

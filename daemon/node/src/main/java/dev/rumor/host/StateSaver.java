@@ -102,9 +102,11 @@ final class StateSaver {
     /// Saves the map if it contains changes that the node could not read from its log after a restart, or if the
     /// node would have to read many small logs.
     void saveIfLogIsIncomplete() {
-        if (!isSaving
-                && !isPaused()
-                && (!afterNextSave.isEmpty() || !isRestorable() || unsavedOrigins() > MAX_UNSAVED_ORIGINS)) {
+        if (isSaving || isPaused()) {
+            return;
+        }
+        Map<Origin, Long> applied = map.versionVector();
+        if (!afterNextSave.isEmpty() || !isRestorable(applied) || unsavedOrigins(applied) > MAX_UNSAVED_ORIGINS) {
             save();
         }
     }
@@ -113,7 +115,7 @@ final class StateSaver {
     ///
     /// @param done runs when the current content of the map is saved; a failed save is repeated
     void saveNow(Runnable done) {
-        if (isRestorable()) {
+        if (isRestorable(map.versionVector())) {
             done.run();
         } else {
             saveAgain(done);
@@ -128,8 +130,8 @@ final class StateSaver {
         }
     }
 
-    private long unsavedOrigins() {
-        return map.versionVector().keySet().stream()
+    private long unsavedOrigins(Map<Origin, Long> applied) {
+        return applied.keySet().stream()
                 .filter(origin -> !saved.containsKey(origin))
                 .count();
     }
@@ -138,9 +140,9 @@ final class StateSaver {
         return nanos.getAsLong() < pausedUntil;
     }
 
-    private boolean isRestorable() {
+    private boolean isRestorable(Map<Origin, Long> applied) {
         return map.repairs() == savedRepairs
-                && map.versionVector().entrySet().stream()
+                && applied.entrySet().stream()
                         .allMatch(each ->
                                 logs.contains(each.getKey(), saved.getOrDefault(each.getKey(), 0L), each.getValue()));
     }

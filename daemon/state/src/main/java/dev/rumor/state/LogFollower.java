@@ -253,9 +253,9 @@ final class LogFollower {
             }
             if (!isCopied && !log.hasForgottenWrites && map.isForgotten(new WriteVersion(record.timestamp(), id))) {
                 log.hasForgottenWrites = true;
-                host.warn("ignoring old changes of keys from " + id
-                        + " on if their keys may have been deleted, because the"
-                        + " cluster has forgotten their writer; set a key again if it is missing");
+                host.warn("the cluster has forgotten the writer of " + id
+                        + ", so this node skips its writes that are older than a forgotten deletion;"
+                        + " set a key again if it is missing");
             }
             events.addAll(isCopied ? map.repair(id, logged.clock(), record) : map.apply(id, logged.clock(), record));
             return true;

@@ -61,7 +61,7 @@ final class Members {
         Set<Origin> expired = new TreeSet<>();
         if (removals.size() >= host.keptRemovals()
                 && status.clusterVersion().compareTo(Format.TAGGED.clusterVersion) >= 0) {
-            expired.addAll(map.completeOrigins());
+            expired.addAll(map.lifetimes().completeOrigins());
             // This map can have forgotten an origin before another member listed it.
             map.retiredOrigins().ends().keySet().stream()
                     .filter(origin -> map.applied(origin) == 0)

@@ -682,7 +682,9 @@ public final class Replica {
             nextComparison = host.nanos() + COMPARE_NANOS - jitter();
             copier.restartInAnotherOrder();
             verifier.reset();
-            copier.start(ProgressMode.IF_DIFFERENT);
+            if (copier.start(ProgressMode.IF_DIFFERENT)) {
+                map.comparisonStarted();
+            }
         } else if (!verifier.needsAnotherMap() || !copier.start(ProgressMode.ALWAYS)) {
             verifier.reset();
         }

@@ -140,7 +140,7 @@ final class Retirement {
     private static List<Draft> newLists(
             StateMap map, RetiredOrigins retired, Map<Origin, LogStatus> logs, Set<Origin> expired) {
         Map<Origin, Long> listed = retired.ends();
-        List<StateRecordId> ends = map.completeOrigins().stream()
+        List<StateRecordId> ends = map.lifetimes().completeOrigins().stream()
                 .filter(origin -> !expired.contains(origin))
                 .map(origin -> new StateRecordId(origin, map.applied(origin)))
                 .filter(end -> end.number() > listed.getOrDefault(end.origin(), 0L) && isLast(end, logs))

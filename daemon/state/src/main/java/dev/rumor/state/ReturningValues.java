@@ -28,7 +28,7 @@ final class ReturningValues {
         this.map = map;
         this.follower = follower;
         this.origins = new TreeSet<>(saved);
-        map.keepValuesOf(origins::contains);
+        map.lifetimes().keepValuesOf(origins::contains);
     }
 
     /// A node that has left on purpose does not get its values back.

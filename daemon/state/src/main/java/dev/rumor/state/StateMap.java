@@ -6,7 +6,6 @@ import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.version.ClusterVersion;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
@@ -23,7 +22,7 @@ public final class StateMap {
     private final AtomicReference<Entries> entries = new AtomicReference<>(Entries.EMPTY);
     private EntryIndex index = new EntryIndex();
     private final ProgressTable progress = new ProgressTable();
-    private final TreeMap<Origin, WriterState> presences = new TreeMap<>();
+    private final LifetimeRules lifetimes = new LifetimeRules();
 
     private final UnloggedChanges unlogged;
 
@@ -45,11 +44,7 @@ public final class StateMap {
     /// the value, and not that of the deletion.
     private boolean hasCopiedDeletion;
 
-    private ExpiryTime time = ExpiryTime.confirmed(0);
     private long repairs;
-
-    /// See [#keepValuesOf].
-    private Predicate<Origin> isOwn = origin -> false;
 
     public StateMap() {
         unlogged = new UnloggedChanges();
@@ -174,10 +169,10 @@ public final class StateMap {
         WriteVersion write = written.version();
         KeyEntry known = find(written.key());
         if (isAtMostOlderTombstone(known, written)) {
-            return !mayHaveRemoved(written) || isReturning(written);
+            return !mayHaveRemoved(written) || lifetimes.isReturning(written);
         }
         if (known.version().isSameWrite(write)) {
-            return known.isTombstone() && isReturning(written);
+            return known.isTombstone() && lifetimes.isReturning(written);
         }
         return write.compareTo(known.version()) > 0 || known.writes().lacks(write);
     }
@@ -195,6 +190,25 @@ public final class StateMap {
         WriteVersion write = entry.version();
         return write.timestamp() <= removedTimestamp
                 && (entry.isTombstone() || !unlogged.lost().contains(write.id()));
+    }
+
+    /// Whether the write becomes the value of its key, although the map may have forgotten a newer deletion.
+    private boolean isLate(KeyEntry known, KeyEntry written) {
+        return !written.isTombstone()
+                && written.version().timestamp() <= removedTimestamp
+                && (known == null
+                        || known.version().timestamp() < written.version().timestamp()
+                                && (known.isTombstone() || unlogged.late().contains(known)));
+    }
+
+    /// A late write has found its key absent, although the map had applied this newer write. Both are deleted.
+    private boolean isDeletedBeforeLateWrite(KeyEntry known, KeyEntry newer) {
+        return known != null
+                && unlogged.late().contains(known)
+                && isLate(known, newer)
+                && progress.includes(newer.version())
+                && mayHaveRemoved(newer)
+                && !lifetimes.isReturning(newer);
     }
 
     /// Applies the result of [#missingPart].
@@ -223,7 +237,7 @@ public final class StateMap {
 
     /// The map has passed records that the log lacks. The member from which it has copied may have given them up.
     void recordsMayBeLost() {
-        long now = Math.clamp(time.nowMillis(), 0, StateRecord.MAX_TIMESTAMP >> Run.CLOCK_COUNTER_BITS)
+        long now = Math.clamp(lifetimes.time().nowMillis(), 0, StateRecord.MAX_TIMESTAMP >> Run.CLOCK_COUNTER_BITS)
                 << Run.CLOCK_COUNTER_BITS;
         unlogged.recordsLost(Math.max(latestTimestamp(), now));
     }
@@ -278,14 +292,15 @@ public final class StateMap {
         void write(KeyEntry written) {
             latestTimestamp = Math.max(latestTimestamp, written.version().timestamp());
             KeyEntry known = changed.get(written.key());
+            if (isLate(known, written)) {
+                unlogged.setLate(unlogged.late().with(written));
+            }
             if (known == null) {
-                if (!written.isTombstone() && written.version().timestamp() <= removedTimestamp) {
-                    unlogged.lateWriteApplied(written.version());
-                }
                 replace(null, written);
                 return;
             }
-            if ((isKept(known) || isKept(written)) && known.version().isSameWrite(written.version())) {
+            if ((lifetimes.isKept(known) || lifetimes.isKept(written))
+                    && known.version().isSameWrite(written.version())) {
                 replace(known, known.mergeKeepingValue(written));
                 return;
             }
@@ -301,7 +316,7 @@ public final class StateMap {
         /// Applies an entry of another map.
         void copy(KeyEntry copied) {
             KeyEntry before = changed.get(copied.key());
-            write(copied);
+            write(isDeletedBeforeLateWrite(before, copied) ? copied.toTombstone() : copied);
             KeyEntry after = changed.get(copied.key());
             StateRecordId id = after.version().id();
             boolean isNew = (before == null || before.isTombstone()) && !after.isTombstone()
@@ -322,7 +337,7 @@ public final class StateMap {
 
         /// Replaces an entry, unless its lifetime has ended.
         void replace(KeyEntry before, KeyEntry after) {
-            KeyEntry valid = applyLifetime(after);
+            KeyEntry valid = lifetimes.apply(after);
             boolean wasVisible = before != null && before.isVisible();
             boolean isSame = wasVisible == valid.isVisible()
                     && (!wasVisible || before.version().equals(valid.version()));
@@ -356,37 +371,8 @@ public final class StateMap {
 
     // --- lifetimes
 
-    private KeyEntry applyLifetime(KeyEntry entry) {
-        Lifetime lifetime = entry.lifetime();
-        if (entry.isTombstone() || time.deletes(entry)) {
-            return entry.toTombstone();
-        }
-        if (!lifetime.isWhileUp() || time.hides(entry)) {
-            return entry.withHidden(time.hides(entry));
-        }
-        if (isKept(entry)) {
-            return entry.withHidden(false);
-        }
-        Origin writer = entry.version().id().origin();
-        return switch (presences.getOrDefault(writer, WriterState.REACHABLE)) {
-            case REACHABLE -> entry.withHidden(false);
-            case UNREACHABLE -> entry.withHidden(true);
-            case REMOVED, COMPLETE -> entry.toTombstone();
-        };
-    }
-
-    /// The values of these origins do not end when their writer is removed, see [ReturningValues].
-    void keepValuesOf(Predicate<Origin> isOwnOrigin) {
-        isOwn = isOwnOrigin;
-    }
-
-    private boolean isKept(KeyEntry entry) {
-        return entry.lifetime().isWhileUp() && isOwn.test(entry.version().id().origin());
-    }
-
-    /// Whether other members can have deleted this value of this node only because they have removed its origin.
-    private boolean isReturning(KeyEntry entry) {
-        return isKept(entry) && presences.get(entry.version().id().origin()) != WriterState.REACHABLE;
+    LifetimeRules lifetimes() {
+        return lifetimes;
     }
 
     /// The values that exist only while this writer is a member.
@@ -411,43 +397,32 @@ public final class StateMap {
     }
 
     List<StateEvent> expire(ExpiryTime next) {
-        List<String> keys = index.affectedBy(time, next);
-        time = next;
+        List<String> keys = index.affectedBy(lifetimes.time(), next);
+        if (lifetimes.setTime(next)) {
+            repairs++;
+        }
         return applyLifetimes(keys);
     }
 
     /// When the next value expires, in milliseconds since 1970, or [Lifetime#NEVER].
     public long nextExpiry() {
-        return index.nextExpiryAfter(time.nowMillis());
+        return index.nextExpiryAfter(lifetimes.time().nowMillis());
     }
 
     /// Call this for each member, including this node, and for each removed member: after the start, and when
     /// something has changed.
     public List<StateEvent> setPresence(Origin origin, WriterState presence) {
-        presences.put(origin, presence);
-        if (!isRemoved(origin)) {
+        lifetimes.setPresence(origin, presence);
+        if (!lifetimes.isRemoved(origin)) {
             unlogged.memberSeen(origin);
         }
         return applyLifetimes(index.whileUp(origin));
     }
 
-    private boolean isRemoved(Origin origin) {
-        WriterState presence = presences.get(origin);
-        return presence == WriterState.REMOVED || presence == WriterState.COMPLETE;
-    }
-
-    /// The origins whose presence is [WriterState#COMPLETE].
-    List<Origin> completeOrigins() {
-        return presences.entrySet().stream()
-                .filter(each -> each.getValue() == WriterState.COMPLETE)
-                .map(Map.Entry::getKey)
-                .toList();
-    }
-
     /// Only the ids in entries remain of these removed origins, see [ForgottenOrigins].
     void forget(List<Origin> origins) {
         progress.forget(origins);
-        origins.forEach(presences::remove);
+        lifetimes.forget(origins);
         unlogged.forget(origins);
     }
 
@@ -492,12 +467,7 @@ public final class StateMap {
     /// @param keepCount how many of the newest tombstones remain even after that time
     /// @param isRemovable a further condition
     void removeTombstones(long nanos, long keepNanos, int keepCount, Predicate<KeyEntry> isRemovable) {
-        long complete = presences.isEmpty() ? 0 : Long.MAX_VALUE;
-        for (Map.Entry<Origin, WriterState> each : presences.entrySet()) {
-            if (each.getValue() != WriterState.COMPLETE) {
-                complete = Math.min(complete, progressOf(each.getKey()).timestamp());
-            }
-        }
+        long complete = lifetimes.completeTimestamp(this::timestamp);
         // If another member has removed newer tombstones, the older ones would make each comparison differ.
         long before = Math.min(complete, Math.max(index.beforeNewestTombstones(keepCount), removedTimestamp) + 1);
         Update update = new Update();
@@ -511,7 +481,7 @@ public final class StateMap {
                 progress.merge(id.origin(), new OriginProgress(0, 0, id.number()));
             }
             removedTimestamp = Math.max(removedTimestamp, tombstone.version().timestamp());
-            unlogged.tombstoneRemoved(tombstone, time.nowMillis(), isRemoved(id.origin()));
+            unlogged.tombstoneRemoved(tombstone, lifetimes.time().nowMillis(), lifetimes.isRemoved(id.origin()));
             update.remove(tombstone);
         }
         update.publish();
@@ -557,7 +527,7 @@ public final class StateMap {
         content.entries().forEach(entry -> theirs.put(entry.key(), entry));
         Update update = new Update();
         for (KeyEntry own : update.changed.list(content.from(), content.to())) {
-            if (!theirs.containsKey(own.key()) && !isReturning(own) && other.mayHaveRemoved(own.version())) {
+            if (!theirs.containsKey(own.key()) && !lifetimes.isReturning(own) && other.mayHaveRemoved(own.version())) {
                 update.replace(own, own.toTombstone());
             }
         }
@@ -574,6 +544,10 @@ public final class StateMap {
             }
         }
         return update.publish();
+    }
+
+    void comparisonStarted() {
+        unlogged.setLate(unlogged.late().afterComparison());
     }
 
     /// Applies the entries that a [MapAgreement] has accepted.

@@ -39,8 +39,7 @@ final class UnloggedChanges {
 
     private LostRecords lost = LostRecords.NONE;
 
-    /// See [#lateWriteApplied].
-    private long lateWrites;
+    private LateWrites late = LateWrites.NONE;
 
     /// See [Cursor#ahead].
     private final Map<Origin, Long> ahead = new TreeMap<>();
@@ -57,7 +56,7 @@ final class UnloggedChanges {
         copy.forgottenWriters = forgottenWriters;
         copy.repaired = repaired;
         copy.lost = lost;
-        copy.lateWrites = lateWrites;
+        copy.late = late;
         copy.lastRepair = lastRepair;
         copy.forgottenRepair = forgottenRepair;
         copy.ahead.putAll(ahead);
@@ -124,15 +123,17 @@ final class UnloggedChanges {
         forgottenRepair = lastRepair;
     }
 
-    /// The write is older than a removed tombstone. Another map can have applied it before the deletion of its key,
-    /// so both differ although they have the same records. Maps that show the same late writes do not.
-    void lateWriteApplied(WriteVersion write) {
-        lateWrites += write.id().hash();
+    LateWrites late() {
+        return late;
+    }
+
+    void setLate(LateWrites writes) {
+        late = writes;
     }
 
     /// See [Cursor#losses].
     long losses() {
-        return lost.hash() + lateWrites;
+        return lost.hash() + late.hash();
     }
 
     LostRecords lost() {
@@ -208,6 +209,7 @@ final class UnloggedChanges {
     void cleared(long timestamp) {
         recordsMoved(timestamp);
         repaired = Entries.EMPTY;
+        late = LateWrites.NONE;
     }
 
     // --- watchers
@@ -254,17 +256,17 @@ final class UnloggedChanges {
 
     /// Empty if the snapshot needs no fields, or must not have them.
     byte[] encode(MapProgress progress) {
-        return !isSaved || progress.removedTimestamp() == 0 && lastRepair == 0 && lost.isEmpty()
-                ? new byte[0]
-                : new Encoder()
-                        .number(forgottenExpiry)
-                        .number(forgottenTimestamp)
-                        .number(repaired.size() == 0 ? forgottenRepair : lastRepair)
-                        .raw(
-                                lost.isEmpty()
-                                        ? new byte[0]
-                                        : lost.encode(new Encoder()).toBytes())
-                        .toBytes();
+        if (!isSaved || progress.removedTimestamp() == 0 && lastRepair == 0 && lost.isEmpty()) {
+            return new byte[0];
+        }
+        Encoder encoder = new Encoder()
+                .number(forgottenExpiry)
+                .number(forgottenTimestamp)
+                .number(repaired.size() == 0 ? forgottenRepair : lastRepair);
+        if (!lost.isEmpty() || !late.isEmpty()) {
+            late.encode(lost.encode(encoder));
+        }
+        return encoder.toBytes();
     }
 
     /// @param encoded empty if the snapshot does not say which kinds of tombstones were removed
@@ -281,6 +283,7 @@ final class UnloggedChanges {
             changes.forgottenTimestamp = decoder.timestamp();
             changes.recordsMoved(decoder.timestamp());
             changes.lost = decoder.hasMore() ? LostRecords.decode(decoder) : LostRecords.NONE;
+            changes.late = decoder.hasMore() ? LateWrites.decode(decoder) : LateWrites.NONE;
             changes.isSaved = true;
         }
         return changes;

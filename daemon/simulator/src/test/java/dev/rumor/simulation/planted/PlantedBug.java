@@ -192,9 +192,9 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "a deleted key is forgotten before all members have sent their older writes",
                     232,
                     "state/StateMap.java",
-                    "complete = Math.min(complete, progressOf(each.getKey()).timestamp());",
+                    "long complete = lifetimes.completeTimestamp(this::timestamp);",
                     // The map also keeps no tombstone for watchers, as when it is near its limits.
-                    "complete = Math.min(complete, Long.MAX_VALUE); keepNanos = 0; keepCount = 0;"),
+                    "long complete = lifetimes.completeTimestamp(any -> Long.MAX_VALUE); keepNanos = 0; keepCount = 0;"),
             new PlantedBug(
                     "the write that arrives last wins",
                     184,

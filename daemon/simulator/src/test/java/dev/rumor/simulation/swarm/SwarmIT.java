@@ -75,6 +75,8 @@ class SwarmIT {
         "2040134, a restart reads a divided log again",
         "2046527, secure members do not wait forever for the values in a gap",
         "2066948, members report lost records before the cluster version has risen",
+        "2072202, an expiry survives a restart after the time of the cluster has gone back",
+        "2076628, a deleted value does not replace a late write",
         "2084748, a tombstone waits for the value that it has deleted",
         "2087786, a copied expiry survives a restart with a slow clock"
     })
