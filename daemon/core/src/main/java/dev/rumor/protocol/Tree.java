@@ -111,22 +111,22 @@ final class Tree implements Routing {
     // --- the parent
 
     void start() {
-        nextCheck = context.now();
+        nextCheck = context.now(); links.all().forEach(link -> use(link, TreeLink.NONE));
         updateChildren();
         membersChanged();
     }
 
     /// The cluster has become small, and its members connect to all others.
+    ///
+    /// The links keep their uses. A peer can miss the short time in which the cluster is small, and then does not
+    /// attach again.
     void stop() {
         nextCheck = Context.NEVER;
         candidates.keySet().forEach(name -> context.add(new Effect.Disconnect(name)));
         visits.keySet().forEach(name -> context.add(new Effect.Disconnect(name)));
         candidates.clear();
         visits.clear();
-        for (Link link : links.all()) {
-            link.up = TreeLink.NONE;
-            link.down = TreeLink.NONE;
-        }
+        
         parent = null;
         backup = null;
         children = List.of();

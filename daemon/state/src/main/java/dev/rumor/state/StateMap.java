@@ -327,12 +327,10 @@ public final class StateMap {
                 repairs++;
                 unlogged.repaired(after, latestTimestamp());
             }
-            if (before != null
-                    && before.isVisible()
-                    && after.isTombstone()
-                    && before.version().equals(after.version())) {
-                repairs++; // the clock of this node may not end the value again after a restart
-            }
+            noteEnd(before, after); }
+
+/// Another map has ended this value. The clock of this node may not end it again after a restart.
+void noteEnd(KeyEntry before, KeyEntry after) { if (before != null && before.isVisible() && after.isTombstone() && before.version().equals(after.version())) { repairs++; }
         }
 
         /// Replaces an entry, unless its lifetime has ended.
@@ -528,7 +526,7 @@ public final class StateMap {
         Update update = new Update();
         for (KeyEntry own : update.changed.list(content.from(), content.to())) {
             if (!theirs.containsKey(own.key()) && !lifetimes.isReturning(own) && other.mayHaveRemoved(own.version())) {
-                update.replace(own, own.toTombstone());
+                update.replace(own, own.toTombstone()); update.noteEnd(own, own.toTombstone());
             }
         }
         for (KeyEntry entry : content.entries()) {

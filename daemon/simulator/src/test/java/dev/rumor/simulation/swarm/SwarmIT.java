@@ -78,7 +78,10 @@ class SwarmIT {
         "2072202, an expiry survives a restart after the time of the cluster has gone back",
         "2076628, a deleted value does not replace a late write",
         "2084748, a tombstone waits for the value that it has deleted",
-        "2087786, a copied expiry survives a restart with a slow clock"
+        "2087786, a copied expiry survives a restart with a slow clock",
+"3060225, a closed log does not show which members have its records",
+"3069218, an expiry that a comparison has found survives a restart",
+"3070570, a root keeps its children after the cluster was small for a moment"
     })
     void keysSurviveRareCombinationsOfFaults(long seed, String behaviour) {
         assertThat(Swarm.findViolation(seed)).as(behaviour).isNull();
