@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /// Requests missing records, from one member at a time for each log.
@@ -256,6 +257,7 @@ final class Fetcher {
         }
         request.timeout = MIN_TIMEOUT_NANOS;
         request.deadline = context.now() + request.timeout;
+        alarm = Math.min(alarm, request.deadline);
         request.moveTo(position(key));
     }
 
@@ -282,6 +284,7 @@ final class Fetcher {
                     && answer.after().equals(position(key))) {
                 request.moveTo(answer.after());
                 request.refusals.put(link.name(), new Refusal(membership.get(link.name()), answer));
+                request.timeout = MIN_TIMEOUT_NANOS; // the network works again
                 request.source = null;
                 retryNow(request);
             }
@@ -395,6 +398,11 @@ final class Fetcher {
             if (!request.refusals.containsKey(link.name())) {
                 candidates.add(link);
             }
+        }
+        // A peer that has no further records does not answer, and each attempt doubles the timeout.
+        Predicate<Link> hasMore = link -> request.offers.get(link) > request.after.number();
+        if (candidates.stream().anyMatch(hasMore)) {
+            candidates.removeIf(hasMore.negate());
         }
         if (candidates.size() > 1) {
             candidates.remove(request.source);

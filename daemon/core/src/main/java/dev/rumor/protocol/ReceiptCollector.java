@@ -241,7 +241,7 @@ final class ReceiptCollector {
             OriginLog log = logs.get(entry.origin());
             if (entry instanceof Removal removal && log != null && removal.storedUpTo() > log.committed) {
                 Position upTo = log.positionAt(removal.storedUpTo());
-log.memberGaps.addUnknown(upTo.number()); // a removal lists no gaps
+                log.memberGaps.addUnknown(upTo.number()); // a removal lists no gaps
 
                 inferReceipts(member, List.of(new Message.Stored(log.origin, upTo, Position.START, 0, 0)));
             }

@@ -111,7 +111,8 @@ final class Tree implements Routing {
     // --- the parent
 
     void start() {
-        nextCheck = context.now(); links.all().forEach(link -> use(link, TreeLink.NONE));
+        nextCheck = context.now();
+        links.all().forEach(link -> use(link, TreeLink.NONE));
         updateChildren();
         membersChanged();
     }
@@ -126,7 +127,7 @@ final class Tree implements Routing {
         visits.keySet().forEach(name -> context.add(new Effect.Disconnect(name)));
         candidates.clear();
         visits.clear();
-        
+
         parent = null;
         backup = null;
         children = List.of();
