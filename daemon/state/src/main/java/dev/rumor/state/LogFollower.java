@@ -114,6 +114,17 @@ final class LogFollower {
         readNext();
     }
 
+    /// The next [#readNext] begins with this record at the latest.
+    void rewindTo(StateRecordId id) {
+        Log log = logs.get(id.origin());
+        if (log != null && id.number() <= position(id.origin())) {
+            reads.remove(log.read);
+            log.read = 0;
+            log.missingUpTo = 0;
+            log.position = Math.min(log.position, id.number() - 1);
+        }
+    }
+
     boolean isBehind(Origin origin) {
         return position(origin) < available(origin);
     }

@@ -660,6 +660,9 @@ public final class Replica {
         }
         contact.checkForNewCluster(own.name());
         pending.reportProgress();
+        if (isComplete() && map.takeMissedValue()) {
+            repeat(List.of(RepairNotice.draft()));
+        }
         if (isComplete() && host.nanos() >= nextRestore) {
             restoreValues();
         }

@@ -52,6 +52,18 @@ final class ReturningValues {
     void opened(Origin own) {
         origins.removeIf(origin -> !origin.name().equals(own.name()));
         origins.add(own);
+        if (origins.size() > 1) {
+            readCopiedValuesAgain(own);
+        }
+    }
+
+    /// While a record was damaged, the map can have copied the tombstone that the removal has left of its value.
+    private void readCopiedValuesAgain(Origin own) {
+        map.entries().stream("")
+                .filter(entry -> entry.isTombstone() && entry.lifetime().equals(Lifetime.WHILE_UP))
+                .map(entry -> entry.version().id())
+                .filter(id -> origins.contains(id.origin()) && !id.origin().equals(own))
+                .forEach(follower::rewindTo);
     }
 
     /// Records of this directory that move to a branch remain its own.

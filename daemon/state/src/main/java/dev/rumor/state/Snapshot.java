@@ -126,7 +126,15 @@ public final class Snapshot {
                         .allMatch(each ->
                                 cursor.number(each.getKey()) >= each.getValue().removed())
                 && unlogged.areKnownSince(cursor, view())
+                && !precedesRepair(cursor)
                 && !differsWithoutChange(cursor);
+    }
+
+    private boolean precedesRepair(Cursor cursor) {
+        KeyEntry notice = entries.get(RepairNotice.KEY);
+        return notice != null
+                && !includes(cursor, notice)
+                && (cursor.view() == null || !cursor.view().hasSameValues(view()));
     }
 
     /// Otherwise, one side can lack deletions of an origin that the other side does not name any more.

@@ -46,6 +46,9 @@ public final class StateMap {
 
     private long repairs;
 
+    /// See [#takeMissedValue].
+    private boolean hasMissedValue;
+
     public StateMap() {
         unlogged = new UnloggedChanges();
     }
@@ -213,9 +216,20 @@ public final class StateMap {
 
     /// Applies the result of [#missingPart].
     List<StateEvent> repair(StateRecordId id, long clock, StateRecord missing) {
-        return write(missing.changes().stream()
+        // A copy often covers the last records of a busy log before the map has read them. This needs no notice.
+        boolean hadMissedValue = hasMissedValue;
+        List<StateEvent> events = write(missing.changes().stream()
                 .map(change -> entry(id, clock, missing, change))
                 .toList());
+        hasMissedValue = hadMissedValue;
+        return events;
+    }
+
+    /// Whether this node has to write a [RepairNotice].
+    boolean takeMissedValue() {
+        boolean taken = hasMissedValue;
+        hasMissedValue = false;
+        return taken && unlogged.isSaved();
     }
 
     /// Increases with each change that the records of the log would not repeat after a restart.
@@ -326,11 +340,19 @@ public final class StateMap {
             } else if (isNew) {
                 repairs++;
                 unlogged.repaired(after, latestTimestamp());
+                hasMissedValue |= after.isForClients() && after.lifetime().isPermanent();
             }
-            noteEnd(before, after); }
+            noteEnd(before, after);
+        }
 
-/// Another map has ended this value. The clock of this node may not end it again after a restart.
-void noteEnd(KeyEntry before, KeyEntry after) { if (before != null && before.isVisible() && after.isTombstone() && before.version().equals(after.version())) { repairs++; }
+        /// Another map has ended this value. The clock of this node may not end it again after a restart.
+        void noteEnd(KeyEntry before, KeyEntry after) {
+            if (before != null
+                    && before.isVisible()
+                    && after.isTombstone()
+                    && before.version().equals(after.version())) {
+                repairs++;
+            }
         }
 
         /// Replaces an entry, unless its lifetime has ended.
@@ -341,6 +363,9 @@ void noteEnd(KeyEntry before, KeyEntry after) { if (before != null && before.isV
                     && (!wasVisible || before.version().equals(valid.version()));
             if (!isSame) {
                 events.add(new StateEvent.Changed(before, valid));
+                if (valid.key().equals(RepairNotice.KEY)) {
+                    events.add(new StateEvent.Reset());
+                }
             }
             if (before != null && !before.version().equals(valid.version())) {
                 unlogged.replaced(valid.key());
@@ -526,7 +551,8 @@ void noteEnd(KeyEntry before, KeyEntry after) { if (before != null && before.isV
         Update update = new Update();
         for (KeyEntry own : update.changed.list(content.from(), content.to())) {
             if (!theirs.containsKey(own.key()) && !lifetimes.isReturning(own) && other.mayHaveRemoved(own.version())) {
-                update.replace(own, own.toTombstone()); update.noteEnd(own, own.toTombstone());
+                update.replace(own, own.toTombstone());
+                update.noteEnd(own, own.toTombstone());
             }
         }
         for (KeyEntry entry : content.entries()) {
