@@ -40,19 +40,6 @@ public final class SimulatedStore {
         }
     }
 
-    private final class ReadTask extends EventQueue.Task {
-        private final Effect.SendRuns request;
-
-        private ReadTask(Effect.SendRuns request) {
-            this.request = request;
-        }
-
-        @Override
-        protected void run() {
-            finishRead(this);
-        }
-    }
-
     private static final String FULL = "the disk is full";
 
     private static final long STALL_NANOS = 5_000_000_000L;
@@ -77,7 +64,7 @@ public final class SimulatedStore {
     private int openReads;
 
     /// The reads that wait until records were moved to another origin.
-    private final List<ReadTask> delayedReads = new ArrayList<>();
+    private final List<Runnable> delayedReads = new ArrayList<>();
 
     private boolean isFull;
     private boolean isClosed;
@@ -153,11 +140,12 @@ public final class SimulatedStore {
     /// Reads runs for the core, and passes them to [Listener#runsRead]. Newly detected damage is reported first.
     public void read(Effect.SendRuns request) {
         openReads++;
-        scheduleRead(random, new ReadTask(request)::run);
+        scheduleRead(random, () -> finishRead(request));
     }
 
-    /// Runs the task after the duration of one read.
-    public void scheduleRead(RandomGenerator source, Runnable task) {
+    /// Runs the read after its duration, and after all pending moves of records.
+    public void scheduleRead(RandomGenerator source, Runnable read) {
+        Runnable task = () -> runAfterMoves(read);
         long nanos = readDelay.sample(source);
         if (nanos < STALL_NANOS) {
             queue.scheduleAfter(nanos, task);
@@ -179,16 +167,19 @@ public final class SimulatedStore {
         stalledReads.forEach(task -> queue.scheduleAfter(delay.sample(random), () -> finishStalledRead(task)));
     }
 
-    private void finishRead(ReadTask task) {
+    private void runAfterMoves(Runnable read) {
+        if (!isClosed && disk.hasPendingMoves()) {
+            delayedReads.add(read);
+        } else {
+            read.run();
+        }
+    }
+
+    private void finishRead(Effect.SendRuns request) {
         if (isClosed) {
             return;
         }
-        if (disk.hasPendingMoves()) {
-            delayedReads.add(task);
-            return;
-        }
         openReads--;
-        Effect.SendRuns request = task.request;
         List<Run> runs = read(request.origin(), request.after(), request.upTo(), request.maxBytes(), this::report);
         if (!isClosed) {
             listener.runsRead(request, runs);
@@ -197,7 +188,7 @@ public final class SimulatedStore {
 
     private void continueDelayedReads() {
         if (!delayedReads.isEmpty() && !disk.hasPendingMoves()) {
-            delayedReads.forEach(task -> queue.scheduleAt(queue.now(), task));
+            delayedReads.forEach(read -> queue.scheduleAfter(0, () -> runAfterMoves(read)));
             delayedReads.clear();
         }
     }

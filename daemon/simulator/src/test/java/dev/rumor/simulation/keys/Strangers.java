@@ -27,6 +27,9 @@ final class Strangers implements SimulationObserver {
     /// The timestamps of the writes whose origin was unknown to another node at that time.
     private final Set<Long> unknown = new HashSet<>();
 
+    /// The origin of the node when a client requested the write with this timestamp.
+    private final Map<Long, Origin> requestedAt = new HashMap<>();
+
     /// The newest tombstone that any node has removed, and the same for the time until all disks had a write.
     private long removedTimestamp;
 
@@ -45,7 +48,9 @@ final class Strangers implements SimulationObserver {
     /// Whether a stranger has made this write, and a node has really removed a newer tombstone.
     boolean hasWritten(KeyWrite write) {
         return precedesRemovedTombstone(write)
-                && (isOfRemovedMember(write) || unknown.contains(write.version.timestamp()));
+                && (isOfRemovedMember(write)
+                        || removed.contains(requestedAt.get(write.version.timestamp()))
+                        || unknown.contains(write.version.timestamp()));
     }
 
     boolean precedesRemovedTombstone(KeyWrite write) {
@@ -69,6 +74,7 @@ final class Strangers implements SimulationObserver {
 
     @Override
     public void keysWritten(SimulatedHost writer, long request, StateRecord record) {
+        requestedAt.put(record.timestamp(), writer.origin());
         if (isUnknown(writer.origin())) {
             unknown.add(record.timestamp());
         }

@@ -79,9 +79,13 @@ class SwarmIT {
         "2076628, a deleted value does not replace a late write",
         "2084748, a tombstone waits for the value that it has deleted",
         "2087786, a copied expiry survives a restart with a slow clock",
-"3060225, a closed log does not show which members have its records",
-"3069218, an expiry that a comparison has found survives a restart",
-"3070570, a root keeps its children after the cluster was small for a moment"
+        "3032042, a fetch does not keep the long timeout of a slow network",
+        "3032976, the map does not read records that are moving to a branch",
+        "3048437, a while-up value returns after its record was repaired",
+        "3060225, a closed log does not show which members have its records",
+        "3069218, an expiry that a comparison has found survives a restart",
+        "3070570, a root keeps its children after the cluster was small for a moment",
+        "3088832, a repair on one node resets the watchers of the others"
     })
     void keysSurviveRareCombinationsOfFaults(long seed, String behaviour) {
         assertThat(Swarm.findViolation(seed)).as(behaviour).isNull();
