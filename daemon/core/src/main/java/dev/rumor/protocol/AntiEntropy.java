@@ -310,7 +310,7 @@ final class AntiEntropy {
             } else if (!log.isInVector() && log.stored().number() > each.upTo().number()) {
                 closed.add(log.toStored());
             }
-            fetcher.offered(link, each.origin(), each.upTo());
+            fetcher.offered(link, each);
         }
         if (!closed.isEmpty()) {
             // The peer was removed before it had received all records of these logs, and has returned.

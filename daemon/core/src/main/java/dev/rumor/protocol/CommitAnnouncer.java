@@ -16,6 +16,9 @@ final class CommitAnnouncer {
 
     private static final long COMMIT_NANOS = Duration.ofSeconds(5).toNanos();
 
+    /// Each level of a tree adds its delay, and the logs are still full when a flood ends.
+    private static final long AFTER_FLOOD_NANOS = Duration.ofMillis(500).toNanos();
+
     private final Context context;
     private final Directory directory;
     private final Logs logs;
@@ -25,6 +28,7 @@ final class CommitAnnouncer {
     private final Set<OriginLog> unannounced = new LinkedHashSet<>();
 
     private long announceAt = Context.NEVER;
+    private long floodUntil = Long.MIN_VALUE;
 
     /// The value of [Logs#writtenBytes] when this node last announced commits.
     private long bytesAtAnnouncement;
@@ -62,7 +66,8 @@ final class CommitAnnouncer {
         }
         bytesAtCommit = unannounced.isEmpty() ? logs.writtenBytes() : bytesAtCommit;
         unannounced.add(log);
-        announceAt = Math.min(announceAt, context.now() + COMMIT_NANOS);
+        boolean followsFlood = isForwarding && context.now() < floodUntil;
+        announceAt = Math.min(announceAt, context.now() + (followsFlood ? AFTER_FLOOD_NANOS : COMMIT_NANOS));
         if (log.isReceiptUrgent() && log.linkToOrigin != null && receivers.contains(log.linkToOrigin)) {
             awaited.add(log);
         }
@@ -78,6 +83,7 @@ final class CommitAnnouncer {
                 !unannounced.isEmpty() && logs.isAlmostFull() && logs.hasGrownOneStep(bytesAtCommit, isForwarding);
         if (isFilling || hasCompleteCommit && logs.hasGrownOneStep(bytesAtAnnouncement, isForwarding)) {
             announceAt = Math.min(announceAt, context.now() + ReceiptSender.URGENT_NANOS);
+            floodUntil = context.now() + 2 * AFTER_FLOOD_NANOS;
         }
     }
 

@@ -7,6 +7,7 @@ import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Gap;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
+import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -69,6 +70,9 @@ final class Fetcher {
 
         /// The last record that the peers of these links have.
         private final Map<Link, Long> offers = new LinkedHashMap<>();
+
+        /// The records that these peers have skipped.
+        private final Map<Link, Message.Skipped> skippedBy = new LinkedHashMap<>();
 
         /// By the name of the member.
         private final Map<String, Refusal> refusals = new TreeMap<>();
@@ -139,6 +143,15 @@ final class Fetcher {
                 && upTo.number() > log.damaged().getFirst().after().number()
                 && log.positions.contains(upTo)) {
             offered(link, new Key(origin, true), upTo.number(), false);
+        }
+    }
+
+    /// The peer has sent this part of its version vector.
+    void offered(Link link, Message.Stored stored) {
+        offered(link, stored.origin(), stored.upTo());
+        Request repair = requests.get(new Key(stored.origin(), true));
+        if (repair != null) {
+            repair.skippedBy.put(link, stored.skipped());
         }
     }
 
@@ -232,9 +245,14 @@ final class Fetcher {
     /// follows them, so they are not those of another continuation.
     boolean canRepair(Link link, OriginLog log) {
         Request request = log == null || log.damaged().isEmpty() ? null : requests.get(new Key(log.origin, true));
-        return request != null
-                && request.offers.getOrDefault(link, 0L)
-                        >= log.damaged().getFirst().upTo().number();
+        if (request == null) {
+            return false;
+        }
+        Gap damaged = log.damaged().getFirst();
+        Message.Skipped skipped = request.skippedBy.getOrDefault(link, Message.Skipped.NONE);
+        // A gap can lead from another continuation to the end of the range.
+        return request.offers.getOrDefault(link, 0L) >= damaged.upTo().number()
+                && !skipped.contains(damaged.upTo().number());
     }
 
     private boolean hasRequested(Link link, Key key) {
@@ -315,9 +333,20 @@ final class Fetcher {
         }
     }
 
+    /// The peer has sent a run that contradicts the log. It would answer the next request for a repair in the same way.
+    void contradicted(Link link, Run run) {
+        Request repair = requests.get(new Key(run.origin(), true));
+        if (repair != null
+                && repair.skippedBy.containsKey(link)
+                && run.previous().equals(repair.after)) {
+            diverged(link, run.origin());
+        }
+    }
+
     void unlinked(Link link) {
         for (Request request : requests.values()) {
             request.offers.remove(link);
+            request.skippedBy.remove(link);
             if (request.source == link) {
                 request.source = null;
                 retryNow(request);

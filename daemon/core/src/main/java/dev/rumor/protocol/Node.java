@@ -277,7 +277,10 @@ public final class Node implements Links.Listener, Routing.Listener {
             }
             case REPAIRED -> fetcher.progressed(run.origin(), true);
             case EARLY, DISCARDED -> fetcher.offered(link, run.origin(), run.end());
-            case DIVERGED -> branches.diverged(link, run.origin());
+            case DIVERGED -> {
+                branches.diverged(link, run.origin());
+                fetcher.contradicted(link, run);
+            }
             case KNOWN -> {}
         }
     }

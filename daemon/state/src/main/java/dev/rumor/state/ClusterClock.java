@@ -167,7 +167,14 @@ final class ClusterClock {
 
     /// @param steady the correction with which the time continues without a jump
     private long nextCorrection(long steady) {
-        List<Long> offsets = new ArrayList<>(offsets().values());
+        SortedMap<String, Long> byName = offsets();
+        if (steady > 0 && isConfirmed) {
+            // A delayed request shows a time that has passed. If a slow clock saved it, expired values would return.
+            peers.values().stream()
+                    .filter(peer -> !peer.isMeasured)
+                    .forEach(peer -> byName.computeIfPresent(peer.name, (any, offset) -> Math.max(offset, steady)));
+        }
+        List<Long> offsets = new ArrayList<>(byName.values());
         if (offsets.isEmpty()) { // a step towards the time of the cluster is a repair
             return Math.clamp(steady, Math.min(0, correction), Math.max(0, correction));
         }

@@ -56,6 +56,11 @@ final class Members {
         removals.put(removal.origin(), removal.removedMillis());
     }
 
+    /// Returns whether this node had removed the member. It undoes a removal that too few members have confirmed.
+    boolean readmit(Origin origin) {
+        return removals.remove(origin) != null;
+    }
+
     /// The former members that have neither a log nor one of the newest removals.
     Set<Origin> expired(Status status) {
         Set<Origin> expired = new TreeSet<>();

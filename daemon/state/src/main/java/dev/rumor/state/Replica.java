@@ -5,6 +5,7 @@ import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.cluster.Branch;
 import dev.rumor.protocol.cluster.Entry;
+import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Hash;
 import dev.rumor.protocol.log.Origin;
@@ -322,7 +323,12 @@ public final class Replica {
                 follower.forgotten(forget.origin());
                 pending.forgotten(forget.origin());
             }
-            case Effect.SaveEntry save -> changeMembers(save.entry());
+            case Effect.SaveEntry save -> {
+                if (save.entry() instanceof Member member && members.readmit(member.origin())) {
+                    returning.readmitted(member.origin());
+                }
+                changeMembers(save.entry());
+            }
             case Effect.ReceiveState receive ->
                 receive(receive.link(), receive.message().content());
             default -> {
@@ -589,6 +595,9 @@ public final class Replica {
             follower.readNext();
             follower.reportStoppedLogs();
             if (isComplete() && !needsCopy()) {
+                repeat(returning.afterReadmissions(status).stream()
+                        .filter(draft -> !writes.isWriting(draft.key()))
+                        .toList());
                 Set<Origin> expired = members.expired(status);
                 members.forget(expired);
                 repeat(Retirement.nextWrites(map, status, expired).stream()

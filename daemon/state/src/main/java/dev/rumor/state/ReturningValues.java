@@ -1,10 +1,12 @@
 package dev.rumor.state;
 
 import dev.rumor.protocol.Event;
+import dev.rumor.protocol.Status;
 import dev.rumor.protocol.cluster.Branch;
 import dev.rumor.protocol.cluster.Entry;
 import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Origin;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -22,6 +24,9 @@ final class ReturningValues {
 
     /// The origins of this data directory whose values return.
     private final SortedSet<Origin> origins;
+
+    /// The members whose removal this node has undone, until it has written their [#noticeKey].
+    private final SortedSet<Origin> readmitted = new TreeSet<>();
 
     /// @param saved the result of [#origins] before the restart
     ReturningValues(StateMap map, LogFollower follower, SortedSet<Origin> saved) {
@@ -75,6 +80,34 @@ final class ReturningValues {
 
     SortedSet<Origin> origins() {
         return new TreeSet<>(origins);
+    }
+
+    void readmitted(Origin member) {
+        readmitted.add(member);
+    }
+
+    /// A readmitted member keeps its origin, and does not know that some nodes have deleted its values. Each of these
+    /// nodes writes this key, and the member then repeats its older values.
+    private static String noticeKey(Origin member) {
+        return SystemKeys.of("readmitted/" + member.name());
+    }
+
+    /// Returns the notices for other members, and the values that a notice for this node requests.
+    List<Draft> afterReadmissions(Status status) {
+        List<Draft> drafts = new ArrayList<>();
+        Origin own = status.origin();
+        if (own == null || status.clusterVersion().isBefore(Format.TAGGED.clusterVersion)) {
+            return drafts;
+        }
+        readmitted.forEach(member -> drafts.add(Draft.put(noticeKey(member), new byte[0])));
+        readmitted.clear();
+        KeyEntry notice = map.find(noticeKey(own));
+        if (notice != null) {
+            map.whileUpValues(own).stream()
+                    .filter(entry -> entry.version().compareTo(notice.version()) < 0)
+                    .forEach(entry -> drafts.add(Draft.repeat(entry)));
+        }
+        return drafts;
     }
 
     /// A copy of another map would skip these records, and contains only the tombstones of their values.

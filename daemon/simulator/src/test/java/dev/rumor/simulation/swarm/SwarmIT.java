@@ -85,7 +85,11 @@ class SwarmIT {
         "3060225, a closed log does not show which members have its records",
         "3069218, an expiry that a comparison has found survives a restart",
         "3070570, a root keeps its children after the cluster was small for a moment",
-        "3088832, a repair on one node resets the watchers of the others"
+        "3088832, a repair on one node resets the watchers of the others",
+        "4004528, a peer with a gap does not repair a log with another continuation",
+        "4032504, while-up values return after a removal was undone",
+        "4049154, a delayed message does not set the time of the cluster back",
+        "4049338, a tree announces the last commits of a flood without delay"
     })
     void keysSurviveRareCombinationsOfFaults(long seed, String behaviour) {
         assertThat(Swarm.findViolation(seed)).as(behaviour).isNull();
