@@ -1,12 +1,16 @@
 package dev.rumor.client.cli;
 
+import dev.rumor.client.KeyEvent;
+import dev.rumor.client.KeyWatch;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.text.Quantity;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
@@ -18,16 +22,37 @@ final class ApplyOptions {
     private String command;
     private Duration spread;
     private int maxFailures;
+    private final AccessOptions access = new AccessOptions();
+    private volatile KeyStateReader reader;
+
+    // The systemd unit passes the next two options before the user's arguments. So they can be repeated, and need no
+    // other option.
+
+    private final OptionSpec timeouts = OptionSpec.builder("--exec-timeout")
+            .paramLabel("DURATION")
+            .type(List.class)
+            .auxiliaryTypes(Duration.class)
+            .converters(new CommandBuilder.Converter<>(Quantity::parseTimeout))
+            .description("Stop the command of --exec and its children after this time, and treat the change as "
+                    + "failed. Default: no limit, and a warning after 30s.")
+            .build();
+
+    private final OptionSpec retry = OptionSpec.builder("--retry")
+            .type(boolean[].class)
+            .arity("0")
+            .description("Repeat a failed change of --write or --exec, with pauses that grow from 1s to 5m.")
+            .build();
 
     /// Adds these options after the command's own options.
     CommandBuilder addTo(CommandBuilder builder) {
-        return builder.option(
+        builder.option(
                         OptionSpec.builder("--write")
                                 .paramLabel("DIR")
                                 .description("Keep a file with the value of each key in this directory. The path of "
                                         + "the file is the key without PREFIX."),
                         text -> Path.of(text).toAbsolutePath(),
-                        path -> directory = path)
+                        path -> directory = path);
+        return access.addTo(builder)
                 .option(
                         OptionSpec.builder("--exec")
                                 .paramLabel("COMMAND")
@@ -35,6 +60,8 @@ final class ApplyOptions {
                                         + "previous files."),
                         text -> text,
                         text -> command = text)
+                .option(timeouts)
+                .option(retry)
                 .option(
                         OptionSpec.builder("--spread")
                                 .paramLabel("DURATION")
@@ -69,6 +96,8 @@ final class ApplyOptions {
             problem = "--from and --json cannot be combined with --write and --exec";
         } else if (!areUsed() && (spread != null || maxFailures > 0)) {
             problem = "--spread and --halt-on-failure need --write or --exec";
+        } else if (directory == null && access.areUsed()) {
+            problem = "--mode and --owner need --write";
         } else if (maxFailures > 0 && (HostResults.KEYS.startsWith(prefix) || prefix.startsWith(HostResults.KEYS))) {
             problem = "--halt-on-failure needs a PREFIX that does not include the keys " + HostResults.KEYS;
         }
@@ -78,19 +107,33 @@ final class ApplyOptions {
     }
 
     /// Applies all changes until the watch ends.
-    void run(String prefix, NodeOptions node, KeyStateReader reader, Stdio stdio) {
-        try (KeyFiles files = directory == null ? null : KeyFiles.open(directory, prefix, stdio::printError)) {
+    void run(String prefix, NodeOptions node, KeyWatch watch, Consumer<KeyEvent.Conflict> conflicts, Stdio stdio) {
+        try (KeyFiles files = directory == null ? null : KeyFiles.open(directory, prefix, access, stdio::printError)) {
+            reader = KeyStateReader.start(watch, files == null ? "" : files.cursor(), conflicts);
             ChangeApplier applier = new ChangeApplier(
                     files == null ? new ChangeTarget.Memory() : files,
-                    Optional.ofNullable(command).map(text -> new ChangeCommand(text, prefix, node.environment())),
+                    Optional.ofNullable(command).map(text -> command(text, prefix, node)),
                     maxFailures == 0
                             ? Optional.empty()
                             : Optional.of(new HostResults(
                                     prefix, maxFailures, node::connect, ApplyOptions::sleep, stdio::printError)),
                     stdio);
-            applier.run(reader, this::awaitTurn);
+            applier.run(reader, this::awaitTurn, retry.getValue() != null);
         } catch (IOException e) {
-            throw RumorException.failed(ChangeApplier.message(e));
+            throw RumorException.failed(FileWrites.message(e));
+        }
+    }
+
+    private ChangeCommand command(String text, String prefix, NodeOptions node) {
+        List<Duration> all = timeouts.getValue();
+        Duration timeout = all == null ? null : all.get(all.size() - 1);
+        return new ChangeCommand(text, prefix, node.environment(), ChangeCommand.FIRST_WARNING, timeout);
+    }
+
+    /// Applies the current state again, which restores the files. Can be called on any thread.
+    void repeat() {
+        if (reader != null) {
+            reader.repeat();
         }
     }
 

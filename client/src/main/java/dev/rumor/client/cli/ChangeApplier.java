@@ -1,11 +1,11 @@
 package dev.rumor.client.cli;
 
 import dev.rumor.client.RumorException;
+import dev.rumor.client.text.Quantity;
 import java.io.IOException;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.DirectoryNotEmptyException;
-import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.FileSystemException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 
@@ -13,11 +13,16 @@ import java.util.SortedSet;
 /// the command fails.
 final class ChangeApplier {
 
+    private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
+    private static final Duration MAX_PAUSE = Duration.ofMinutes(5);
+
     private final ChangeTarget target;
     private final Optional<ChangeCommand> command;
     private final Optional<HostResults> results;
     private final Stdio stdio;
-    private String lastChange = "";
+
+    /// The published result of the current change; empty before the first attempt.
+    private String published = "";
 
     /// @param results empty to ignore the results of other hosts
     ChangeApplier(ChangeTarget target, Optional<ChangeCommand> command, Optional<HostResults> results, Stdio stdio) {
@@ -30,77 +35,79 @@ final class ChangeApplier {
     /// Applies the newest state again and again, until the watch ends.
     ///
     /// @param delay waits before each change
-    void run(KeyStateReader reader, Runnable delay) throws IOException {
-        for (KeyState next = reader.next(); next != null; next = reader.next()) {
-            // After a lost connection, the watch can repeat a state.
-            if (!next.id().equals(lastChange)) {
+    /// @param retries whether to repeat a change that was not applied completely
+    void run(KeyStateReader reader, Runnable delay, boolean retries) throws IOException {
+        KeyState last = null;
+        Optional<Duration> pause = Optional.empty();
+        for (KeyState next = reader.next(pause); next != null; next = reader.next(pause)) {
+            // Halted hosts must not all continue at the same time.
+            if (last == null || !next.repeats(last) || published.startsWith(HostResults.HALTED)) {
                 delay.run();
-                apply(reader.newest(next));
+                next = reader.newest();
             }
+            if (last == null || !next.repeats(last)) {
+                published = "";
+                pause = Optional.empty();
+            }
+            last = next;
+            String result = change(next);
+            boolean isComplete = result.startsWith(HostResults.OK) && target.blockedFiles() == 0;
+            pause = retries && !isComplete
+                    ? Optional.of(pause.map(ChangeApplier::longer).orElse(FIRST_PAUSE))
+                    : Optional.empty();
+            report(next.id(), result, pause);
         }
     }
 
-    private void apply(KeyState next) throws IOException {
-        lastChange = next.id();
-        String result = change(next);
-        if (!result.equals(HostResults.OK)) {
-            stdio.printError("change " + next.id() + " " + result);
-        }
-        String details = result.equals(HostResults.OK) ? refusedKeys() : "";
-        results.ifPresent(all -> all.publish(next.id(), result + details));
+    private static Duration longer(Duration pause) {
+        return Collections.min(List.of(pause.multipliedBy(2), MAX_PAUSE));
     }
 
-    private String refusedKeys() {
-        int count = target.refusedKeys();
-        return count == 0
-                ? ""
-                : ", without " + count + (count == 1 ? " key that is" : " keys that are") + " no valid path";
+    private void report(String change, String result, Optional<Duration> pause) {
+        if (!result.startsWith(HostResults.OK)) {
+            stdio.printError("change " + change + " " + result
+                    + pause.map(time -> "; next attempt in " + Quantity.format(time)).orElse(""));
+        }
+        // Other hosts count the failures, so a halted retry must not withdraw one.
+        boolean hidesFailure = result.startsWith(HostResults.HALTED) && published.startsWith(HostResults.FAILED);
+        if (!result.equals(published) && !hidesFailure) {
+            published = result;
+            results.ifPresent(all -> all.publish(change, result));
+        }
     }
 
     /// Returns the result for [HostResults#publish].
     private String change(KeyState next) throws IOException {
-        String problem;
         try {
-            SortedSet<String> changed = target.changes(next);
-            if (changed.isEmpty() && !target.isUncertain()) {
-                return HostResults.OK;
+            if (!target.prepare(next) && !target.isUncertain()) {
+                return success();
             }
-            Optional<String> reasonToHalt = results.flatMap(all -> all.reasonToHalt(next.id()));
+            Optional<String> reasonToHalt = published.equals(HostResults.OK)
+                    ? Optional.empty()
+                    : results.flatMap(all -> all.reasonToHalt(next.id()));
             if (reasonToHalt.isPresent()) {
+                target.repair();
                 return HostResults.HALTED + reasonToHalt.get();
             }
-            target.write(next);
-            int exitCode = command.isPresent() ? command.get().run(changed) : 0;
-            problem = exitCode == 0 ? "" : "the command ended with exit code " + exitCode;
-        } catch (IOException e) {
-            problem = message(e);
-        } catch (RumorException e) {
-            problem = e.getMessage();
+            SortedSet<String> changed = target.write();
+            if (command.isPresent() && (!changed.isEmpty() || target.isUncertain())) {
+                command.get().run(changed, stdio::printError);
+            }
+        } catch (IOException | RumorException e) {
+            target.restore();
+            return HostResults.FAILED + (e instanceof IOException io ? FileWrites.message(io) : e.getMessage());
         }
-        if (problem.isEmpty()) {
-            target.commit();
-            return HostResults.OK;
-        }
-        target.restore();
-        return HostResults.FAILED + problem;
+        target.commit();
+        return success();
     }
 
-    /// Returns a message for users.
-    static String message(IOException e) {
-        if (e instanceof FileSystemException problem) {
-            return "cannot write " + problem.getFile() + ": " + reason(problem);
-        }
-        return e.getMessage();
+    private String success() {
+        return HostResults.OK
+                + without(target.refusedKeys(), "key that is no valid path", "keys that are no valid path")
+                + without(target.blockedFiles(), "file that cannot be written", "files that cannot be written");
     }
 
-    private static String reason(FileSystemException e) {
-        if (e instanceof AccessDeniedException) {
-            return "permission denied";
-        } else if (e instanceof DirectoryNotEmptyException) {
-            return "it is a directory";
-        } else if (e instanceof FileAlreadyExistsException) {
-            return "it is not a directory";
-        }
-        return e.getReason() == null ? e.getClass().getSimpleName() : e.getReason();
+    private static String without(int count, String one, String many) {
+        return count == 0 ? "" : ", without " + count + " " + (count == 1 ? one : many);
     }
 }

@@ -16,16 +16,25 @@ interface ChangeTarget {
     /// programs on this host use.
     boolean isUncertain();
 
-    /// Returns the keys whose values differ from the last good version.
-    SortedSet<String> changes(KeyState next) throws IOException;
+    /// Chooses the state for [#write], and returns whether it would change anything.
+    boolean prepare(KeyState next) throws IOException;
 
-    void write(KeyState next) throws IOException;
+    /// Returns the keys that it has changed.
+    SortedSet<String> write() throws IOException;
 
     /// The state that was written last is good.
     void commit() throws IOException;
 
     /// Returns to the last good version.
     void restore() throws IOException;
+
+    /// Undoes the changes that other programs have made to the last good version.
+    default void repair() throws IOException {}
+
+    /// The number of files that could not be changed, because of a problem on this host.
+    default int blockedFiles() {
+        return 0;
+    }
 
     /// The number of keys that [#write] could not write, because they are not valid paths.
     default int refusedKeys() {
@@ -45,10 +54,15 @@ interface ChangeTarget {
         }
 
         @Override
-        public SortedSet<String> changes(KeyState next) {
+        public boolean prepare(KeyState next) {
+            current = next.values();
+            return !changes().isEmpty();
+        }
+
+        private SortedSet<String> changes() {
             SortedSet<String> changes = new TreeSet<>(good.keySet());
-            changes.removeAll(next.values().keySet());
-            for (Map.Entry<String, byte[]> each : next.values().entrySet()) {
+            changes.removeAll(current.keySet());
+            for (Map.Entry<String, byte[]> each : current.entrySet()) {
                 if (!Arrays.equals(good.get(each.getKey()), each.getValue())) {
                     changes.add(each.getKey());
                 }
@@ -57,8 +71,8 @@ interface ChangeTarget {
         }
 
         @Override
-        public void write(KeyState next) {
-            current = next.values();
+        public SortedSet<String> write() {
+            return changes();
         }
 
         @Override

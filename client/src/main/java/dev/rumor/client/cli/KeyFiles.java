@@ -1,113 +1,99 @@
 package dev.rumor.client.cli;
 
-import dev.rumor.client.RumorException;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFileAttributeView;
-import java.nio.file.attribute.PosixFileAttributes;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Base64;
-import java.util.HashMap;
-import java.util.List;
+import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
 
 /// Files in a directory that contain the values of keys, for `rumor watch --write`.
 ///
-/// The last good version of the files is also in the subdirectory `.rumor-watch`, so a change that was interrupted
-/// is undone at the next start. Only files that this class has written are deleted. It does not follow symbolic
-/// links inside the directory.
+/// The last good version of the files is also in a [FileJournal], so a change that was interrupted is undone at
+/// the next start. Only files that this class has written are deleted. A problem with one path affects only
+/// that file.
+@NullMarked
 final class KeyFiles implements ChangeTarget, AutoCloseable {
 
-    private static final String COMPLETE = "complete";
-    private static final String INCOMPLETE = "incomplete";
-    private static final String NO_FILE = "-";
+    private static final int MAX_ORDINARY_ACCESS_ENTRIES = 10_000;
 
-    private final Path directory;
+    private interface FileAction {
+        void run() throws IOException;
+    }
+
     private final String prefix;
     private final Consumer<String> log;
-    private final FileChannel lock;
+    private final FileJournal journal;
+    private final FileTree tree;
 
-    /// The last good version of the files that belong to keys, by relative path.
-    private SortedMap<String, byte[]> good = new TreeMap<>();
+    /// The access that the options demand.
+    private final FileAccess chosen;
 
-    /// The version that was written last.
-    private SortedMap<String, byte[]> current;
+    /// The access of a file without a history.
+    private final FileAccess ordinary;
 
-    /// The previous content of the other files that [#write] has changed; null if the file did not exist.
-    private final SortedMap<String, byte[]> replaced = new TreeMap<>();
+    /// The files that the directory should contain, by relative path.
+    private SortedMap<String, byte[]> wanted = new TreeMap<>();
 
-    /// The owners and permissions of the files that [#write] has deleted.
-    private final Map<Path, PosixFileAttributes> deleted = new HashMap<>();
+    /// The paths that differ from [#wanted]. After [#write], the paths that it has changed.
+    private final SortedSet<String> changed = new TreeSet<>();
 
-    /// Whether [#write] has begun to change files.
-    private boolean isChanging;
-
+    private final Set<String> blocked = new HashSet<>();
+    private int refusedKeys;
     private boolean wasInterrupted;
 
-    /// The keys that are not valid paths, with the reason.
-    private Map<String, String> refused = Map.of();
+    /// A problem is logged once while it lasts.
+    private Set<String> problems = new HashSet<>();
 
-    private KeyFiles(Path directory, String prefix, Consumer<String> log, FileChannel lock) {
-        this.directory = directory;
+    private Set<String> earlierProblems = Set.of();
+
+    private KeyFiles(Path directory, String prefix, AccessOptions options, Consumer<String> log, FileJournal journal)
+            throws IOException {
         this.prefix = prefix;
         this.log = log;
-        this.lock = lock;
+        this.journal = journal;
+        tree = new FileTree(directory, journal.access);
+        Path scratch = directory.resolve(FilePaths.RESERVED).resolve("scratch");
+        Files.deleteIfExists(scratch);
+        chosen = options.resolve(Files.createFile(scratch));
+        ordinary = chosen.or(FileAccess.of(scratch));
+        Files.delete(scratch);
     }
 
     /// @param path created if it does not exist
     /// @param prefix the path of a file is the key without this prefix
-    /// @param log called with a message for each key that is not a valid path
+    /// @param log called with a message for each file that cannot follow its key
     /// @throws RumorException if the directory contains the files of another watch
-    static KeyFiles open(Path path, String prefix, Consumer<String> log) throws IOException {
-        Path directory = Files.createDirectories(path).toRealPath();
-        Path own = directory.resolve(FilePaths.RESERVED);
-        if (!Files.isDirectory(own, LinkOption.NOFOLLOW_LINKS)) {
-            Files.createDirectory(own);
-            PosixFileAttributeView view = Files.getFileAttributeView(own, PosixFileAttributeView.class);
-            if (view != null) {
-                view.setPermissions(PosixFilePermissions.fromString("rwx------"));
-            }
-        }
-        FileChannel lock = FileChannel.open(own.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-        KeyFiles files = new KeyFiles(directory, prefix, log, lock);
+    static KeyFiles open(Path path, String prefix, AccessOptions options, Consumer<String> log) throws IOException {
+        Path directory = (Files.isDirectory(path) ? path : Files.createDirectories(path)).toRealPath();
+        FileJournal journal = FileJournal.open(directory, prefix);
         try {
-            files.lock();
-            files.load();
+            KeyFiles files = new KeyFiles(directory, prefix, options, log, journal);
+            if (journal.isChanging) {
+                files.wasInterrupted = true;
+                files.restoreFiles();
+            }
             return files;
         } catch (IOException | RuntimeException e) {
-            lock.close();
+            journal.close();
             throw e;
         }
     }
 
-    private void lock() throws IOException {
-        boolean isLocked;
-        try {
-            isLocked = lock.tryLock() != null;
-        } catch (OverlappingFileLockException sameProcess) {
-            isLocked = false;
-        }
-        if (!isLocked) {
-            throw RumorException.failed("another rumor watch is writing to " + directory);
-        }
+    /// The cursor of the keys that the files belong to, or an empty string.
+    String cursor() {
+        return journal.cursor;
     }
-
-    // --- changes
 
     @Override
     public boolean isUncertain() {
@@ -115,211 +101,218 @@ final class KeyFiles implements ChangeTarget, AutoCloseable {
     }
 
     @Override
-    public SortedSet<String> changes(KeyState next) throws IOException {
-        SortedMap<String, byte[]> files = files(next);
-        SortedSet<String> changes = new TreeSet<>();
-        for (String path : good.keySet()) {
-            if (!files.containsKey(path)) {
-                changes.add(prefix + path);
-            }
-        }
-        for (Map.Entry<String, byte[]> each : files.entrySet()) {
-            if (!Arrays.equals(read(each.getKey()), each.getValue())) {
-                changes.add(prefix + each.getKey());
-            }
-        }
-        return changes;
-    }
-
-    /// Returns the files that the directory should contain. Reports each refused key once.
-    private SortedMap<String, byte[]> files(KeyState state) {
-        if (!state.hadKeys()) {
-            return good;
-        }
-        Map<String, String> problems = new TreeMap<>();
-        SortedMap<String, byte[]> files = FilePaths.of(prefix, state.values(), problems::put);
-        problems.forEach((key, problem) -> {
-            if (!problem.equals(refused.get(key))) {
-                log.accept("cannot write the key '" + key + "' to a file: " + problem);
-            }
-        });
-        refused = problems;
-        return files;
-    }
-
-    @Override
     public int refusedKeys() {
-        return refused.size();
+        return refusedKeys;
     }
 
     @Override
-    public void write(KeyState next) throws IOException {
-        SortedMap<String, byte[]> files = files(next);
-        SortedMap<String, byte[]> changes = new TreeMap<>(files);
-        good.keySet().forEach(path -> changes.putIfAbsent(path, null));
-        replaced.clear();
-        for (String path : changes.keySet()) {
-            byte[] content = read(path); // fails before anything has changed
-            if (!good.containsKey(path)) {
-                replaced.put(path, content);
+    public int blockedFiles() {
+        return blocked.size();
+    }
+
+    @Override
+    public boolean prepare(KeyState next) throws IOException {
+        earlierProblems = problems;
+        problems = new HashSet<>();
+        blocked.clear();
+        changed.clear();
+        journal.replaced.clear();
+        SortedSet<String> paths = new TreeSet<>(wanted.keySet());
+        wanted = files(next);
+        paths.addAll(wanted.keySet());
+        paths.addAll(journal.good.keySet());
+        for (String path : paths) {
+            attempt(path, () -> compare(path));
+        }
+        if (changed.isEmpty()) {
+            journal.saveNotes();
+        }
+        return !changed.isEmpty();
+    }
+
+    private SortedMap<String, byte[]> files(KeyState state) {
+        refusedKeys = 0;
+        if (!state.hadKeys()) {
+            if (!journal.good.isEmpty()) {
+                report("the node has no keys with the prefix '" + prefix
+                        + "', but it may have lost its data; the files remain until one of these keys is set");
+            }
+            return new TreeMap<>(journal.good);
+        }
+        journal.cursor = state.cursor();
+        return FilePaths.of(prefix, state.values(), (key, problem) -> {
+            refusedKeys++;
+            report("cannot write the key '" + key + "' to a file: " + problem);
+        });
+    }
+
+    private void compare(String path) throws IOException {
+        byte[] value = wanted.get(path);
+        byte[] good = journal.good.get(path);
+        if (value == null && good == null) {
+            if (Files.isRegularFile(tree.file(path))) {
+                reportKept(path);
+            }
+            return;
+        }
+        byte[] content = tree.read(path);
+        tree.rememberAccess(path);
+        boolean isNewValue = good != null && !Arrays.equals(good, value);
+        if (isNewValue || !Arrays.equals(content, value) || !chosen.isMetBy(tree.lastAccess(path))) {
+            changed.add(path);
+        }
+    }
+
+    @Override
+    public SortedSet<String> write() throws IOException {
+        journal.planned.clear();
+        for (String path : changed) {
+            attempt(path, () -> plan(path));
+        }
+        changed.removeAll(blocked);
+        journal.begin();
+        // A new file can have the name of a directory that contained deleted files.
+        for (String path : changed) {
+            if (!wanted.containsKey(path) && journal.good.containsKey(path)) {
+                attempt(path, () -> delete(path));
             }
         }
-        current = files;
-        isChanging = true;
-        save();
-        replaceFiles(changes);
+        for (String path : changed) {
+            byte[] value = wanted.get(path);
+            if (value != null) {
+                attempt(path, () -> tree.write(path, value, chosen.or(tree.lastAccess(path))));
+            }
+        }
+        changed.removeAll(blocked);
+        SortedSet<String> keys = new TreeSet<>();
+        changed.forEach(path -> keys.add(prefix + path));
+        return keys;
+    }
+
+    private void plan(String path) throws IOException {
+        byte[] content = tree.read(path);
+        byte[] value = wanted.get(path);
+        if (value != null && !journal.good.containsKey(path)) {
+            journal.replaced.put(path, Optional.ofNullable(content));
+            journal.planned.put(path, hash(value));
+        } else if (value == null && content != null && !Arrays.equals(content, journal.good.get(path))) {
+            journal.good.remove(path);
+            reportKept(path);
+        }
+    }
+
+    private void delete(String path) throws IOException {
+        if (tree.read(path) != null) {
+            Files.delete(tree.file(path));
+        }
     }
 
     @Override
     public void commit() throws IOException {
-        good = current;
+        for (String path : changed) {
+            byte[] value = wanted.get(path);
+            if (value == null) {
+                journal.good.remove(path);
+            } else {
+                journal.good.put(path, value);
+                attempt(path, () -> tree.rememberAccess(path));
+            }
+        }
+        if (journal.access.size() > MAX_ORDINARY_ACCESS_ENTRIES) {
+            journal.access.values().removeIf(ordinary::equals);
+        }
         wasInterrupted = false;
-        finish();
+        journal.finish();
     }
 
     @Override
     public void restore() throws IOException {
-        if (isChanging) {
+        if (journal.isChanging) {
             restoreFiles();
-            finish();
+            journal.finish();
         }
-    }
-
-    private void finish() throws IOException {
-        replaced.clear();
-        deleted.clear();
-        isChanging = false;
-        save();
     }
 
     private void restoreFiles() throws IOException {
-        SortedMap<String, byte[]> target = new TreeMap<>(replaced);
-        target.putAll(good);
-        replaceFiles(target);
-    }
-
-    /// @param target a file is deleted if its content is null
-    private void replaceFiles(SortedMap<String, byte[]> target) throws IOException {
-        // A new file can have the name of a directory that contained deleted files.
-        for (Map.Entry<String, byte[]> each : target.entrySet()) {
-            if (each.getValue() == null && read(each.getKey()) != null) {
-                Path file = directory.resolve(each.getKey());
-                deleted.put(file, attributes(file));
-                Files.delete(file);
+        SortedMap<String, byte[]> previous = new TreeMap<>(journal.good);
+        for (Map.Entry<String, Optional<byte[]>> each : journal.replaced.entrySet()) {
+            if (each.getValue().isPresent()) {
+                previous.put(each.getKey(), each.getValue().get());
+            } else {
+                attempt(each.getKey(), () -> deleteNewFile(each.getKey()));
             }
         }
-        for (Map.Entry<String, byte[]> each : target.entrySet()) {
-            if (each.getValue() != null && !Arrays.equals(read(each.getKey()), each.getValue())) {
-                Path file = directory.resolve(each.getKey());
-                Files.createDirectories(file.getParent());
-                writeAtomically(file, each.getValue());
-            }
-        }
+        restoreAll(previous);
     }
 
-    // --- single files
-
-    /// Returns the content, or null if there is no such file.
-    private byte[] read(String path) throws IOException {
-        Path file = directory;
-        for (Path name : Path.of(path)) {
-            file = file.resolve(name);
-            if (Files.isSymbolicLink(file)) {
-                throw RumorException.failed(file + " is a symbolic link");
-            }
-        }
-        if (!Files.exists(file) || Files.isDirectory(file)) {
-            return null;
-        }
-        if (!Files.isRegularFile(file)) {
-            throw RumorException.failed(file + " is not a regular file");
-        }
-        return Files.readAllBytes(file);
-    }
-
-    /// Keeps the owner and the permissions of an existing file.
-    private void writeAtomically(Path file, byte[] content) throws IOException {
-        if (Files.isDirectory(file)) {
-            Files.delete(file); // fails if the directory is not empty
-        }
-        Path temporary = file.resolveSibling(FilePaths.RESERVED + "-new");
-        Files.deleteIfExists(temporary);
-        try (FileChannel out = FileChannel.open(temporary, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-            PosixFileAttributes attributes = Files.exists(file) ? attributes(file) : deleted.get(file);
-            if (attributes != null) {
-                setAttributes(temporary, attributes);
-            }
-            ByteBuffer rest = ByteBuffer.wrap(content);
-            while (rest.hasRemaining()) {
-                out.write(rest);
-            }
-            out.force(true);
-        }
-        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
-    }
-
-    /// Returns null on systems without POSIX permissions.
-    private static PosixFileAttributes attributes(Path file) throws IOException {
-        PosixFileAttributeView view = Files.getFileAttributeView(file, PosixFileAttributeView.class);
-        return view == null ? null : view.readAttributes();
-    }
-
-    private static void setAttributes(Path file, PosixFileAttributes wanted) throws IOException {
-        PosixFileAttributeView view = Files.getFileAttributeView(file, PosixFileAttributeView.class);
-        PosixFileAttributes actual = view.readAttributes();
-        if (!wanted.group().equals(actual.group())) {
-            view.setGroup(wanted.group());
-        }
-        if (!wanted.owner().equals(actual.owner())) {
-            view.setOwner(wanted.owner());
-        }
-        view.setPermissions(wanted.permissions());
-    }
-
-    // --- the last good version
-
-    private Path savedVersion() {
-        return directory.resolve(FilePaths.RESERVED).resolve("last-good");
-    }
-
-    /// Writes one line for each file: its type, its content in Base64, and its path.
-    private void save() throws IOException {
-        List<String> lines = new ArrayList<>();
-        lines.add(prefix);
-        lines.add(isChanging ? INCOMPLETE : COMPLETE);
-        good.forEach((path, content) -> lines.add(line("good", path, content)));
-        replaced.forEach((path, content) -> lines.add(line("replaced", path, content)));
-        writeAtomically(savedVersion(), String.join("\n", lines).getBytes(StandardCharsets.UTF_8));
-    }
-
-    private static String line(String type, String path, byte[] content) {
-        return type + " " + (content == null ? NO_FILE : Base64.getEncoder().encodeToString(content)) + " " + path;
-    }
-
-    private void load() throws IOException {
-        if (!Files.exists(savedVersion())) {
+    /// The command may have edited a file of the current change. After a restart, only the content shows that the
+    /// watcher has written a file. Release 0.2 has saved no hashes.
+    private void deleteNewFile(String path) throws IOException {
+        byte[] content = tree.read(path);
+        if (content == null) {
             return;
         }
-        List<String> lines = Files.readAllLines(savedVersion());
-        if (!lines.get(0).equals(prefix)) {
-            String keys = lines.get(0).isEmpty() ? "all keys" : "the keys '" + lines.get(0) + "'";
-            throw RumorException.failed(directory + " contains the files of " + keys
-                    + ": use another directory, or delete " + savedVersion().getParent() + " to keep these files");
-        }
-        for (String line : lines.subList(2, lines.size())) {
-            String[] parts = line.split(" ", 3);
-            byte[] content =
-                    parts[1].equals(NO_FILE) ? null : Base64.getDecoder().decode(parts[1]);
-            (parts[0].equals("good") ? good : replaced).put(parts[2], content);
-        }
-        if (lines.get(1).equals(INCOMPLETE)) {
-            wasInterrupted = true;
-            restoreFiles();
+        String planned = journal.planned.get(path);
+        if (changed.contains(path) || planned == null || planned.equals(hash(content))) {
+            tree.rememberAccess(path);
+            Files.delete(tree.file(path));
+        } else {
+            reportKept(path);
         }
     }
 
     @Override
+    public void repair() throws IOException {
+        restoreAll(journal.good);
+    }
+
+    private void restoreAll(SortedMap<String, byte[]> files) throws IOException {
+        for (Map.Entry<String, byte[]> each : files.entrySet()) {
+            attempt(each.getKey(), () -> restoreFile(each.getKey(), each.getValue()));
+        }
+    }
+
+    private void restoreFile(String path, byte[] previous) throws IOException {
+        byte[] content = tree.read(path);
+        // The options may have opened a private file, and must not expose its previous content.
+        if (chosen.equals(FileAccess.NONE)) {
+            tree.rememberAccess(path);
+        }
+        FileAccess actual = content == null ? chosen : FileAccess.of(tree.file(path));
+        if (!Arrays.equals(content, previous) || !tree.lastAccess(path).isMetBy(actual)) {
+            tree.write(path, previous, tree.lastAccess(path).or(actual));
+        }
+    }
+
+    /// Reports a problem of this path. A full or failing disk concerns all files, so it fails the change.
+    private void attempt(String path, FileAction action) throws IOException {
+        try {
+            action.run();
+        } catch (FileSystemException e) {
+            if (FileWrites.isDiskFull(e)) {
+                throw e;
+            }
+            blocked.add(path);
+            report("skipped the key '" + prefix + path + "': " + FileWrites.message(e));
+        }
+    }
+
+    private void reportKept(String path) {
+        report("did not delete " + tree.file(path) + ", because another program has written it");
+    }
+
+    private void report(String problem) {
+        if (problems.add(problem) && !earlierProblems.contains(problem)) {
+            log.accept(problem);
+        }
+    }
+
+    private static String hash(byte[] content) {
+        return HexFormat.of().formatHex(KeyState.sha256().digest(content));
+    }
+
+    @Override
     public void close() throws IOException {
-        lock.close();
+        journal.close();
     }
 }

@@ -13,11 +13,11 @@ import java.util.TreeMap;
 ///
 /// @param id the same on all hosts that have the same values from the same writes
 /// @param hadKeys whether the watch has received any value; otherwise, the node may have lost its data
-record KeyState(String id, SortedMap<String, byte[]> values, boolean hadKeys) {
+record KeyState(String id, SortedMap<String, byte[]> values, boolean hadKeys, String cursor) {
 
     private static final int ID_BYTES = 6;
 
-    static KeyState of(SortedMap<String, KeyValue> keys, boolean hadKeys) {
+    static KeyState of(SortedMap<String, KeyValue> keys, boolean hadKeys, String cursor) {
         MessageDigest digest = sha256();
         SortedMap<String, byte[]> values = new TreeMap<>();
         keys.forEach((key, value) -> {
@@ -25,10 +25,15 @@ record KeyState(String id, SortedMap<String, byte[]> values, boolean hadKeys) {
             values.put(key, value.value());
         });
         String id = HexFormat.of().formatHex(digest.digest(), 0, ID_BYTES);
-        return new KeyState(id, Collections.unmodifiableSortedMap(values), hadKeys);
+        return new KeyState(id, Collections.unmodifiableSortedMap(values), hadKeys, cursor);
     }
 
-    private static MessageDigest sha256() {
+    /// After a lost connection, the watch can repeat a state.
+    boolean repeats(KeyState earlier) {
+        return id.equals(earlier.id) && hadKeys == earlier.hadKeys;
+    }
+
+    static MessageDigest sha256() {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {

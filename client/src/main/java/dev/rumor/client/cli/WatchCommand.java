@@ -1,8 +1,10 @@
 package dev.rumor.client.cli;
 
+import dev.rumor.client.ConnectOptions;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.KeyWatch;
+import dev.rumor.client.RumorException;
 import dev.rumor.client.text.JsonFormat;
 import dev.rumor.client.text.TerminalText;
 import java.util.concurrent.Callable;
@@ -26,6 +28,8 @@ public final class WatchCommand implements Callable<Integer> {
         "",
         "With --write or --exec, the command prints nothing, and applies each change on this host. The shell command "
                 + "finds the prefix in $RUMOR_PREFIX, and the changed keys, one on each line, in $RUMOR_CHANGED.",
+        "",
+        "On SIGHUP, watch reads its credentials again, and restores the files of --write.",
         ""
     };
 
@@ -65,9 +69,10 @@ public final class WatchCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         apply.check(prefix, json || !from.isEmpty(), spec);
+        Hangup.handle(this::reload);
         try (KeyWatch watch = KeyWatch.open(prefix, from, node.addresses(), node.options(), stdio::printError)) {
             if (apply.areUsed()) {
-                apply.run(prefix, node, KeyStateReader.start(watch, this::printConflict), stdio);
+                apply.run(prefix, node, watch, this::printConflict, stdio);
                 return ExitCode.DONE.number();
             }
             while (watch.hasNext()) {
@@ -78,6 +83,18 @@ public final class WatchCommand implements Callable<Integer> {
             }
         }
         return ExitCode.DONE.number();
+    }
+
+    private synchronized void reload() {
+        apply.repeat();
+        try {
+            ConnectOptions options = node.options();
+            // A refusal would end the running watch, so another watch tests the credentials.
+            KeyWatch.open(prefix, "", node.addresses(), options, null).close();
+            stdio.printError("reloaded after SIGHUP");
+        } catch (RumorException e) {
+            stdio.printError("cannot connect again after SIGHUP: " + e.getMessage() + "; the watch continues");
+        }
     }
 
     private void print(KeyEvent event) {

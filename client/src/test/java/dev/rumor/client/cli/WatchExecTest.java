@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -117,11 +118,13 @@ class WatchExecTest {
         ChangeCommand command = new ChangeCommand(
                 "cd '" + home + "'; echo $RUMOR_CHANGED >>output; [ -e first ] || { : >first; : >started; cat end; }",
                 "nginx/",
-                Map.of());
+                Map.of(),
+                ChangeCommand.FIRST_WARNING,
+                null);
         try (KeyWatch watch = open()) {
-            KeyStateReader reader = KeyStateReader.start(watch, conflict -> writeTo(end));
+            KeyStateReader reader = KeyStateReader.start(watch, "", conflict -> writeTo(end));
             new ChangeApplier(new ChangeTarget.Memory(), Optional.of(command), Optional.empty(), silent())
-                    .run(reader, () -> {});
+                    .run(reader, () -> {}, false);
         }
         assertThat(output()).hasContent("nginx/a\nnginx/a nginx/b\n");
     }
@@ -161,20 +164,20 @@ class WatchExecTest {
         List<String> applied = new ArrayList<>();
         ChangeTarget.Memory target = new ChangeTarget.Memory() {
             @Override
-            public void write(KeyState next) {
+            public boolean prepare(KeyState next) {
                 applied.add(new String(next.values().get("nginx/a")));
-                super.write(next);
+                return super.prepare(next);
             }
         };
         try (KeyWatch watch = open()) {
-            KeyStateReader reader = KeyStateReader.start(watch, conflict -> received.countDown());
+            KeyStateReader reader = KeyStateReader.start(watch, "", conflict -> received.countDown());
             new ChangeApplier(target, Optional.empty(), Optional.empty(), silent()).run(reader, () -> {
                 try {
                     received.await();
                 } catch (InterruptedException e) {
                     throw new IllegalStateException(e);
                 }
-            });
+            }, false);
         }
         assertThat(applied).containsExactly("2");
     }
@@ -214,16 +217,62 @@ class WatchExecTest {
     void anInterruptedChangeIsUndoneAndThenAppliedAgain() throws IOException {
         keys.onWatch("nginx/a", "1").onWatch("nginx/a", "1");
         watchAndWrite("true");
-        try (KeyFiles files = KeyFiles.open(directory(), "nginx/", message -> {})) {
+        try (KeyFiles files = KeyFiles.open(directory(), "nginx/", new AccessOptions(), message -> {})) {
             SortedMap<String, KeyValue> next = new TreeMap<>();
             next.put("nginx/a", FakeKeys.value("nginx/a", "2"));
             next.put("nginx/b", FakeKeys.value("nginx/b", "2"));
-            files.write(KeyState.of(next, true));
+            next.put("nginx/c", FakeKeys.value("nginx/c", "2"));
+            files.prepare(KeyState.of(next, true, ""));
+            files.write();
         }
         assertThat(file("b")).hasContent("2");
+        Files.writeString(file("c"), " and a file of the operator");
         watchAndWrite("cat conf.d/* >>output");
-        assertThat(output()).hasContent("1");
+        assertThat(output()).hasContent("1 and a file of the operator");
         assertThat(file("b")).doesNotExist();
+    }
+
+    @Test
+    void aSlowCommandIsReportedWhileItRuns() throws Exception {
+        Path end = namedPipe("end");
+        List<String> log = new ArrayList<>();
+        ChangeCommand command = new ChangeCommand("read x <'" + end + "'", "", Map.of(), Duration.ofMillis(1), null);
+        command.run(new TreeSet<>(), line -> {
+            log.add(line);
+            if (log.size() == 2) {
+                writeTo(end);
+            }
+        });
+        assertThat(log.get(0)).contains("still running after 1 ms", "--exec-timeout");
+        assertThat(log.get(1)).contains("still running after 2 ms");
+    }
+
+    @Test
+    void theLastTimeoutFailsTheChange() {
+        keys.onWatch("nginx/a", "1");
+        Result result =
+                watchAndWrite("exec sleep 600", "--exec-timeout=1h", "--retry", "--exec-timeout=50ms", "--retry");
+        assertThat(result.err())
+                .endsWith("failed: the command did not end within 50 ms (--exec-timeout); next attempt in 1 s\n");
+        assertThat(file("a")).doesNotExist();
+    }
+
+    @Test
+    void aFailedChangeDoesNotExposeThePreviousContent() throws IOException {
+        Files.createDirectories(directory());
+        Files.setPosixFilePermissions(Files.writeString(file("a"), "0"), PosixFilePermissions.fromString("rw-------"));
+        keys.onWatch("nginx/a", "1");
+        watchAndWrite("false", "--mode", "644");
+        assertThat(file("a")).hasContent("0");
+        assertThat(Files.getPosixFilePermissions(file("a"))).isEqualTo(PosixFilePermissions.fromString("rw-------"));
+    }
+
+    @Test
+    void aSkippedKeyIsPublishedAndRunsNoCommand() throws IOException {
+        Files.createFile(Files.createDirectories(file("a")).resolve("own"));
+        publishedId("echo >output");
+        assertThat(last(keys.written())).endsWith(" ok, without 1 file that cannot be written");
+        assertThat(output()).doesNotExist();
     }
 
     // --- --halt-on-failure
@@ -301,6 +350,11 @@ class WatchExecTest {
             value = {
                 "--spread 1s                          | --spread and --halt-on-failure need --write or --exec",
                 "--halt-on-failure 1                  | --spread and --halt-on-failure need --write or --exec",
+                "--exec x --mode 600                  | --mode and --owner need --write",
+                "--mode 680                           | --mode: must be an octal number from 400 to 777, not '680'",
+                "--owner a:b:c                        | --owner: must be USER, USER:GROUP or :GROUP, not 'a:b:c'",
+                "--owner no-such-user                 | --owner: cannot find the user 'no-such-user'",
+                "--owner :no-such-group               | --owner: cannot find the group 'no-such-group'",
                 "--exec x --json                      | --from and --json cannot be combined with --write and --exec",
                 "--exec x --halt-on-failure 0         | --halt-on-failure: must be from 1 to 999999, not '0'",
                 "--exec x --halt-on-failure 1         | --halt-on-failure needs a PREFIX that does not include the"

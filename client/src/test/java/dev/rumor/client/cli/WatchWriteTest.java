@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// `rumor watch --write`. A watch ends when the fake daemon ends it.
 class WatchWriteTest {
@@ -124,10 +125,10 @@ class WatchWriteTest {
 
     @Test
     void aFileCanBecomeADirectoryAndBack() throws IOException {
-        keys.onWatch("nginx/a", "1").onWatch("nginx/a/b", "2").onWatch("nginx/a", "3");
+        keys.onWatch("nginx/a", "1").onWatch("nginx/a/b/c", "2").onWatch("nginx/a", "3");
         watch();
         assertThat(watch()).isEqualTo(SUCCESS);
-        assertThat(files()).isEqualTo(Map.of("a/b", "2"));
+        assertThat(files()).isEqualTo(Map.of("a/b/c", "2"));
         assertThat(watch()).isEqualTo(SUCCESS);
         assertThat(files()).isEqualTo(Map.of("a", "3"));
     }
@@ -168,21 +169,21 @@ class WatchWriteTest {
         for (String path : new String[] {"link/a", "file"}) {
             keys.onWatch("nginx/" + path, "1", "nginx/other", "2");
             Path link = directory().resolve(path.replace("/a", ""));
-            assertThat(watch().err()).contains(" failed: " + link + " is a symbolic link\n");
+            assertThat(watch().err()).contains("cannot write " + link + ": it is a symbolic link\n");
         }
         assertThat(outside.resolve("a")).hasContent("0");
-        assertThat(directory().resolve("other")).doesNotExist();
+        assertThat(directory().resolve("other")).hasContent("2");
     }
 
     @Test
-    void allFilesOfAChangeAreRestoredIfOneCannotBeWritten() throws IOException {
+    void aFileThatCannotBeWrittenDoesNotBlockOtherKeys() throws IOException {
         writeFile("z/own", "0");
         keys.onWatch("nginx/a", "1").onWatch("nginx/a", "2", "nginx/b", "2", "nginx/z", "2");
         watch();
         assertThat(watch().err())
-                .matches("rumor: change [0-9a-f]{12} failed: cannot write "
+                .isEqualTo("rumor: skipped the key 'nginx/z': cannot write "
                         + directory().resolve("z") + ": it is a directory\n");
-        assertThat(files()).isEqualTo(Map.of("a", "1", "z/own", "0"));
+        assertThat(files()).isEqualTo(Map.of("a", "2", "b", "2", "z/own", "0"));
     }
 
     @Test
@@ -197,13 +198,13 @@ class WatchWriteTest {
     }
 
     @Test
-    void filesRemainIfANodeHasNoKeysAtTheStart() throws IOException {
+    void filesRemainIfANodeWithOtherDataHasNoKeysAtTheStart() throws IOException {
         keys.onWatch("nginx/a", "1").onWatch().onWatch(events -> {
             events.send(state("nginx/a", "1"));
             events.send(delete("nginx/a"), LIVE);
         });
         watch();
-        assertThat(watch()).isEqualTo(SUCCESS);
+        assertThat(watch().err()).contains("it may have lost its data; the files remain");
         assertThat(files()).isEqualTo(Map.of("a", "1"));
         watch();
         assertThat(files()).isEmpty();
@@ -218,7 +219,9 @@ class WatchWriteTest {
                 events.send(set("nginx/a", "1"), new KeyEvent.Live("rumor/n1~00000a/000000000001/0000000"));
                 events.send(new KeyEvent.Reset(), new KeyEvent.Live("rumor/" + origin + "/000000000002/0000000"));
             });
-            assertThat(watch()).isEqualTo(SUCCESS);
+            Result result = watch();
+            assertThat(result.code()).isZero();
+            assertThat(result.err()).matches(origin.endsWith("b") ? ".*may have lost its data.*\n" : "");
             assertThat(files()).isEqualTo(origin.endsWith("b") ? Map.of("a", "1") : Map.of());
         }
     }
@@ -232,6 +235,72 @@ class WatchWriteTest {
         keys.onWatch("nginx/b", "2");
         assertThat(watch().code()).isZero();
         assertThat(files()).isEqualTo(Map.of("b", "2"));
+    }
+
+    private void apply(String... state) {
+        keys.onWatch(state);
+        assertThat(watch()).isEqualTo(SUCCESS);
+    }
+
+    private String permissions(String path) throws IOException {
+        return PosixFilePermissions.toString(Files.getPosixFilePermissions(directory().resolve(path)));
+    }
+
+    @Test
+    void privateFilesAndDirectoriesReturnAsPrivateAfterRestarts() throws IOException {
+        apply("nginx/a/b =#c", "1");
+        Files.setAttribute(directory().resolve("a"), "unix:mode", 0710);
+        Files.setAttribute(directory().resolve("a/b =#c"), "unix:mode", 0400);
+        apply("nginx/a", "2");
+        apply("nginx/a/b =#c", "3");
+        assertThat(permissions("a")).isEqualTo("rwx--x---");
+        assertThat(permissions("a/b =#c")).isEqualTo("r--------");
+    }
+
+    @Test
+    void theModeAndOwnerApplyToNewAndUnchangedFiles() throws IOException {
+        apply("nginx/a", "1");
+        FileAccess own = FileAccess.of(home);
+        // Only root can give files away.
+        int user = own.user() == 0 ? 1234 : own.user();
+        int group = own.user() == 0 ? 5678 : own.group();
+        keys.onWatch("nginx/a", "1", "nginx/b", "2");
+        String owner = "--owner=" + user + ":" + group;
+        assertThat(Cli.run(daemon, "", "watch", "nginx/", "--write=" + directory(), "--mode=0660", owner))
+                .isEqualTo(SUCCESS);
+        for (String path : List.of("a", "b")) {
+            assertThat(permissions(path)).isEqualTo("rw-rw----");
+            assertThat(Files.readAttributes(directory().resolve(path), "unix:uid,gid"))
+                    .isEqualTo(Map.of("uid", user, "gid", group));
+        }
+    }
+
+    @Test
+    void filesThatOtherProgramsHaveWrittenAreNotDeleted() throws IOException {
+        writeFile("equal", "1");
+        apply("nginx/equal", "1", "nginx/edited", "1", "nginx/plain", "1");
+        writeFile("edited", "mine");
+        keys.onWatch("nginx/other", "2");
+        assertThat(watch().err()).contains("did not delete " + directory().resolve("edited"));
+        assertThat(files()).isEqualTo(Map.of("equal", "1", "edited", "mine", "other", "2"));
+    }
+
+    @Test
+    void anInterruptedChangeOfRelease02IsUndone() throws IOException {
+        writeFile(".rumor-watch/last-good", "nginx/\nincomplete\ngood MQ== a\nreplaced - new\nreplaced MA== own");
+        for (String path : List.of("a", "new", "own")) {
+            writeFile(path, "2");
+        }
+        apply("nginx/a", "1");
+        assertThat(files()).isEqualTo(Map.of("a", "1", "own", "0"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "nginx/\ncomplete\ngood", "nginx/\ncomplete\ngood ? a"})
+    void aDamagedStateIsReported(String state) throws IOException {
+        writeFile(".rumor-watch/last-good", state);
+        keys.onWatch("nginx/a", "1");
+        assertThat(watch().err()).startsWith("rumor: the saved state of the watcher is damaged: delete ");
     }
 
     @Test
@@ -259,7 +328,7 @@ class WatchWriteTest {
     @Test
     void twoWatchesCannotWriteToOneDirectory() throws IOException {
         keys.onWatch("nginx/a", "1");
-        try (KeyFiles files = KeyFiles.open(directory(), "nginx/", message -> {})) {
+        try (KeyFiles files = KeyFiles.open(directory(), "nginx/", new AccessOptions(), message -> {})) {
             assertThat(files.isUncertain()).isFalse();
             assertThat(watch())
                     .isEqualTo(new Result(1, "", "rumor: another rumor watch is writing to " + directory() + "\n"));
