@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// A complete HTTP request.
 ///
@@ -21,6 +23,8 @@ public record ApiRequest(
         Principal client,
         CompletableFuture<Void> answered) {
 
+    private static final Pattern WEIGHT = Pattern.compile(";\\s*[qQ]=([0-9]*\\.[0-9]+|[0-9]+)");
+
     public Optional<String> parameter(String name) {
         return Optional.ofNullable(queryParameters.get(name));
     }
@@ -29,8 +33,24 @@ public record ApiRequest(
         return Optional.ofNullable(headers.get(name));
     }
 
-    /// Whether the client has asked for this content type.
-    public boolean accepts(String type) {
-        return header(HttpHeaderNames.ACCEPT).orElse("").contains(type);
+    /// A header with a comma-separated list, which a client may split into several lines.
+    public Optional<String> listHeader(CharSequence name) {
+        return headers.contains(name) ? Optional.of(String.join(",", headers.getAll(name))) : Optional.empty();
+    }
+
+    /// Whether `Accept` names this content type, with a weight above 0 and not below that of the default type.
+    public boolean prefers(String type, String defaultType) {
+        double weight = weight(type);
+        return weight > 0 && weight >= weight(defaultType);
+    }
+
+    private double weight(String type) {
+        for (String range : listHeader(HttpHeaderNames.ACCEPT).orElse("").split(",")) {
+            if (range.split(";", 2)[0].strip().equalsIgnoreCase(type)) {
+                Matcher weight = WEIGHT.matcher(range);
+                return weight.find() ? Double.parseDouble(weight.group(1)) : 1;
+            }
+        }
+        return 0;
     }
 }

@@ -12,10 +12,13 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.DefaultHttpContent;
 import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponse;
@@ -101,7 +104,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Respo
     private Rights rights;
     private boolean keepAlive;
     private boolean isHead;
-    private boolean acceptsChunks;
+    private boolean isHttp11;
 
     /// The request whose body is being read, or null.
     private Router.Match reading;
@@ -233,7 +236,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Respo
         rights = server.access.anonymousRights();
         keepAlive = HttpUtil.isKeepAlive(head);
         isHead = head.method().equals(HttpMethod.HEAD);
-        acceptsChunks = head.protocolVersion().equals(HttpVersion.HTTP_1_1);
+        isHttp11 = head.protocolVersion().equals(HttpVersion.HTTP_1_1);
         HttpError malformed = server.router.malformed(head);
         if (malformed != null) {
             reject(malformed, HttpDropReason.MALFORMED);
@@ -448,13 +451,17 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Respo
     }
 
     private void write(ApiResponse.Full response) {
+        write(Responses.full(response, isHead), response.body().length);
+    }
+
+    private void write(HttpResponse response, int bytes) {
         endRequest();
         route = null;
         isAnswering = true;
         if (!keepAlive) {
             ignoreInput();
         }
-        ChannelFuture written = writeHead(Responses.full(response, keepAlive, isHead));
+        ChannelFuture written = writeHead(response);
         if (written.isDone()) {
             afterResponse(written);
             return;
@@ -466,7 +473,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Respo
             slot.markBusy();
         }
         deadline.set(server.timeout);
-        server.limits.unsent().set(channel, response.body().length);
+        server.limits.unsent().set(channel, bytes);
         written.addListener(done -> {
             server.limits.unsent().release(channel);
             afterResponse(written);
@@ -501,6 +508,12 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Respo
 
     private ChannelFuture writeHead(HttpResponse response) {
         server.headers.get().forEach(response.headers()::add);
+        if (!keepAlive) {
+            response.headers().add(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
+        } else if (!isHttp11) {
+            // Without this confirmation, a client of HTTP/1.0 waits for the end of the connection.
+            response.headers().add(HttpHeaderNames.CONNECTION, HttpHeaderValues.KEEP_ALIVE);
+        }
         return channel.writeAndFlush(response);
     }
 
@@ -510,7 +523,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Respo
         keepAlive = false;
         if (isHead) {
             response.body().close();
-            write(ApiResponse.ok(response.type(), ""));
+            write(Responses.withoutStream(response.type()), 0);
         } else if (response.isEndless() ? !slot.tryStartStream() : !slot.tryStartList()) {
             response.body().close();
             HttpLimits limits = server.limits.limits();
@@ -522,10 +535,18 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Respo
             endRequest();
             ignoreInput();
             slot.markBusy();
+            resetOnClose(!response.isEndless());
             StreamScheduler scheduler = response.isEndless() ? server.events : server.lists;
             stream = new ResponseStream(channel, this, response.body(), scheduler, server.limits.unsent());
             scheduler.start(stream);
-            writeHead(Responses.streamHead(response.type(), acceptsChunks));
+            writeHead(Responses.streamHead(response.type(), isHttp11));
+        }
+    }
+
+    /// HTTP/1.0, the default of nginx, has no last chunk. Only a reset shows the client that a list is incomplete.
+    private void resetOnClose(boolean resets) {
+        if (!isHttp11 && channel.isActive()) {
+            channel.config().setOption(ChannelOption.SO_LINGER, resets ? 0 : -1);
         }
     }
 
@@ -552,6 +573,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Respo
 
     @Override
     public void endStream() {
+        resetOnClose(false);
         closeStream();
         deadline.set(server.timeout);
         ChannelFuture written = channel.writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT);

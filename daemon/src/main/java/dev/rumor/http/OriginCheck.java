@@ -11,6 +11,7 @@ import io.netty.util.NetUtil;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Protects the node from malicious web pages that a user opens in a browser.
@@ -25,6 +26,8 @@ final class OriginCheck {
 
     /// A host and an optional port (RFC 9110, section 7.2).
     private static final Pattern HOST = Pattern.compile("(\\[[0-9A-Fa-f:.]+]|[\\w.~%!$&'()*+,;=-]*)(:[0-9]*)?");
+
+    private static final Pattern ORIGIN = Pattern.compile("https?://(.+)");
 
     private static final AsciiString FETCH_SITE = AsciiString.cached("sec-fetch-site");
 
@@ -51,6 +54,14 @@ final class OriginCheck {
         return isValid ? null : HttpError.invalid("invalid Host header: it must be host[:port]");
     }
 
+    /// The host of an absolute URL replaces the header (RFC 9112, section 3.2.2), so all checks apply to it.
+    static void replaceHost(HttpHeaders headers, String authority) {
+        if (!HOST.matcher(authority).matches() || hostName(authority).isEmpty()) {
+            throw HttpError.invalid("invalid host in the URL: it must be host[:port]");
+        }
+        headers.set(HttpHeaderNames.HOST, authority);
+    }
+
     /// Call this after [#invalidHost].
     ///
     /// @throws HttpError if the request must be rejected
@@ -68,11 +79,21 @@ final class OriginCheck {
         }
         String origin = headers.get(HttpHeaderNames.ORIGIN);
         String site = headers.get(FETCH_SITE, "none");
-        if (origin != null && !isSameOrigin(origin, host)) {
-            throw new HttpError(ErrorCode.DENIED, "web pages of another origin must not write data");
+        if (origin != null && !isSameOrigin(origin, host) && !isOwnPageBehindProxy(origin, site)) {
+            throw new HttpError(
+                    ErrorCode.DENIED,
+                    "web pages of another origin must not write data; a reverse proxy must forward the Host header"
+                            + " with its port (nginx: proxy_set_header Host $http_host)");
         } else if (!site.equals("none") && !site.equals("same-origin")) {
             throw new HttpError(ErrorCode.DENIED, "web pages of another site must not write data");
         }
+    }
+
+    /// A proxy may have replaced `Host`, but the browser has compared the origins itself, and no page can set
+    /// `Sec-Fetch-Site`. DNS rebinding also passes this comparison, so the page needs a trusted host name.
+    private boolean isOwnPageBehindProxy(String origin, String site) {
+        Matcher page = ORIGIN.matcher(origin);
+        return site.equals("same-origin") && page.matches() && isTrustedHost(hostName(page.group(1)));
     }
 
     private boolean isTrustedHost(String name) {

@@ -1,11 +1,11 @@
 package dev.rumor.http;
 
 import dev.rumor.client.ErrorCode;
+import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
-import io.netty.handler.codec.http.QueryStringDecoder;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
 import java.util.Collection;
@@ -60,7 +60,8 @@ final class Router {
     /// @throws HttpError if no route accepts the request
     Match match(HttpRequest request) {
         try {
-            QueryStringDecoder url = new QueryStringDecoder(request.uri());
+            RequestTarget url = RequestTarget.parse(request.uri());
+            url.authority().ifPresent(authority -> OriginCheck.replaceHost(request.headers(), authority));
             String path = url.path();
             for (Route route : routes) {
                 List<String> parameters = route.acceptsMethod(request.method().name()) ? route.match(path) : null;
@@ -68,13 +69,13 @@ final class Router {
                     if (!route.isProbe()) {
                         originCheck.check(request.headers(), route.isWrite());
                     }
-                    checkBodyLength(request, route);
+                    checkBody(request, route);
                     return new Match(route, parameters, queryParameters(route, url), request.headers());
                 }
             }
             throw noRoute(path);
         } catch (IllegalArgumentException invalid) {
-            throw HttpError.invalid("invalid percent-encoding in the URL");
+            throw HttpError.invalid("invalid percent-encoding in the URL: write % as %25");
         }
     }
 
@@ -108,12 +109,15 @@ final class Router {
         return printable.substring(0, Math.min(printable.length(), MAX_QUOTED_LENGTH));
     }
 
-    private static void checkBodyLength(HttpRequest request, Route route) {
+    private static void checkBody(HttpRequest request, Route route) {
         long length = HttpUtil.getContentLength(request, 0L);
         if (route.maxBodyBytes() == 0 && (length != 0 || HttpUtil.isTransferEncodingChunked(request))) {
             throw new HttpError(ErrorCode.TOO_LARGE, "this request must not have a body");
         } else if (length > route.maxBodyBytes()) {
             throw bodyTooLarge(route);
+        } else if (route.maxBodyBytes() > 0 && request.headers().contains(HttpHeaderNames.CONTENT_RANGE)) {
+            // A part must not be stored as the whole value (RFC 9110, section 14.5).
+            throw HttpError.invalid("Content-Range is not supported: send the complete body in one request");
         }
     }
 
@@ -122,8 +126,8 @@ final class Router {
                 ErrorCode.TOO_LARGE, "the body is too large: the limit is " + route.maxBodyBytes() + " bytes");
     }
 
-    private static Map<String, String> queryParameters(Route route, QueryStringDecoder url) {
-        if (route.isProbe() || url.parameters().isEmpty()) {
+    private static Map<String, String> queryParameters(Route route, RequestTarget url) {
+        if (route.isProbe()) {
             return Map.of();
         }
         Map<String, String> parameters = new HashMap<>();

@@ -11,6 +11,7 @@ import dev.rumor.http.StreamedBody.Piece;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.SocketException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -66,7 +67,7 @@ class HttpServerIT {
                                 "/items/*", request -> ApiResponse.text("item " + request.pathParameters()), "colour"),
                         Route.get("/files/**", request -> ApiResponse.text("file " + request.pathParameters())),
                         Route.get("/endless", this::writeEndlessly, "list"),
-                        Route.get("/events", request -> events()),
+                        Route.get("/events", this::events, "list"),
                         Route.write(
                                 "POST",
                                 "/write",
@@ -80,9 +81,12 @@ class HttpServerIT {
         return new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     }
 
+    private static String type(ApiRequest request) {
+        return request.parameter("list").isPresent() ? ApiResponse.JSON_LINES : ApiResponse.EVENT_STREAM;
+    }
+
     private ApiResponse writeEndlessly(ApiRequest request) {
-        String type = request.parameter("list").isPresent() ? ApiResponse.JSON_LINES : ApiResponse.EVENT_STREAM;
-        return new ApiResponse.Streamed(type, receiver -> {
+        return new ApiResponse.Streamed(type(request), receiver -> {
             streamedBytes.addAndGet(CHUNK.length());
             receiver.accept(() -> part(CHUNK, false));
         });
@@ -93,8 +97,8 @@ class HttpServerIT {
     }
 
     /// The test sends the parts through [#receivers].
-    private ApiResponse events() {
-        return new ApiResponse.Streamed(ApiResponse.EVENT_STREAM, new StreamedBody() {
+    private ApiResponse events(ApiRequest request) {
+        return new ApiResponse.Streamed(type(request), new StreamedBody() {
             @Override
             public void next(Consumer<Supplier<Part>> receiver) {
                 receivers.add(receiver);
@@ -531,6 +535,10 @@ class HttpServerIT {
         assertOriginRejected(post + "Origin: http://127.0.0.1:81\r\n\r\na", "403");
         assertOriginRejected(post + "Sec-Fetch-Site: cross-site\r\n\r\na", "403");
         assertOriginRejected(post + "Sec-Fetch-Site: same-site\r\n\r\na", "403");
+        String proxied = post + "Sec-Fetch-Site: same-origin\r\nOrigin: ";
+        assertOriginRejected(proxied + "https://evil.example\r\n\r\na", "403");
+        assertOriginRejected(proxied + "null\r\n\r\na", "403");
+        assertThat(request(proxied + "https://rumor.example.org\r\n\r\na")).endsWith("received 1\n");
         assertThat(request(post + "Origin: http://127.0.0.1:80\r\nSec-Fetch-Site: same-origin\r\n\r\na"))
                 .endsWith("received 1\n");
         assertThat(request(post + "\r\na")).endsWith("received 1\n");
@@ -637,6 +645,19 @@ class HttpServerIT {
                 receivers.take().accept(() -> new Part(Collections.nCopies(100, line), 0, true));
             }
             await().until(() -> drops.contains(HttpDropReason.MEMORY_LIMIT) && closedBodies.get() == 1);
+        }
+    }
+
+    @Test
+    void anIncompleteListEndsWithAResetInHttp10() throws IOException {
+        start(LONG_TIMEOUT);
+        try (RawHttpClient client = client()) {
+            client.send("GET /events?list HTTP/1.0\r\n\r\n").readHead();
+            await().until(() -> !receivers.isEmpty());
+            receivers.remove().accept(() -> {
+                throw new IllegalStateException("a failure of this test");
+            });
+            assertThatThrownBy(() -> client.readUntil("\n")).isInstanceOf(SocketException.class);
         }
     }
 

@@ -13,26 +13,33 @@ public final class NodeException extends RuntimeException {
     private final ErrorCode code;
     private final int index;
     private final @Nullable String currentId;
+    private final boolean isKeyBusy;
 
-    private NodeException(ErrorCode code, String message, int index, @Nullable String currentId) {
+    private NodeException(ErrorCode code, String message, int index, @Nullable String currentId, boolean isKeyBusy) {
         super(message, null, false, false);
         this.code = code;
         this.index = index;
         this.currentId = currentId;
+        this.isKeyBusy = isKeyBusy;
     }
 
     public NodeException(ErrorCode code, String message) {
-        this(code, message, 0, null);
+        this(code, message, 0, null, false);
     }
 
     /// @param index see [#index]
     public NodeException(ErrorCode code, String message, int index) {
-        this(code, message, index, null);
+        this(code, message, index, null, false);
     }
 
     /// @param currentId null if the key has no value
     public static NodeException conditionFailed(String message, @Nullable String currentId) {
-        return new NodeException(ErrorCode.CONDITION_FAILED, message, 0, currentId);
+        return new NodeException(ErrorCode.CONDITION_FAILED, message, 0, currentId, false);
+    }
+
+    /// A condition has failed because another write of the key is unfinished.
+    public static NodeException keyBusy(String message) {
+        return new NodeException(ErrorCode.CONDITION_FAILED, message, 0, null, true);
     }
 
     /// Returns the failure with which a future of a [Session] has completed. Any other exception is a bug, after
@@ -57,6 +64,11 @@ public final class NodeException extends RuntimeException {
     /// After a failed condition: the id of the value that the key has.
     public Optional<String> currentId() {
         return Optional.ofNullable(currentId);
+    }
+
+    /// After a failed condition: whether [#currentId] is unknown, see [#keyBusy].
+    public boolean isKeyBusy() {
+        return isKeyBusy;
     }
 
     /// The node cannot answer, because it has never had the keys and the members of its cluster.

@@ -87,7 +87,7 @@ public final class KeyMapper {
     static NodeException failure(Preparation.ConditionFailed failed) {
         String key = failed.key();
         if (failed.current() == null) {
-            return NodeException.conditionFailed("another client is writing the key '" + key + "' at the moment", null);
+            return NodeException.keyBusy("another client is writing the key '" + key + "' at the moment");
         }
         return failed.current().isEmpty()
                 ? NodeException.conditionFailed("the key '" + key + "' does not exist", null)

@@ -1,26 +1,25 @@
 package dev.rumor.http.api;
 
+import dev.rumor.api.NodeException;
 import dev.rumor.api.Session;
-import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
-import dev.rumor.client.RecordId;
 import dev.rumor.client.Wait;
 import dev.rumor.client.text.JsonFormat;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.http.ApiRequest;
 import dev.rumor.http.ApiResponse;
 import dev.rumor.http.HttpError;
-import io.netty.handler.codec.http.HttpHeaderNames;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// Reads and writes single keys. The `ETag` of a key is the id of the write that has set its value.
 final class KeyEndpoint {
+
+    private static final String BYTES = "application/octet-stream";
 
     private final Sessions sessions;
     private final boolean readOnly;
@@ -32,12 +31,7 @@ final class KeyEndpoint {
     }
 
     private static String key(ApiRequest request) {
-        String key = request.pathParameters().getFirst();
-        // The URL decoder replaces invalid bytes with this character.
-        if (key.contains("\uFFFD")) {
-            throw HttpError.invalid("the key is not valid UTF-8");
-        }
-        return key;
+        return request.pathParameters().getFirst();
     }
 
     private static boolean flag(ApiRequest request, String name) {
@@ -72,15 +66,20 @@ final class KeyEndpoint {
     }
 
     private static ApiResponse value(ApiRequest request, KeyValue value) {
-        Map<String, String> headers = ApiResponse.tagHeader(value.id().toString());
-        String known = request.header(HttpHeaderNames.IF_NONE_MATCH).orElse("").strip();
+        String id = value.id().toString();
+        Preconditions conditions = Preconditions.of(request);
+        if (!conditions.passesIfMatch(id)) {
+            throw NodeException.conditionFailed(
+                    "the current value of the key '" + value.key() + "' has the id " + id + conditions.hint(), id);
+        }
+        Map<String, String> headers = ApiResponse.tagHeader(id);
         // A response with status 304 has the same headers, but the server omits the body.
-        int status = known.equals("*") || known.contains(headers.get("etag")) ? 304 : 200;
-        return request.accepts(ApiResponse.JSON)
+        int status = conditions.passesIfNoneMatch(id) ? 200 : 304;
+        return request.prefers(ApiResponse.JSON, BYTES)
                 ? ApiResponse.encoding(
                         size(value),
                         () -> ApiResponse.of(status, ApiResponse.JSON, headers, JsonFormat.value(value) + "\n"))
-                : new ApiResponse.Full(status, "application/octet-stream", headers, value.value());
+                : new ApiResponse.Full(status, BYTES, headers, value.value());
     }
 
     private static ApiResponse history(List<KeyValue> writes) {
@@ -123,39 +122,7 @@ final class KeyEndpoint {
         if (readOnly) {
             throw new HttpError(ErrorCode.DENIED, "this node refuses changes of keys over HTTP (--http-read-only)");
         }
-        KeyChange conditional = withCondition(change, request);
         Wait wait = BroadcastEndpoint.parseWait(request);
-        boolean isDelete = change.value() == null;
-        return ApiResponse.after(sessions.of(request).write(List.of(conditional), wait), written -> {
-            Acknowledgement result = written.acknowledgement();
-            int successStatus = written.existed() || isDelete ? 200 : 201;
-            return ApiResponse.of(
-                    result.reached() ? successStatus : 202,
-                    ApiResponse.JSON,
-                    isDelete ? Map.of() : ApiResponse.tagHeader(result.first().toString()),
-                    JsonFormat.acknowledgement(result, 0, !wait.isLocal()) + "\n");
-        });
-    }
-
-    private static KeyChange withCondition(KeyChange change, ApiRequest request) {
-        Optional<String> match = request.header(HttpHeaderNames.IF_MATCH);
-        Optional<String> noneMatch = request.header(HttpHeaderNames.IF_NONE_MATCH);
-        if (match.isPresent() && noneMatch.isPresent()) {
-            throw HttpError.invalid("If-Match and If-None-Match cannot be combined");
-        } else if (noneMatch.isEmpty()) {
-            return match.map(tag -> change.ifMatch(parseTag(tag.strip()))).orElse(change);
-        } else if (!noneMatch.get().strip().equals("*")) {
-            throw HttpError.invalid("If-None-Match must be * to set a key only if it does not exist");
-        }
-        return change.ifAbsent();
-    }
-
-    /// The quotes are optional.
-    private static RecordId parseTag(String tag) {
-        try {
-            return RecordId.parse(tag.replaceFirst("^\"(.*)\"$", "$1"));
-        } catch (IllegalArgumentException invalid) {
-            throw HttpError.invalid("If-Match must contain the ETag of the current value");
-        }
+        return new KeyWrite(sessions.of(request), change, wait, Preconditions.of(request)).start();
     }
 }

@@ -39,7 +39,7 @@ final class KeyListEndpoint {
     /// all changes.
     ApiResponse list(ApiRequest request) {
         String prefix = request.parameter("prefix").orElse("");
-        if (!request.accepts(ApiResponse.EVENT_STREAM)) {
+        if (!request.prefers(ApiResponse.EVENT_STREAM, ApiResponse.JSON_LINES)) {
             return ApiResponse.after(
                     sessions.of(request, MAX_LIST_WAIT).list(prefix),
                     values -> new ApiResponse.Streamed(ApiResponse.JSON_LINES, lines(values)));

@@ -15,6 +15,8 @@ info:
 
     To protect the node from malicious web pages, requests with an unknown host name and writes from web pages of
     another origin are refused. A request without exactly one valid `Host` header is answered with 400.
+
+    A URL must be UTF-8, and a body must not have a `Content-Range`. Otherwise the status is 400.
   license:
     name: Apache-2.0
     identifier: Apache-2.0
@@ -124,6 +126,7 @@ paths:
           description: Return the latest write of each node, the newest first, while their records exist.
           allowEmptyValue: true
           schema: { type: boolean, default: false }
+        - { $ref: "#/components/parameters/ifMatch" }
         - name: If-None-Match
           in: header
           description: The `ETag` of a value that the client has. If it is still the current one, it is not sent again.
@@ -150,6 +153,7 @@ paths:
         "401": { $ref: "#/components/responses/Problem" }
         "403": { $ref: "#/components/responses/Problem" }
         "404": { $ref: "#/components/responses/Problem" }
+        "412": { $ref: "#/components/responses/ConditionFailed" }
         "421": { $ref: "#/components/responses/Problem" }
         "503": { $ref: "#/components/responses/Problem" }
     put:
@@ -162,7 +166,7 @@ paths:
         - name: ttl
           in: query
           description: Delete the key after this time, 1ms to 36500d.
-          schema: { type: string, pattern: "^[0-9]{1,12}(ms|s|m|h|d)$" }
+          schema: { type: string, examples: [30s, 12h] }
         - name: while_up
           in: query
           description: |
@@ -174,8 +178,10 @@ paths:
         - { $ref: "#/components/parameters/ifMatch" }
         - name: If-None-Match
           in: header
-          description: With `*`, the key is set only if it does not exist.
-          schema: { const: "*" }
+          description: |
+            With `*`, the key is set only if it does not exist. With a list of `ETag`s, it is set only if its value has
+            none of them.
+          schema: { type: string }
       requestBody:
         description: The value. Its largest size is `limits.max_payload` in the status of the node.
         content:
@@ -552,7 +558,7 @@ components:
       name: within
       in: query
       description: How long to wait for other members, 1ms to 24h. Only valid with `wait`.
-      schema: { type: string, pattern: "^[0-9]{1,9}(ms|s|m|h)$", default: 5s }
+      schema: { type: string, examples: [500ms, 1m], default: 5s }
     node:
       name: origin
       in: path
@@ -582,8 +588,9 @@ components:
       name: If-Match
       in: header
       description: |
-        The `ETag` of the current value. If the key has another value, or does not exist, it is not changed. The node
-        checks this against its own memory: another node can still write the key at the same time.
+        The `ETag` of the current value, a list that contains it, or `*` for any value. A weak tag never matches. If the
+        key has another value, or does not exist, it is not changed. The node checks this against its own memory:
+        another node can still write the key at the same time.
       schema: { type: string }
     topic:
       name: topic

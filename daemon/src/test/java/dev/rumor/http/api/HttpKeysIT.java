@@ -136,8 +136,27 @@ class HttpKeysIT {
         assertThat(second.statusCode()).isEqualTo(200);
         assertThat(etag(send(node, "DELETE", "If-Match", etag(first)))).isEqualTo(etag(second));
         assertThat(send(node, "DELETE", "If-Match", etag(second)).statusCode()).isEqualTo(200);
-        assertRefused(send(node, "PUT", "If-Match", "\"1\""), 400, "must contain the ETag");
-        assertRefused(send(node, "PUT", "If-None-Match", etag(first)), 400, "If-None-Match must be *");
+        assertRefused(send(node, "PUT", "If-Match", "1"), 400, "must contain the ETag");
+        assertRefused(send(node, "PUT", "If-None-Match", "\"*\""), 400, "If-None-Match must be *");
+    }
+
+    @Test
+    void concurrentWritesDoNotMakeAnExistingKeySeemAbsent() throws IOException {
+        Rumor node = nodes.start("n1", Map.of("ephemeral", "false", "data-dir", directory.resolve("n1").toString()));
+        http.send(node, "PUT", "/v1/keys/a", "1");
+        assertThat(sendConcurrently(node, "PUT")).contains(200).isSubsetOf(200, 503);
+        assertThat(sendConcurrently(node, "DELETE")).containsOnlyOnce(200).isSubsetOf(200, 412, 503);
+    }
+
+    /// With a very slow disk, a request can use up its attempts and get status 503.
+    private List<Integer> sendConcurrently(Rumor node, String method) {
+        try (ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
+            List<CompletableFuture<HttpResponse<String>>> responses = Stream.generate(
+                            () -> CompletableFuture.supplyAsync(() -> send(node, method, "If-Match", "*"), clients))
+                    .limit(8)
+                    .toList();
+            return responses.stream().map(each -> each.join().statusCode()).toList();
+        }
     }
 
     @Test
