@@ -1,18 +1,9 @@
 // Tests the dashboard of a node. DashboardIT starts the nodes and runs this script.
 // Arguments: the URL of the dashboard, and the directory for the screenshots.
 import assert from "node:assert/strict";
-import { existsSync } from "node:fs";
-import { join } from "node:path";
-import { chromium } from "playwright-core";
+import { browser } from "./chromium.mjs";
 
 const [, , url, screenshots] = process.argv;
-const browser = await chromium.launch({
-  executablePath: process.env.PATH.split(":").map(each => join(each, "chromium")).find(existsSync),
-  args: [
-    "--headless", "--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run",
-    "--disable-background-networking", "--disable-component-update", "--disable-sync",
-  ],
-});
 
 async function open(options, check) {
   const context = await browser.newContext(options);

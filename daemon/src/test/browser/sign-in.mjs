@@ -1,18 +1,10 @@
 // Tests the dashboard of a node that uses security. DashboardIT starts the node and runs this script.
 // Arguments: the URL of the dashboard, the directory for the screenshots, and the text of a token file.
 import assert from "node:assert/strict";
-import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { chromium } from "playwright-core";
+import { browser } from "./chromium.mjs";
 
 const [, , url, screenshots, token] = process.argv;
-const browser = await chromium.launch({
-  executablePath: process.env.PATH.split(":").map(each => join(each, "chromium")).find(existsSync),
-  args: [
-    "--headless", "--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run",
-    "--disable-background-networking", "--disable-component-update", "--disable-sync",
-  ],
-});
 
 const page = await browser.newPage({ ignoreHTTPSErrors: true, viewport: { width: 1100, height: 800 } });
 const errors = [];

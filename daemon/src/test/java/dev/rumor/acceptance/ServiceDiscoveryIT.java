@@ -33,23 +33,6 @@ class ServiceDiscoveryIT {
     private static final List<String> SCRIPTS =
             PAGE.blocks("sh").map(DocumentationPage.Block::text).toList();
 
-    /// Uses only files in the directory of the test.
-    private static final String NGINX_CONFIGURATION = """
-        daemon off;
-        pid nginx.pid;
-        error_log stderr;
-        events {}
-        http {
-            access_log off;
-            client_body_temp_path body;
-            proxy_temp_path proxy;
-            fastcgi_temp_path fastcgi;
-            uwsgi_temp_path uwsgi;
-            scgi_temp_path scgi;
-            include conf.d/*.conf;
-        }
-        """;
-
     @TempDir
     private Path home;
 
@@ -60,7 +43,7 @@ class ServiceDiscoveryIT {
     void installPrograms() throws IOException {
         ExternalTool.required("nginx");
         Files.createDirectories(home.resolve("conf.d"));
-        Files.writeString(home.resolve("nginx.conf"), NGINX_CONFIGURATION);
+        Files.writeString(home.resolve("nginx.conf"), Nginx.CONFIGURATION);
         install("rumor", "#!/bin/sh\nexec '%s' \"$@\"\n".formatted(Program.LAUNCHER));
         install("nginx", "#!/bin/sh\nexec '%1$s' -p '%2$s' -c '%2$s/nginx.conf' \"$@\"\n".formatted(nginx(), home));
         install("update-upstream", SCRIPTS.get(1).replace("/etc/nginx", home.toString()));
