@@ -123,6 +123,7 @@ class CurlIT {
                 .contains("connection: keep-alive")
                 .endsWith("first connects=0");
         assertThat(curl(KEY, "--http1.0")).contains("connection: close");
+        assertThat(curl("/v1/keys", "--http1.0", "-HConnection: keep-alive")).contains("connection: close", "first");
     }
 
     @Test
