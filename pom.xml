@@ -11,7 +11,6 @@
   <packaging>pom</packaging>
   <name>Rumor</name>
   <description>A gossip daemon that delivers records to every host of a cluster.</description>
-  <url>https://rumor.dev</url>
   <licenses>
     <license>
       <name>Apache-2.0</name>
@@ -21,16 +20,8 @@
   <developers>
     <developer>
       <name>The Rumor maintainers</name>
-      <url>https://rumor.dev</url>
     </developer>
   </developers>
-  <scm child.scm.connection.inherit.append.path="false"
-       child.scm.developerConnection.inherit.append.path="false"
-       child.scm.url.inherit.append.path="false">
-    <connection>scm:git:https://rumor.dev/rumor.git</connection>
-    <developerConnection>scm:git:https://rumor.dev/rumor.git</developerConnection>
-    <url>https://rumor.dev/rumor.git</url>
-  </scm>
 
   <modules>
     <module>proto</module>

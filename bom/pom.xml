@@ -11,7 +11,6 @@
   <packaging>pom</packaging>
   <name>Rumor BOM</name>
   <description>The versions of all Rumor libraries, for the dependency management of an application.</description>
-  <url>https://rumor.dev</url>
   <licenses>
     <license>
       <name>Apache-2.0</name>
@@ -21,14 +20,8 @@
   <developers>
     <developer>
       <name>The Rumor maintainers</name>
-      <url>https://rumor.dev</url>
     </developer>
   </developers>
-  <scm>
-    <connection>scm:git:https://rumor.dev/rumor.git</connection>
-    <developerConnection>scm:git:https://rumor.dev/rumor.git</developerConnection>
-    <url>https://rumor.dev/rumor.git</url>
-  </scm>
 
   <dependencyManagement>
     <dependencies>
