@@ -201,6 +201,20 @@
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
+            <!-- The launcher and the packages would otherwise also find the previous version of a library. -->
+            <id>clean</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <delete dir="${project.build.directory}/lib"/>
+                <delete dir="${project.build.directory}/licenses"/>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
             <!-- The last step: the file `built` tells the launcher that the program is complete. Without the caches, Rumor
                  only starts slower, so an error does not stop the build. -->
             <id>built</id>

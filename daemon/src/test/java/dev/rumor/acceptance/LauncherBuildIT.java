@@ -146,6 +146,24 @@ class LauncherBuildIT {
     }
 
     @Test
+    void theCacheOfAnotherBuildIsIgnored() throws IOException {
+        messages();
+        script("jdk/bin/java", """
+            for option; do
+                case $option in -XX:AOTCacheOutput=*) echo classes >"${option#*=}" ;; esac
+            done
+            echo "$@"
+            """);
+        Path jar = Files.writeString(checkout.resolve("daemon/target/lib/rumor-node-1.jar"), "old");
+        javaArguments("", "create-caches");
+        assertThat(javaArguments("", "daemon")).contains("-XX:AOTCache=");
+
+        var time = Files.getLastModifiedTime(jar);
+        Files.setLastModifiedTime(Files.writeString(jar, "new"), time);
+        assertThat(javaArguments("", "daemon")).doesNotContain("AOTCache");
+    }
+
+    @Test
     void aCacheIsUsedOnlyIfItsCreationWasCompleted() throws IOException {
         messages();
         script("jdk/bin/java", """
