@@ -66,6 +66,10 @@
     <jspecify.version>1.0.1</jspecify.version>
     <errorprone.version>2.50.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
+    <license-plugin.version>2.7.0</license-plugin.version>
+
+    <!-- A regular expression for the modules of netty-all that the packages omit. -->
+    <netty.unused>netty-.*(quic|haproxy|http2|http3|marshalling|memcache|mqtt|protobuf|redis|smtp|socks|stomp|xml|proxy|ocsp|resolver-dns|rxtx|sctp|udt|io_uring).*</netty.unused>
 
     <!-- protobuf-java uses Unsafe, and the JVM prints a warning about it by default. -->
     <test.jvm>-Xmx1g --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${test.fuzzer}</test.jvm>
@@ -400,6 +404,11 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-assembly-plugin</artifactId>
           <version>3.8.0</version>
+        </plugin>
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>license-maven-plugin</artifactId>
+          <version>${license-plugin.version}</version>
         </plugin>
         <plugin>
           <groupId>org.vafer</groupId>

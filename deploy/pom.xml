@@ -24,6 +24,7 @@
     <!-- Without java.desktop and java.sql, which jdeps also lists: only unused parts of Micrometer need them.
          jdeps does not list jdk.naming.dns and jdk.net, because Java loads them by name. -->
     <runtime.modules>java.logging,java.management,java.naming,java.xml,jdk.jfr,jdk.management,jdk.naming.dns,jdk.net,jdk.unsupported</runtime.modules>
+    <portable>${project.build.directory}/portable</portable>
     <program>${project.build.directory}/program</program>
     <runtime>${project.build.directory}/runtime</runtime>
     <image.files>${project.build.directory}/image</image.files>
@@ -80,6 +81,25 @@
         </configuration>
       </plugin>
       <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- This jar contains the texts of the common licences. -->
+            <id>license-texts</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>unpack</goal>
+            </goals>
+            <configuration>
+              <artifact>org.codehaus.mojo:license-maven-plugin:${license-plugin.version}</artifact>
+              <includes>META-INF/licenses/**</includes>
+              <outputDirectory>${project.build.directory}/texts</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>org.vafer</groupId>
         <artifactId>jdeb</artifactId>
         <executions>
@@ -99,7 +119,7 @@
                 <data>
                   <type>archive</type>
                   <src>${release}/rumor-${project.version}-linux-x64.tar.gz</src>
-                  <excludes>**/*.service,**/*.env,**/LICENSE</excludes>
+                  <excludes>**/*.service,**/*.env,*/LICENSE</excludes>
                   <mapper>
                     <type>perm</type>
                     <strip>1</strip>
@@ -194,6 +214,35 @@
               </arguments>
             </configuration>
           </execution>
+          <execution>
+            <id>image-files</id>
+            <phase>package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>sh</executable>
+              <arguments>
+                <argument>image/prepare</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- Unlike Ant, this plugin also shows the messages of the script in a quiet build. -->
+            <id>docker</id>
+            <phase>package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>sh</executable>
+              <arguments>
+                <argument>image/build</argument>
+                <argument>${image}</argument>
+                <argument>${project.version}</argument>
+              </arguments>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>
@@ -209,6 +258,7 @@
             <configuration>
               <target>
                 <delete dir="${runtime}"/>
+                <delete dir="${portable}"/>
                 <delete dir="${program}"/>
                 <delete dir="${image.files}"/>
                 <delete dir="${release}"/>
@@ -224,14 +274,34 @@
             </goals>
             <configuration>
               <target>
-                <copy todir="${program}" preservelastmodified="true">
-                  <fileset dir="../daemon/target" includes="rumor.jar"/>
-                  <fileset dir="../daemon/target"
-                           includes="lib/*.jar"
-                           excludes="lib/*-osx-*.jar lib/*-windows-*.jar lib/*-linux-aarch_64.jar lib/*-riscv64.jar
-                                     lib/netty-codec-native-quic-*.jar"/>
+                <copy todir="${portable}">
+                  <fileset dir="../daemon/target" includes="rumor.jar lib/*.jar licenses/THIRD-PARTY.txt">
+                    <filename regex="${netty.unused}" negate="true"/>
+                  </fileset>
                 </copy>
-                <!-- A start-up cache is valid only for jars with the same time, and the packages contain this time. -->
+                <copy todir="${portable}/licenses" includeemptydirs="false">
+                  <fileset dir="../daemon/target/licenses" excludes="**/*.proto">
+                    <filename regex="${netty.unused}" negate="true"/>
+                  </fileset>
+                  <regexpmapper from="^([^/]+)-jar/(META-INF/)?(.+)$$" to="\1/\3"/>
+                </copy>
+                <!-- The texts for libraries whose jars contain no licence file. -->
+                <copy file="../LICENSE" tofile="${portable}/licenses/Apache-2.0.txt"/>
+                <copy file="${project.build.directory}/texts/META-INF/licenses/epl_only_v2/license.txt"
+                      tofile="${portable}/licenses/EPL-2.0.txt"/>
+                <copy file="../daemon/target/licenses/protobuf-java-jar/google/protobuf/empty.proto"
+                      tofile="${portable}/licenses/protobuf-java/LICENSE">
+                  <filterchain>
+                    <tokenfilter>
+                      <filetokenizer/>
+                      <replaceregex pattern="\nsyntax.*|^// ?" replace="" flags="gms"/>
+                    </tokenfilter>
+                  </filterchain>
+                </copy>
+                <copy todir="${program}">
+                  <fileset dir="${portable}" excludes="lib/*-osx-*.jar lib/*-linux-aarch_64.jar lib/*-riscv64.jar"/>
+                </copy>
+                <!-- A start-up cache records the time of each jar, and the packages contain this time. -->
                 <touch datetime="${project.build.outputTimestamp}" pattern="yyyy-MM-dd'T'HH:mm:ssX">
                   <fileset dir="${program}"/>
                 </touch>
@@ -246,21 +316,13 @@
             </configuration>
           </execution>
           <execution>
-            <id>image</id>
+            <id>release</id>
             <phase>package</phase>
             <goals>
               <goal>run</goal>
             </goals>
             <configuration>
               <target>
-                <touch datetime="${project.build.outputTimestamp}" pattern="yyyy-MM-dd'T'HH:mm:ssX">
-                  <fileset dir="${image.files}" includes="**/*.jar"/>
-                </touch>
-                <exec executable="sh" failonerror="true">
-                  <arg value="image/build"/>
-                  <arg value="${image}"/>
-                  <arg value="${project.version}"/>
-                </exec>
                 <!-- The root pom fills this directory if the profile `release` is active. The portal of Maven Central
                      accepts the archive. -->
                 <mkdir dir="${repository}"/>

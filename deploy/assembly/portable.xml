@@ -10,17 +10,14 @@
   <baseDirectory>rumor-${project.version}</baseDirectory>
   <fileSets>
     <fileSet>
-      <directory>../daemon/target/lib</directory>
-      <outputDirectory>lib</outputDirectory>
+      <directory>${portable}</directory>
+      <outputDirectory>/</outputDirectory>
     </fileSet>
   </fileSets>
   <files>
     <file>
       <source>../rumor</source>
       <fileMode>0755</fileMode>
-    </file>
-    <file>
-      <source>../daemon/target/rumor.jar</source>
     </file>
     <file>
       <source>../LICENSE</source>
