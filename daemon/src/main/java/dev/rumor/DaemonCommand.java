@@ -3,6 +3,7 @@ package dev.rumor;
 import ch.qos.logback.classic.Level;
 import dev.rumor.client.Address;
 import dev.rumor.client.cli.ExitCode;
+import dev.rumor.client.cli.Hangup;
 import dev.rumor.client.cli.Stdio;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.http.api.HttpSettings;
@@ -17,6 +18,9 @@ import java.security.Security;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -27,7 +31,7 @@ import picocli.CommandLine.Spec;
         name = "daemon",
         sortOptions = false,
         description = {
-            "Run a node. To stop it, press Ctrl-C or send it SIGTERM.",
+            "Run a node. To stop it, press Ctrl-C or send it SIGTERM. SIGHUP reloads its credentials.",
             "",
             "Prints a line on standard output when the node is ready, and its log on standard error.",
             "",
@@ -37,6 +41,8 @@ import picocli.CommandLine.Spec;
             ""
         })
 final class DaemonCommand implements Callable<Integer> {
+
+    private static final int MAX_BOOT_DELAY_SECONDS = 10;
 
     private final Stdio stdio;
     private final Map<String, String> environment;
@@ -55,20 +61,28 @@ final class DaemonCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
+        // A signal that arrives during the start is handled after it.
+        CompletableFuture<Runnable> onHangup = new CompletableFuture<>();
+        Hangup.handle(() -> onHangup.join().run());
+        ConfigSources sources;
         Config config;
         try {
-            config = ProgramSettings.config(
-                    SettingOptions.addSources(new ConfigSources(ProgramSettings.DAEMON), spec, environment));
+            sources = readSources();
+            config = ProgramSettings.config(sources);
         } catch (IllegalArgumentException invalid) {
             throw SettingOptions.usageError(spec, invalid.getMessage());
         }
         Logging.start(config.get(ProgramSettings.LOG_FORMAT), Level.INFO);
         limitAddressCache();
         logStart(config);
+        Logger log = LoggerFactory.getLogger("rumor." + config.name());
+        DaemonReload reload = new DaemonReload(sources, this::readSources, log);
         try {
             DaemonNode node = DaemonNode.start(config, NodeObserver.NONE);
             NodeLifecycle lifecycle = new NodeLifecycle(List.of(node));
             lifecycle.stopOnSignal();
+            onHangup.complete(() -> reload.run(node.rumor().host().security()));
+            notifySystemd(node.rumor(), log);
             lifecycle.awaitReady();
             printReady(node, config.get(NodeSettings.CLUSTER));
             StartupGarbage.collectSoon();
@@ -77,6 +91,20 @@ final class DaemonCommand implements Callable<Integer> {
         } catch (IOException | IllegalStateException failed) {
             stdio.printError(failed.getMessage());
             return ExitCode.FAILED.number();
+        }
+    }
+
+    private ConfigSources readSources() {
+        return SettingOptions.addSources(new ConfigSources(ProgramSettings.DAEMON), spec, environment);
+    }
+
+    /// The node already listens. Other hosts can delay its readiness, but must not block the boot of this host.
+    private void notifySystemd(Rumor node, Logger log) {
+        String socket = environment.getOrDefault(SystemdNotifier.VARIABLE, "");
+        if (!socket.isEmpty()) {
+            node.ready()
+                    .completeOnTimeout(node, MAX_BOOT_DELAY_SECONDS, TimeUnit.SECONDS)
+                    .thenRun(() -> SystemdNotifier.ready(socket, log));
         }
     }
 
