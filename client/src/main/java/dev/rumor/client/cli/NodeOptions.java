@@ -5,10 +5,13 @@ import dev.rumor.client.ConnectOptions;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.text.Quantity;
+import java.net.ConnectException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
@@ -21,6 +24,9 @@ final class NodeOptions {
     private static final String VARIABLE = "RUMOR_NODE";
 
     private static final Address DEFAULT = new Address("127.0.0.1", Address.DEFAULT_PORT);
+
+    private static final Duration RETRY_TIME = Duration.ofSeconds(2);
+    private static final Duration RETRY_PAUSE = Duration.ofMillis(100);
 
     /// Picocli collects the values, because the option can be repeated.
     private final OptionSpec nodes = OptionSpec.builder("--node")
@@ -53,6 +59,46 @@ final class NodeOptions {
     }
 
     RumorClient connect() {
+        return whenListening(this::connectOnce);
+    }
+
+    /// Opens a connection, and waits briefly for a daemon that is starting. A refused connection has carried no
+    /// request, so nothing is sent twice.
+    ///
+    /// @param open must call [#addresses] and [#options] itself, because a new daemon writes its local token
+    <T> T whenListening(Supplier<T> open) {
+        try {
+            return open.get();
+        } catch (RumorException failed) {
+            if (!isRefused(failed)) {
+                throw failed;
+            }
+            long deadline = System.nanoTime() + Math.min(timeout.toNanos(), RETRY_TIME.toNanos());
+            while (deadline - System.nanoTime() > 0 && !Thread.currentThread().isInterrupted()) {
+                LockSupport.parkNanos(Math.min(RETRY_PAUSE.toNanos(), deadline - System.nanoTime()));
+                if (isListening()) {
+                    return open.get();
+                }
+            }
+            throw failed;
+        }
+    }
+
+    /// Waits for any answer, because a daemon opens its port before it writes its local token.
+    private boolean isListening() {
+        try (RumorClient client = connectOnce()) {
+            client.status();
+            return true;
+        } catch (RumorException failed) {
+            return !isRefused(failed);
+        }
+    }
+
+    private static boolean isRefused(RumorException failure) {
+        return failure.getCause() instanceof ConnectException;
+    }
+
+    private RumorClient connectOnce() {
         List<Address> addresses = addresses();
         ConnectOptions options = options();
         for (Address each : addresses.subList(0, addresses.size() - 1)) {

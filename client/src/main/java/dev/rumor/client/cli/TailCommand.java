@@ -52,8 +52,8 @@ public final class TailCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        try (Subscription subscription =
-                Subscription.open(reader.toReadOptions(from), node.addresses(), node.options(), stdio::printError)) {
+        try (Subscription subscription = node.whenListening(() ->
+                Subscription.open(reader.toReadOptions(from), node.addresses(), node.options(), stdio::printError))) {
             Thread shutdownHook = new Thread(() -> stopForSignal(subscription), "rumor-stop");
             Runtime.getRuntime().addShutdownHook(shutdownHook);
             try {
