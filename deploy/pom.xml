@@ -285,6 +285,10 @@
                   </fileset>
                   <regexpmapper from="^([^/]+)-jar/(META-INF/)?(.+)$$" to="\1/\3"/>
                 </copy>
+                <!-- Netty includes its notices only in the jars for QUIC. -->
+                <copy todir="${portable}/licenses/netty">
+                  <fileset dir="../daemon/target/licenses/netty-codec-native-quic-linux-x86_64-jar/META-INF"/>
+                </copy>
                 <!-- The texts for libraries whose jars contain no licence file. -->
                 <copy file="../LICENSE" tofile="${portable}/licenses/Apache-2.0.txt"/>
                 <copy file="${project.build.directory}/texts/META-INF/licenses/epl_only_v2/license.txt"
