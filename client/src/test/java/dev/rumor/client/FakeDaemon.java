@@ -100,8 +100,12 @@ public final class FakeDaemon implements AutoCloseable {
     }
 
     public static FakeDaemon start() {
+        return start(0);
+    }
+
+    public static FakeDaemon start(int port) {
         try {
-            FakeDaemon daemon = new FakeDaemon(new ServerSocket(0, 50, InetAddress.getLoopbackAddress()));
+            FakeDaemon daemon = new FakeDaemon(new ServerSocket(port, 50, InetAddress.getLoopbackAddress()));
             startThread(daemon::accept);
             return daemon;
         } catch (IOException e) {

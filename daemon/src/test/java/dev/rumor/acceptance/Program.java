@@ -34,7 +34,7 @@ public final class Program implements AutoCloseable {
 
     /// A shell without job control starts background jobs with SIGINT ignored, and child processes inherit this
     /// setting. This command restores the default, so that tests can interrupt the program.
-    private static final List<String> DEFAULT_SIGNALS = defaultSignals("env", "--default-signal=INT");
+    private static final List<String> DEFAULT_SIGNALS = defaultSignals("env", "--default-signal=INT,HUP");
 
     private final Process process;
     private final Path output;

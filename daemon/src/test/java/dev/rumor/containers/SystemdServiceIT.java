@@ -1,0 +1,97 @@
+package dev.rumor.containers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.rumor.deploy.Checkout;
+import dev.rumor.deploy.ExternalTool;
+import dev.rumor.node.TestTimeout;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Installs the Debian package in a container that runs the systemd of this machine, without its other services.
+@ExtendWith({Docker.class, RumorImage.Builder.class})
+@Tag("slow")
+class SystemdServiceIT {
+
+    private static final String ARCHIVE_SYSTEMD = """
+        programs="$(command -v systemctl) $(find /lib/systemd/ -type f -name systemd -o -name systemd-executor)"
+        libraries=$(ldd $programs | sed -n 's/.* => \\(.*\\) (.*/\\1/p' | sort -u)
+        tar --create --dereference --file "$0/systemd.tar" $programs $libraries
+        """;
+
+    private static final String BOOT = """
+        tar --extract --skip-old-files --keep-directory-symlink --file /host/systemd.tar --directory /
+        rm -f /usr/sbin/policy-rc.d
+        mkdir -p /etc/systemd/system/rumor.service.d
+        cd /etc/systemd/system
+        for each in default sysinit; do echo '[Unit]' >$each.target; done
+        printf '[Service]\\nStandardOutput=append:/var/log/rumor\\n' >rumor.service.d/log.conf
+        mount -t tmpfs tmpfs /sys/fs/cgroup
+        mount -t cgroup2 cgroup2 /sys/fs/cgroup
+        exec /lib/systemd/systemd
+        """;
+
+    private String host;
+
+    @BeforeEach
+    void boot(RumorImage built, @TempDir Path directory) {
+        ExternalTool.required("systemctl");
+        Docker.execute(List.of("sh", "-ec", ARCHIVE_SYSTEMD, directory.toString()), Map.of());
+        host = Docker.run(
+                "run",
+                "--detach",
+                "--tty",
+                "--network=none",
+                "--env=container=docker",
+                // systemd mounts file systems for itself and for the sandbox of the service.
+                "--cap-add=SYS_ADMIN",
+                "--security-opt=apparmor=unconfined",
+                // With ProtectProc, systemd cannot otherwise see the process for which it sets up PrivateUsers.
+                "--cap-add=SYS_PTRACE",
+                "--cgroupns=private",
+                "--tmpfs=/run",
+                "--volume=" + directory + ":/host:ro",
+                "--volume=" + Checkout.ROOT.resolve("deploy/target/release") + ":/packages:ro",
+                RumorImage.DEBIAN,
+                "sh",
+                "-ec",
+                BOOT);
+        await("systemd").until(() -> sh("systemctl is-active default.target || true").equals("active"));
+    }
+
+    @AfterEach
+    void removeHost() {
+        if (host != null) {
+            Docker.run("rm", "--force", "--volumes", host);
+        }
+    }
+
+    @Test
+    void theServiceStartsReloadsAndRestartsWithoutItsSeeds() {
+        // Unlike the commands of Rumor, bash tries only once.
+        sh("dpkg --install /packages/rumor_*_amd64.deb && : </dev/tcp/127.0.0.1/7400 && rumor broadcast hello");
+        String process = sh("systemctl show --property MainPID rumor");
+
+        sh("echo RUMOR_SEEDS=127.0.0.1:7401 >>/etc/rumor/rumor.env");
+        sh("umask 077 && echo '# no clients' >/etc/rumor/new && mv /etc/rumor/new /etc/rumor/access");
+        sh("systemctl reload rumor");
+        await().untilAsserted(() -> assertThat(sh("cat /var/log/rumor"))
+                .contains("reloaded /etc/rumor/access", "need a restart: RUMOR_SEEDS"));
+        assertThat(sh("systemctl show --property MainPID rumor")).isEqualTo(process);
+
+        sh("systemctl stop rumor && rm -r /var/lib/rumor && systemctl start rumor && : </dev/tcp/127.0.0.1/7400");
+        assertThat(sh("systemctl is-active rumor")).isEqualTo("active");
+    }
+
+    private String sh(String script) {
+        return Docker.run("exec", host, "timeout", TestTimeout.OPTION, "bash", "-c", script);
+    }
+}
