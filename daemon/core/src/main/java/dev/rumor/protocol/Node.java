@@ -443,6 +443,10 @@ public final class Node implements Links.Listener, Routing.Listener {
         return publisher.isIdle() && sender.isIdle();
     }
 
+    public KnownMembers knownMembers() {
+        return new KnownMembers(directory, membership);
+    }
+
     public int activeMembers() {
         return membership.activeMembers();
     }

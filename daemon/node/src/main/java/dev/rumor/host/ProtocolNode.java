@@ -2,11 +2,13 @@ package dev.rumor.host;
 
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
+import dev.rumor.protocol.KnownMembers;
 import dev.rumor.protocol.Node;
 import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.Signatures;
 import dev.rumor.protocol.Status;
 import java.util.List;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /// The protocol of a node, as a state machine. It is a [Node], except in tests that replace it by a script.
@@ -18,6 +20,11 @@ public interface ProtocolNode {
     Settings settings();
 
     Status status();
+
+    /// Empty for a script, which has no member list.
+    default Optional<KnownMembers> knownMembers() {
+        return Optional.empty();
+    }
 
     /// The number of active members, including this node.
     int activeMembers();
@@ -52,6 +59,11 @@ public interface ProtocolNode {
             @Override
             public Status status() {
                 return node.status();
+            }
+
+            @Override
+            public Optional<KnownMembers> knownMembers() {
+                return Optional.of(node.knownMembers());
             }
 
             @Override

@@ -54,11 +54,13 @@ public final class Config {
     /// @throws IllegalArgumentException with a sentence for the user if a value is invalid
     public static Config of(ConfigSources sources) {
         Map<Setting<?>, Object> values = sources.values();
-        String name = sources.find(NodeSettings.NAME).orElseGet(HostAddresses::nodeName);
         values.put(NodeSettings.RETAIN_HARD, retainHard(sources));
         values.remove(NodeSettings.DATA_DIR);
-        dataDir(sources, () -> defaultDataDir(sources, name))
-                .ifPresent(path -> values.put(NodeSettings.DATA_DIR, path));
+        Optional<Path> directory = dataDir(sources, () -> defaultDataDir(sources));
+        directory.ifPresent(path -> values.put(NodeSettings.DATA_DIR, path));
+        String name = directory.isPresent() && sources.find(NodeSettings.DATA_DIR).isEmpty()
+                ? directory.get().getFileName().toString()
+                : sources.find(NodeSettings.NAME).orElseGet(HostName::asNodeName);
         Set<Setting<?>> explicit = new HashSet<>(values.keySet());
         explicit.removeIf(each -> sources.find(each).isEmpty());
         Config config = new Config(values, explicit, name);
@@ -102,7 +104,8 @@ public final class Config {
         List<String> hosts = new ArrayList<>(List.of("localhost", "127.0.0.1", "::1", name));
         find(NodeSettings.ADVERTISE).ifPresent(each -> hosts.add(each.host()));
         if (!resolved.isUnresolved()) {
-            HostAddresses.advertised(listen, resolved).forEach(each -> hosts.add(each.host()));
+            List<Address> seeds = isSet(NodeSettings.ADVERTISE) ? List.of() : get(NodeSettings.SEEDS);
+            HostAddresses.advertised(listen, resolved, seeds).forEach(each -> hosts.add(each.host()));
         }
         return new NodeSecurity.Options(
                 name, get(NodeSettings.CLUSTER), mode, find(NodeSettings.ACCESS_FILE), dataDir(), hosts);
@@ -117,10 +120,9 @@ public final class Config {
         return hard;
     }
 
-    private static Path defaultDataDir(ConfigSources sources, String name) {
-        return StateDirectory.in(sources.environment())
-                .resolve(sources.get(NodeSettings.CLUSTER))
-                .resolve(name);
+    private static Path defaultDataDir(ConfigSources sources) {
+        Path cluster = StateDirectory.in(sources.environment()).resolve(sources.get(NodeSettings.CLUSTER));
+        return cluster.resolve(sources.find(NodeSettings.NAME).orElseGet(() -> StateDirectory.defaultName(cluster)));
     }
 
     /// The data directory, or empty for an ephemeral node. If one source contains `data-dir` and another one
@@ -225,7 +227,7 @@ public final class Config {
     Settings settings(InetSocketAddress bound) {
         List<Address> addresses = find(NodeSettings.ADVERTISE)
                 .map(each -> List.of(each.port() == 0 ? new Address(each.host(), bound.getPort()) : each))
-                .orElseGet(() -> HostAddresses.advertised(get(NodeSettings.LISTEN), bound));
+                .orElseGet(() -> HostAddresses.advertised(get(NodeSettings.LISTEN), bound, get(NodeSettings.SEEDS)));
         return new Settings(
                 name,
                 get(NodeSettings.CLUSTER),

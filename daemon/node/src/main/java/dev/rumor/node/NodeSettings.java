@@ -38,10 +38,15 @@ public final class NodeSettings {
             .withDefault("127.0.0.1:" + DEFAULT_PORT));
 
     /// Port 0 stands for the port on which the node listens.
-    public static final Setting<Address> ADVERTISE =
-            NETWORK.add(Setting.address("advertise", 0, "Address that other nodes use to connect to this node.")
-                    .withComputedDefault(
-                            "the address of --listen; if that is 0.0.0.0 or ::, an address and the name of this host"));
+    public static final Setting<Address> ADVERTISE = NETWORK.add(Setting.of(
+                    "advertise",
+                    "HOST[:PORT]",
+                    "",
+                    HostAddresses::parseAdvertised,
+                    "Address that other nodes use to connect to this node. The host can also be an interface, such as"
+                            + " eth1, or a network in CIDR notation.")
+            .withComputedDefault("the address of --listen; if that is 0.0.0.0 or ::, the address that leads to the"
+                    + " seeds, and the name of this host"));
 
     public static final Setting<List<Address>> SEEDS = NETWORK.add(Setting.of(
                     "seeds",

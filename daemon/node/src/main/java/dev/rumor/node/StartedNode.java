@@ -65,6 +65,9 @@ final class StartedNode {
         if (!config.isSecured()) {
             Config.warnIfReachable(address(), log);
         }
+        if (host.address().getAddress().isAnyLocalAddress()) {
+            log.info("advertising {}", String.join(" and ", host.advertised()));
+        }
         warnIfHeapIsSmall();
         if (config.get(NodeSettings.TRANSIENT)) {
             host.setDetail(Details.TRANSIENT, "true");
@@ -93,6 +96,9 @@ final class StartedNode {
         if (config.dataDir().isEmpty()) {
             return new StartedNode(
                     config, startHost(config, (post, loop) -> new MemoryStore(post), observer, adjust), observer);
+        }
+        if (!config.isSet(NodeSettings.NAME) && !config.isSet(NodeSettings.DATA_DIR)) {
+            StateDirectory.warnOfOtherNames(config.dataDir().get(), LoggerFactory.getLogger("rumor." + config.name()));
         }
         DataDirectory directory = DataDirectory.open(config.dataDir().get(), config.name());
         try {

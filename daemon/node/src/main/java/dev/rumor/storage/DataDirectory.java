@@ -58,6 +58,11 @@ public final class DataDirectory implements AutoCloseable {
         this.name = name;
     }
 
+    /// Whether a node has used this directory.
+    public static boolean exists(Path path) {
+        return Files.isRegularFile(path.resolve(NODE_FILE));
+    }
+
     /// Opens and locks the directory, and creates it if it does not exist.
     ///
     /// @param name name of the node if the directory is new

@@ -1,6 +1,7 @@
 package dev.rumor.tcp;
 
 import dev.rumor.net.Sockets;
+import dev.rumor.protocol.log.Origin;
 import dev.rumor.security.Identity;
 import dev.rumor.wire.Backpressure;
 import dev.rumor.wire.Framing;
@@ -30,6 +31,15 @@ final class PeerConnection {
 
     /// The address to which this node connected, or null if the connection was accepted.
     final InetSocketAddress target;
+
+    /// The member that this node names in its frames of the handshake, or null. See [StrangerCheck].
+    Origin expected;
+
+    /// The member that the peer has named in its last frame of the handshake, or null.
+    Origin expectedByPeer;
+
+    /// Whether the peer has requested an [AddressProbe].
+    boolean isProbed;
 
     private final String remote;
     private final Framing.Decoder framing;

@@ -3,10 +3,12 @@ package dev.rumor.tcp;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.wire.Backpressure;
+import dev.rumor.wire.ExpectedMember;
 import dev.rumor.wire.PeerCodec;
 import dev.rumor.wire.RunsFrame;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -76,7 +78,10 @@ final class PeerConnections {
         if (receivers.isEmpty()) {
             return;
         }
-        ByteBuf frame = encode(message, receivers.getFirst().channel.alloc());
+        PeerConnection first = receivers.getFirst();
+        ByteBuf frame = receivers.size() == 1 && !first.isAccepted() && first.expected != null
+                ? Unpooled.wrappedBuffer(ExpectedMember.encode(message, first.expected))
+                : encode(message, first.channel.alloc());
         int bytes = frame.readableBytes();
         observer.messageSent(message, bytes, receivers.size());
         for (PeerConnection connection : receivers) {

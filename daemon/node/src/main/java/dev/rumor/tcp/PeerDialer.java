@@ -45,7 +45,9 @@ final class PeerDialer {
 
         /// Connects, and calls [PeerDialer#connectionClosed] after the attempt failed or the connection was
         /// closed.
-        void connect(InetSocketAddress address);
+        ///
+        /// @param member the member that has advertised the address; empty for a seed
+        void connect(InetSocketAddress address, String member);
     }
 
     private final String self;
@@ -218,15 +220,15 @@ final class PeerDialer {
         }
         target.resolved = all;
         if (target.isSeed()) {
-            all.forEach(this::connect);
+            all.forEach(each -> connect(each, target));
         } else if (!isConnected(target)) {
-            connect(all.get(target.attempts % all.size()));
+            connect(all.get(target.attempts % all.size()), target);
         }
     }
 
-    private void connect(InetSocketAddress address) {
+    private void connect(InetSocketAddress address, Target target) {
         if (needsConnection(address) && connecting.add(address)) {
-            network.connect(address);
+            network.connect(address, target.member);
         }
     }
 

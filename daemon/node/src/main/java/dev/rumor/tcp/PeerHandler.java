@@ -5,6 +5,7 @@ import dev.rumor.host.DropReason;
 import dev.rumor.net.Sockets;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.wire.ExpectedMember;
 import dev.rumor.wire.Format1Stream;
 import dev.rumor.wire.Framing;
 import dev.rumor.wire.MalformedException;
@@ -51,6 +52,9 @@ final class PeerHandler extends SimpleChannelInboundHandler<ByteBuf> {
             Message message = PeerCodec.decode(frame.nioBuffer());
             if (message instanceof Message.Runs runs && AuthenticationHandler.identity(context.channel()) != null) {
                 verifyHashes(runs);
+            }
+            if (!connection.isAccepted()) {
+                connection.expectedByPeer = ExpectedMember.decode(frame.nioBuffer());
             }
             events.received(connection, message, Framing.LENGTH_BYTES + frame.readableBytes());
             if (connection.limits().hasReachedFrameLimit()) {

@@ -7,9 +7,13 @@ import dev.rumor.net.RateLimitedLog;
 import dev.rumor.net.Sockets;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
+import dev.rumor.protocol.KnownMembers;
+import dev.rumor.protocol.cluster.Member;
+import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.security.Identity;
 import dev.rumor.security.NodeSecurity;
+import dev.rumor.wire.ExpectedMember;
 import dev.rumor.wire.PeerCodec;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -29,6 +33,9 @@ import org.slf4j.Logger;
 /// node as events.
 final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
 
+    /// For this time, a new node relies on its seeds alone to find out to which cluster it belongs.
+    private static final Duration JOIN_TIME = Duration.ofSeconds(5);
+
     private final TcpHost host;
     private final TcpHost.Options options;
     private final Channels channels;
@@ -37,6 +44,9 @@ final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
     private final NameResolver resolver;
     private final Logger log;
     private final RateLimitedLog info;
+    private final RateLimitedLog warnings;
+    private final AddressCheck addressCheck;
+    private long startNanos;
     private Future<?> silenceCheck;
     private boolean hasReachedSeeds;
 
@@ -47,11 +57,14 @@ final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
         this.connections = connections;
         this.log = options.log();
         this.info = new RateLimitedLog(log::info, System::nanoTime);
-        this.resolver = new NameResolver(new RateLimitedLog(log::warn, System::nanoTime));
+        this.warnings = new RateLimitedLog(log::warn, System::nanoTime);
+        this.resolver = new NameResolver(warnings);
+        this.addressCheck = new AddressCheck(connections, host::advertised, log);
         this.dialer = new PeerDialer(options.name(), options.seeds(), this, new SplittableRandom());
     }
 
     void start() {
+        startNanos = System.nanoTime();
         dialer.start();
         silenceCheck = PeriodicChecks.start(channels.loop(), this::checkSilence);
     }
@@ -93,6 +106,7 @@ final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
         }
         connection.accept(effect.name());
         channels.handshakeCompleted(connection.channel);
+        addressCheck.accepted(connection);
         if (dialer.connected(effect.name())) {
             info.log("connected to " + connection);
         }
@@ -129,15 +143,19 @@ final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
     }
 
     void connect(Effect.Connect effect) {
+        dialer.addMember(effect.name(), parseAddresses(effect.name(), effect.addresses()));
+    }
+
+    private List<Address> parseAddresses(String member, List<String> texts) {
         List<Address> addresses = new ArrayList<>();
-        for (String each : effect.addresses()) {
+        for (String each : texts) {
             try {
-                addresses.add(Address.parse(each));
+                addresses.add(Ipv6Zones.remove(Address.parse(each))); // release 0.2 advertises zones
             } catch (IllegalArgumentException invalid) {
-                info.log("ignoring an address of " + effect.name() + ": " + invalid.getMessage());
+                info.log("ignoring an address of " + member + ": " + invalid.getMessage());
             }
         }
-        dialer.addMember(effect.name(), addresses);
+        return addresses;
     }
 
     void disconnect(Effect.Disconnect effect) {
@@ -158,12 +176,13 @@ final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
             Channels.closeWithMessage(channel, Unpooled.wrappedBuffer(PeerCodec.encode(refusal)));
             return;
         }
-        opened(channel, null);
+        opened(channel, null, null);
     }
 
-    private void opened(Channel channel, InetSocketAddress target) {
+    private void opened(Channel channel, InetSocketAddress target, Origin expected) {
         channels.detectDeadPeer(channel);
         PeerConnection connection = connections.add(channel, target);
+        connection.expected = expected;
         ChannelPipeline pipeline = channel.pipeline();
         pipeline.addLast(connection.framing());
         pipeline.addLast(new PeerHandler(connection, this, channels.drops(), log));
@@ -180,12 +199,93 @@ final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
         }
         if (!connection.isAccepted()) {
             channels.dataReceived(connection.channel);
+            if (!admit(connection, message)) {
+                return;
+            }
         }
         if (options.security() != null && message instanceof Message.Hello) {
             host.handle(new Event.Authenticated(connection.number, NodeSignatures.encode(connection.key())));
         }
         options.observer().messageReceived(message, bytes);
-        host.handle(new Event.Received(connection.number, message));
+        if (connection.isAccepted() && AddressCheck.REQUEST.equals(message)) {
+            probe(connection);
+        } else if (connection.isAccepted() && AddressCheck.isAnswer(message)) {
+            addressCheck.finished(connection, AddressCheck.TRIED.equals(message));
+        } else {
+            host.handle(new Event.Received(connection.number, message));
+        }
+    }
+
+    /// Applies the [StrangerCheck] to a message of the handshake. Returns false if it has closed the connection.
+    private boolean admit(PeerConnection connection, Message message) {
+        KnownMembers known = host.knownMembers().orElse(null);
+        if (known == null) {
+            return true;
+        }
+        if (connection.target == null) {
+            return switch (message) {
+                case Message.Hello hello -> admitCaller(connection, hello.origin(), known);
+                case Message.DirectoryQuery query -> admitCaller(connection, query.origin(), known);
+                default -> true;
+            };
+        }
+        if (connection.expected != null
+                && connection.expectedByPeer == null
+                && StrangerCheck.isAnswerOfStranger(known, connection.expected, message)) {
+            String name = connection.expected.name();
+            warnings.log("a node of another cluster answers at " + connection + ", the address of " + name + "; if "
+                    + name + " will not return, remove it with 'rumor evict " + name + "'");
+            close(connection, "it belongs to another cluster");
+            return false;
+        }
+        return true;
+    }
+
+    private boolean admitCaller(PeerConnection connection, Origin caller, KnownMembers known) {
+        Origin expected = connection.expectedByPeer;
+        if (expected == null) {
+            return true;
+        }
+        switch (StrangerCheck.ofCaller(known, caller, expected, isJoining())) {
+            case PASS -> {
+                connection.expected = expected;
+                if (expected.name().equals(options.name())) {
+                    addressCheck.reached();
+                }
+            }
+            case UNDECIDED -> close(connection, "this node does not know its cluster yet");
+            case STRANGER -> {
+                String why = "'" + caller.name() + "' belongs to another cluster, whose member '" + expected.name()
+                        + "' had this address";
+                warnings.log("refused a connection: " + why + "; to join that cluster, use --seeds");
+                connections.send(
+                        List.of(connection.number),
+                        new Message.Refusal(Message.Refusal.Reason.WRONG_CLUSTER, why, options.name()));
+                close(connection, why);
+            }
+        }
+        return !connection.isClosing();
+    }
+
+    private boolean isJoining() {
+        return !options.seeds().isEmpty() && !hasReachedSeeds && System.nanoTime() - startNanos < JOIN_TIME.toNanos()
+                || connections.all().stream().anyMatch(PeerConnection::isAccepted);
+    }
+
+    private void probe(PeerConnection peer) {
+        KnownMembers known = host.knownMembers().orElse(null);
+        Member member = known == null || peer.isProbed ? null : known.named(peer.member()).orElse(null);
+        List<Address> addresses = member == null ? List.of() : parseAddresses(member.name(), member.addresses());
+        peer.isProbed = true;
+        if (addresses.isEmpty()) {
+            connections.send(List.of(peer.number), AddressCheck.NOT_TRIED);
+            return;
+        }
+        // Unlike a hello message, a query does not replace the existing connection.
+        Message query = new Message.DirectoryQuery(options.cluster(), Message.PROTOCOL, known.self());
+        Runnable answer = () -> connections.send(List.of(peer.number), AddressCheck.TRIED);
+        new AddressProbe(channels, peer, ExpectedMember.encode(query, member.origin()), answer)
+                .start(addresses, host::post);
     }
 
     private boolean hasCertifiedName(PeerConnection connection, Message message) {
@@ -223,6 +323,7 @@ final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
     @Override
     public void closed(PeerConnection connection) {
         connections.remove(connection);
+        addressCheck.finished(connection, false);
         if (connection.target != null) {
             dialer.connectionClosed(connection.target);
         }
@@ -249,11 +350,12 @@ final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
     }
 
     @Override
-    public void connect(InetSocketAddress address) {
+    public void connect(InetSocketAddress address, String member) {
+        Origin expected = member.isEmpty() ? null : originOf(member);
         ChannelFuture connecting = channels.connect(address);
         connecting.addListener(done -> {
             if (done.isSuccess()) {
-                opened(connecting.channel(), address);
+                opened(connecting.channel(), address, expected);
             } else {
                 if (dialer.connectFailed(address)) {
                     info.log("cannot connect to seed " + Sockets.text(address) + ", retrying: "
@@ -262,5 +364,13 @@ final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
                 dialer.connectionClosed(address);
             }
         });
+    }
+
+    /// The list lacks a removed member. That member must then recognise this node.
+    private Origin originOf(String member) {
+        return host.knownMembers()
+                .flatMap(known -> known.named(member))
+                .map(Member::origin)
+                .orElseGet(() -> new Origin(member, 0));
     }
 }

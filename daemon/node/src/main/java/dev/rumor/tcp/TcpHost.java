@@ -23,6 +23,7 @@ import dev.rumor.net.Loops;
 import dev.rumor.net.RateLimitedLog;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
+import dev.rumor.protocol.KnownMembers;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
@@ -275,6 +276,11 @@ public final class TcpHost implements NodeLoop {
     /// The address on which the host listens.
     public InetSocketAddress address() {
         return address;
+    }
+
+    /// The addresses at which other nodes look for this one.
+    public List<String> advertised() {
+        return node.settings().addresses();
     }
 
     /// Empty if the node does not use security.
@@ -600,6 +606,10 @@ public final class TcpHost implements NodeLoop {
     }
 
     // --- state, on the event loop
+
+    Optional<KnownMembers> knownMembers() {
+        return node.knownMembers();
+    }
 
     @Override
     public boolean hasPeers() {

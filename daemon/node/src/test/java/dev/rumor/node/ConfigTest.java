@@ -161,10 +161,32 @@ class ConfigTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"rumor.example,rumor.example:4711", "rumor.example:7400,rumor.example:7400"})
+    @CsvSource({
+        "rumor.example,rumor.example:4711",
+        "rumor.example:7400,rumor.example:7400",
+        "127.0.0.0/8,127.0.0.1:4711",
+        "127.0.0.9/24:7400,127.0.0.1:7400",
+        "[fd00::1%eth0],[fd00::1]:4711",
+        "[fe80::1%eth0],[fe80::1%eth0]:4711"
+    })
     void anAdvertisedAddressWithoutAPortHasThePortOnWhichTheNodeListens(String advertise, String address) {
         Config config = Config.of(Map.of("listen", "127.0.0.1:0", "advertise", advertise));
         assertThat(config.settings(bound("127.0.0.1")).addresses()).containsExactly(address);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "10.0.0.0/33,is not a network",
+        "10.0/8,is not a network",
+        "http://h,is not a network",
+        "255.0.0.0/8,this host has no usable address in the network 255.0.0.0/8; it has",
+        "ff00::/8,127.0.0.1 (lo",
+        "127.0.0.0/8:70000,port 70000 is out of range"
+    })
+    void anAdvertisedNetworkMustContainAnAddressOfThisHost(String network, String problem) {
+        assertThatThrownBy(() -> Config.of(Map.of("advertise", network)))
+                .hasMessageStartingWith("advertise: ")
+                .hasMessageContaining(problem);
     }
 
     @Test

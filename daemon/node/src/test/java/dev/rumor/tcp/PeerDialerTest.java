@@ -271,7 +271,7 @@ class PeerDialerTest {
         }
 
         @Override
-        public void connect(InetSocketAddress address) {
+        public void connect(InetSocketAddress address, String member) {
             attempts.add(address);
             times.add(now);
             schedule(Duration.ZERO, () -> onConnect.accept(address));
