@@ -1,9 +1,9 @@
 package dev.rumor;
 
+import dev.rumor.client.text.UserText;
 import dev.rumor.compat.program.Release01Program;
 import dev.rumor.settings.ConfigSources;
 import dev.rumor.settings.Setting;
-import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -50,7 +50,7 @@ final class SettingOptions {
         CommandLine line = commandLine(command, settings, defaults);
         line.getCommandSpec()
                 .addOption(OptionSpec.builder(FILE)
-                        .type(Path.class)
+                        .type(String.class)
                         .paramLabel("FILE")
                         .description("A properties file with these options, without the dashes, as in fanout=3.")
                         .build());
@@ -106,10 +106,10 @@ final class SettingOptions {
     static ConfigSources addSources(ConfigSources sources, CommandSpec spec, Map<String, String> environment) {
         ParseResult command = spec.commandLine().getParseResult();
         sources.addOptions(values(command)).addEnvironment(environment);
-        Path file = command.matchedOptionValue(FILE, null);
-        if (file == null && environment.containsKey(ConfigSources.FILE_VARIABLE)) {
-            file = Path.of(environment.get(ConfigSources.FILE_VARIABLE));
+        if (command.hasMatchedOption(FILE)) {
+            return sources.addFile(UserText.path(command.matchedOptionValue(FILE, "")));
         }
-        return file == null ? sources : sources.addFile(file);
+        String variable = environment.getOrDefault(ConfigSources.FILE_VARIABLE, "");
+        return UserText.value(variable).isEmpty() ? sources : sources.addFile(UserText.pathOfVariable(variable));
     }
 }

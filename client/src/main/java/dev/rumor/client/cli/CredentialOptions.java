@@ -3,7 +3,7 @@ package dev.rumor.client.cli;
 import dev.rumor.client.Address;
 import dev.rumor.client.Credentials;
 import dev.rumor.client.security.Token;
-import java.nio.file.Path;
+import dev.rumor.client.text.UserText;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -50,7 +50,9 @@ final class CredentialOptions {
     /// One kind of credentials on the command line overrides the other kind in the environment.
     private String value(String variable) {
         boolean isOverridden = chosen.containsKey(variable.equals(TOKEN) ? CERTIFICATE : TOKEN);
-        return chosen.getOrDefault(variable, isOverridden ? "" : environment.getOrDefault(variable, ""));
+        String inherited = UserText.pathWithoutComment(environment.getOrDefault(variable, ""));
+        boolean isUnset = isOverridden || UserText.value(inherited).isEmpty();
+        return chosen.getOrDefault(variable, isUnset ? "" : inherited);
     }
 
     /// Null if the client has none.
@@ -64,10 +66,11 @@ final class CredentialOptions {
                 throw new IllegalArgumentException(
                         "use either --token-file, or all of --client-cert, --client-key and --client-ca");
             }
-            return Credentials.certificate(Path.of(files.get(0)), Path.of(files.get(1)), Path.of(files.get(2)));
+            return Credentials.certificate(
+                    UserText.path(files.get(0)), UserText.path(files.get(1)), UserText.path(files.get(2)));
         }
         if (hasToken) {
-            return Credentials.token(Path.of(value(TOKEN)));
+            return Credentials.token(UserText.path(value(TOKEN)));
         }
         List<Token> local = LocalTokens.find(environment);
         return local.isEmpty() ? null : Credentials.local(local);

@@ -4,6 +4,7 @@ import dev.rumor.client.RumorException;
 import dev.rumor.client.security.ClusterSecrets;
 import dev.rumor.client.security.CredentialFiles;
 import dev.rumor.client.security.Token;
+import dev.rumor.client.text.UserText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,14 +43,14 @@ final class InitCommand implements Callable<Integer> {
                                 .arity("1")
                                 .required(true)
                                 .description("The directory for both files."),
-                        Path::of,
+                        UserText::path,
                         value -> directory = value)
                 .option(
                         OptionSpec.builder("--metrics-token")
                                 .paramLabel("FILE")
                                 .description("Also create this file with a bearer value for Prometheus, unless it"
                                         + " exists. The group of the file can read it."),
-                        Path::of,
+                        UserText::path,
                         value -> metricsToken = value)
                 .spec();
     }

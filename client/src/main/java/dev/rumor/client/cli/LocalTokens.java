@@ -1,6 +1,7 @@
 package dev.rumor.client.cli;
 
 import dev.rumor.client.security.Token;
+import dev.rumor.client.text.UserText;
 import java.io.File;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ final class LocalTokens {
         List<Token> found = new ArrayList<>();
         String dataDir = environment.getOrDefault(DATA_DIR_VARIABLE, "");
         if (!dataDir.isEmpty()) {
-            search(dataDir, found);
+            search(UserText.pathOfVariable(dataDir).toString(), found);
             return found;
         }
         String ofService = environment.getOrDefault("STATE_DIRECTORY", "").split(":", -1)[0];

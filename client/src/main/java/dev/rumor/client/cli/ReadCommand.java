@@ -2,6 +2,7 @@ package dev.rumor.client.cli;
 
 import dev.rumor.client.ReadEvent;
 import dev.rumor.client.RumorClient;
+import dev.rumor.client.text.UserText;
 import java.util.Iterator;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -46,7 +47,7 @@ public final class ReadCommand implements Callable<Integer> {
                                 .defaultValue("start")
                                 .description("Start after this cursor. Default: start, the oldest record that is "
                                         + "available."),
-                        text -> text,
+                        UserText::value,
                         value -> after = value);
         return node.addTo(reader.addTo(command));
     }

@@ -1,6 +1,7 @@
 package dev.rumor.client.cli;
 
 import dev.rumor.client.Subscription;
+import dev.rumor.client.text.UserText;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -45,7 +46,7 @@ public final class TailCommand implements Callable<Integer> {
                                 .description(
                                         "Where to start: now, start (the oldest record that is available), or after a "
                                                 + "cursor. Default: ${DEFAULT-VALUE}."),
-                        text -> text,
+                        UserText::value,
                         value -> from = value);
         return node.addTo(reader.addTo(command));
     }

@@ -7,6 +7,7 @@ import dev.rumor.client.security.CredentialFiles;
 import dev.rumor.client.security.Rights;
 import dev.rumor.client.security.Token;
 import dev.rumor.client.text.TerminalText;
+import dev.rumor.client.text.UserText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,7 +66,7 @@ final class TokenCommand implements Callable<Integer> {
                         value -> rights = value)
                 .option(
                         option("--access-file", "FILE", "Add the client to this file."),
-                        Path::of,
+                        UserText::path,
                         value -> accessFile = value)
                 .option(
                         option("--secret-file", "FILE", "The secret of the cluster. Default: $RUMOR_SECRET_FILE."),
@@ -85,7 +86,7 @@ final class TokenCommand implements Callable<Integer> {
                                 "FILE",
                                 "Update this token file for a new secret or authority. The id of the token "
                                         + "remains the same."),
-                        Path::of,
+                        UserText::path,
                         value -> renewed = value)
                 .spec();
         return spec;
@@ -124,8 +125,8 @@ final class TokenCommand implements Callable<Integer> {
 
     private Token.Trust trust(String defaultCluster) throws IOException {
         if (secretFile == null && authorities == null) {
-            secretFile = environment.get("RUMOR_SECRET_FILE");
-            authorities = environment.get("RUMOR_TLS_CA");
+            secretFile = pathVariable("RUMOR_SECRET_FILE");
+            authorities = pathVariable("RUMOR_TLS_CA");
         }
         if ((secretFile == null) == (authorities == null)) {
             throw new ParameterException(
@@ -133,12 +134,19 @@ final class TokenCommand implements Callable<Integer> {
         }
         if (secretFile == null) {
             return new Token.Trust(
-                    List.of(), Certificates.read(Path.of(authorities)), cluster == null ? defaultCluster : cluster);
+                    List.of(),
+                    Certificates.read(UserText.path(authorities)),
+                    cluster == null ? defaultCluster : UserText.value(UserText.withoutComment(cluster)));
         }
-        ClusterSecrets secrets = ClusterSecrets.read(Path.of(secretFile));
+        ClusterSecrets secrets = ClusterSecrets.read(UserText.path(secretFile));
         // Users copy standard error to the access file, so a warning has the form of a comment.
         secrets.warnings().forEach(each -> stdio.writeError("# warning: " + TerminalText.escape(each) + "\n"));
         return Token.Trust.ofKeys(secrets.publicKeys());
+    }
+
+    /// Null if the variable is not set.
+    private String pathVariable(String variable) {
+        return environment.containsKey(variable) ? UserText.pathWithoutComment(environment.get(variable)) : null;
     }
 
     private void create() throws IOException {

@@ -33,6 +33,10 @@ public final class Certificates {
     public static final String NODE = "node";
     public static final String CLIENT = "client";
 
+    private static final String SERVER_AUTH = "1.3.6.1.5.5.7.3.1";
+    private static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2";
+    private static final String ANY_USAGE = "2.5.29.37.0";
+
     private static final Integer URI_TYPE = 6;
     private static final Pattern URI = Pattern.compile("rumor://([\\w.-]{1,64})/(node|client)/([\\w.-]{1,64})");
     private static final Pattern PEM =
@@ -51,7 +55,7 @@ public final class Certificates {
     /// @throws IOException with a sentence for the user
     public static List<X509Certificate> read(Path file) throws IOException {
         List<X509Certificate> all = new ArrayList<>();
-        Matcher block = PEM.matcher(CredentialFiles.read(file, "certificate"));
+        Matcher block = PEM.matcher(CredentialFiles.readPem(file, "certificate"));
         try {
             while (block.find()) {
                 all.addAll(decode(Base64.getMimeDecoder().decode(block.group(1))));
@@ -137,7 +141,19 @@ public final class Certificates {
             throw new CertificateException(
                     "the certificate is for " + owner + ", not for a " + role + " of cluster '" + cluster + "'");
         }
+        verifyUsage(chain.get(0), role);
         return owner.name();
+    }
+
+    /// The role decides, not the direction of the connection: either node of a pair can connect first, and many
+    /// authorities issue certificates for servers without `clientAuth`.
+    private static void verifyUsage(X509Certificate certificate, String role) throws CertificateException {
+        List<String> usages = certificate.getExtendedKeyUsage();
+        boolean isNode = role.equals(NODE);
+        if (usages != null && !usages.contains(ANY_USAGE) && !usages.contains(isNode ? SERVER_AUTH : CLIENT_AUTH)) {
+            throw new CertificateException("the extended key usage of the certificate lacks "
+                    + (isNode ? "serverAuth" : "clientAuth") + ", which a " + role + " needs");
+        }
     }
 
     private static void verifyChain(List<X509Certificate> chain, List<X509Certificate> authorities, Instant time)

@@ -9,10 +9,7 @@ import java.security.PrivateKey;
 import java.security.Signature;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
-import java.util.Base64;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 
@@ -21,21 +18,14 @@ import javax.net.ssl.KeyManagerFactory;
 /// @param chain the certificate of the key, followed by the certificates of intermediate authorities
 public record CertifiedKey(PrivateKey key, List<X509Certificate> chain) {
 
-    private static final Pattern PEM = Pattern.compile("-----BEGIN PRIVATE KEY-----([^-]*)-----END PRIVATE KEY-----");
-
     /// @throws IOException with a sentence for the user
     public static CertifiedKey read(Path certificateFile, Path keyFile) throws IOException {
         List<X509Certificate> chain = Certificates.read(certificateFile);
-        Matcher block = PEM.matcher(CredentialFiles.read(keyFile, "key"));
-        if (!block.find()) {
-            throw new IOException("the file " + keyFile + " contains no unencrypted key in PKCS #8 format;"
-                    + " convert it with 'openssl pkey -in FILE'");
-        }
+        PKCS8EncodedKeySpec encoded = KeyFile.read(keyFile, chain.get(0).getPublicKey());
         String mismatch = "the key " + keyFile + " does not belong to the certificate " + certificateFile;
         try {
             PrivateKey key = KeyFactory.getInstance(chain.get(0).getPublicKey().getAlgorithm())
-                    .generatePrivate(
-                            new PKCS8EncodedKeySpec(Base64.getMimeDecoder().decode(block.group(1))));
+                    .generatePrivate(encoded);
             CertifiedKey result = new CertifiedKey(key, chain);
             byte[] sample = Encoding.hash("key check");
             if (!verify(chain.get(0), sample, result.sign(sample))) {

@@ -85,6 +85,9 @@ public final class ClusterSecrets {
                     + " characters; create one with 'rumor secret', or start a comment with #");
         }
         wholeLines.add(line);
+        if (line.matches("\".*\"|'.*'")) {
+            warnings.add(place + " has quotes, which are part of the secret; all hosts need the same line");
+        }
         Matcher secret = SECRET.matcher(line);
         if (!secret.matches()) {
             warnings.add(place + " contains spaces, and the whole line is used as a secret; if it is a comment,"

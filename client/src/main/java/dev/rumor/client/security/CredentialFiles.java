@@ -33,6 +33,11 @@ public final class CredentialFiles {
         }
     }
 
+    /// Omits comment lines. A Base64 decoder skips `#`, so it would read a certificate that the user has disabled.
+    static String readPem(Path file, String kind) throws IOException {
+        return read(file, kind).replaceAll("(?m)^[\\h\uFEFF]*[#;].*", "");
+    }
+
     /// Returns the words of each line, without comments. A word that starts with `#` starts a comment.
     ///
     /// @throws IOException with a sentence for the user

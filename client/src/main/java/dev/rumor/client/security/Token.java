@@ -76,7 +76,13 @@ public final class Token {
                     new Trust(values(lines, "server").toList(), authorities, value(lines, "cluster")),
                     values(lines, "node").findFirst().map(Address::parse));
         } catch (IllegalArgumentException | CertificateException invalid) {
-            throw new IOException("the file " + file + " contains no valid token; create one with 'rumor token'");
+            String cause = Stream.of("name", "key")
+                    .filter(field -> value(lines, field).isEmpty())
+                    .map(field -> "the line '" + field + "' is missing")
+                    .findFirst()
+                    .orElse("a line is incomplete or was changed");
+            throw new IOException("the file " + file + " contains no valid token: " + cause
+                    + "; copy the whole file, or create one with 'rumor token'");
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.rumor.client.text;
 
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -11,8 +13,14 @@ import java.util.regex.Pattern;
 /// Parses and formats numbers, durations and sizes for users.
 public final class Quantity {
 
-    private static final Pattern DURATION = Pattern.compile("([0-9]{1,12})(ms|s|m|h|d)");
-    private static final Pattern SIZE = Pattern.compile("([0-9]{1,15})(B|KiB|MiB|GiB|TiB|)");
+    /// The units are in lower case, because `1M` can mean a month.
+    private static final Pattern DURATION_PART =
+            Pattern.compile("\\G([0-9]{1,12}(?:\\.[0-9]{1,9})?)\\h*(ms|sec|s|min|m|h|d)\\h*");
+
+    /// `1G` is not valid, because it is binary for Java and Docker, and decimal for Kubernetes.
+    private static final Pattern SIZE =
+            Pattern.compile("([0-9]{1,15})\\h*B?|([0-9]{1,15}(?:\\.[0-9]{1,9})?)\\h*([KMGT])(B|IB?)");
+
     private static final Duration MAX_TIMEOUT = Duration.ofHours(24);
     private static final int MAX_TTL_DAYS = 36_500;
     private static final List<String> SIZES = List.of("B", "KiB", "MiB", "GiB", "TiB", "PiB", "EiB");
@@ -37,34 +45,54 @@ public final class Quantity {
                         + MAX_TTL_DAYS + "d: use a number with ms, s, m, h or d, as in 30s"));
     }
 
-    /// Parses a duration such as `500ms`, `2s`, `5m`, `1h` or `7d`; empty if the text has another format.
+    /// Parses a duration such as `500ms`, `1.5s`, `5 min`, `1h30m` or `7d`; empty if the text has another format
+    /// or is not a whole number of milliseconds.
     public static Optional<Duration> parseDuration(String text) {
-        Matcher parts = DURATION.matcher(text);
-        return parts.matches()
-                ? Optional.of(Duration.of(Long.parseLong(parts.group(1)), unit(parts.group(2))))
-                : Optional.empty();
+        String value = UserText.value(text);
+        Matcher part = DURATION_PART.matcher(value);
+        BigDecimal millis = BigDecimal.ZERO;
+        ChronoUnit last = ChronoUnit.FOREVER;
+        int end = 0;
+        while (part.find() && unit(part.group(2)).compareTo(last) < 0) {
+            last = unit(part.group(2));
+            BigDecimal factor = BigDecimal.valueOf(last.getDuration().toMillis());
+            millis = millis.add(new BigDecimal(part.group(1)).multiply(factor));
+            end = part.end();
+        }
+        return end > 0 && end == value.length() ? exact(millis).map(Duration::ofMillis) : Optional.empty();
+    }
+
+    private static Optional<Long> exact(BigDecimal number) {
+        try {
+            return Optional.of(number.longValueExact());
+        } catch (ArithmeticException fractionOrTooLarge) {
+            return Optional.empty();
+        }
     }
 
     private static ChronoUnit unit(String name) {
         return switch (name) {
             case "ms" -> ChronoUnit.MILLIS;
-            case "s" -> ChronoUnit.SECONDS;
-            case "m" -> ChronoUnit.MINUTES;
+            case "s", "sec" -> ChronoUnit.SECONDS;
+            case "m", "min" -> ChronoUnit.MINUTES;
             case "h" -> ChronoUnit.HOURS;
             default -> ChronoUnit.DAYS;
         };
     }
 
-    /// Parses a size such as `512`, `512B` or `1MiB`, and returns it in bytes; empty if the text has another
-    /// format or the size does not fit into a `long`.
+    /// Parses a size such as `512`, `512B`, `1.5 MiB`, `4Gi` or `1GB` (decimal), and returns it in whole bytes;
+    /// empty if the text has another format or the size does not fit into a `long`.
     public static Optional<Long> parseBytes(String text) {
-        Matcher parts = SIZE.matcher(text);
+        Matcher parts = SIZE.matcher(UserText.value(text).toUpperCase(Locale.ROOT));
         if (!parts.matches()) {
             return Optional.empty();
         }
-        long count = Long.parseLong(parts.group(1));
-        long unit = 1L << 10 * Math.max(0, SIZES.indexOf(parts.group(2)));
-        return count <= Long.MAX_VALUE / unit ? Optional.of(count * unit) : Optional.empty();
+        if (parts.group(1) != null) {
+            return Optional.of(Long.parseLong(parts.group(1)));
+        }
+        BigDecimal base = BigDecimal.valueOf(parts.group(4).equals("B") ? 1000 : 1024);
+        BigDecimal unit = base.pow(1 + "KMGT".indexOf(parts.group(3)));
+        return exact(new BigDecimal(parts.group(2)).multiply(unit).setScale(0, RoundingMode.DOWN));
     }
 
     /// Formats a duration: `0.4 ms`, `1.5 s`, `27 min`, `36 h` or `5 d`.

@@ -93,7 +93,7 @@ class TextTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "5", "s", "0s", "-1s", "25h", "1.5s", "1 s", "999999999h", "2d"})
+    @ValueSource(strings = {"", "5", "s", "0s", "-1s", "25h", "1,5s", "0.5ms", "999999999h", "2d"})
     void invalidDurationsAreRefusedWithTheRange(String text) {
         assertThatThrownBy(() -> Quantity.parseTimeout(text))
                 .isInstanceOf(IllegalArgumentException.class)

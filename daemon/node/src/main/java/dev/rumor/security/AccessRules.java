@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /// The content of an access file. Each line has the name of a client, followed by rights or by the id of a token.
 ///
@@ -18,11 +19,15 @@ import java.util.Optional;
 /// ```
 final class AccessRules {
 
+    /// A topic or a key can contain these characters, so they are not an error.
+    private static final Pattern DOUBTFUL = Pattern.compile("^[\"']|[,;]$|[\\h\uFFFD]");
+
     static final AccessRules NONE = new AccessRules();
 
     private final Map<String, List<Rights.Rule>> rules = new HashMap<>();
     private final Map<String, String> namesByKey = new HashMap<>();
     private final Map<String, String> namesByBearerHash = new HashMap<>();
+    private final List<String> warnings = new ArrayList<>();
 
     private AccessRules() {}
 
@@ -32,6 +37,10 @@ final class AccessRules {
         List<List<String>> lines = CredentialFiles.readWords(file, "access");
         for (int k = 0; k < lines.size(); k++) {
             List<String> words = lines.get(k);
+            if (words.stream().anyMatch(DOUBTFUL.asPredicate())) {
+                access.warnings.add("line " + (k + 1) + " of " + file + " has a quote, a comma, a semicolon, a no-break"
+                        + " space or invalid UTF-8, which is part of the topic or prefix; separate rights by spaces");
+            }
             try {
                 if (!words.isEmpty()) {
                     access.add(Rights.parseName(words.getFirst()), words.subList(1, words.size()));
@@ -60,6 +69,11 @@ final class AccessRules {
             throw new IllegalArgumentException("the token already belongs to '" + other + "'");
         }
         namesByBearerHash.put(id[1], name);
+    }
+
+    /// Sentences for the user about lines that probably grant other rights than intended.
+    List<String> warnings() {
+        return List.copyOf(warnings);
     }
 
     Optional<Rights> ofName(String name) {

@@ -288,10 +288,14 @@ public final class NodeSecurity implements Authenticator {
     public synchronized void refresh(Logger log) {
         boolean hasNewTls = tls.refresh(log);
         if (isFirstRefresh || hasNewTls) {
-            isFirstRefresh = false;
             tls.get().warnings().forEach(log::warn);
         }
-        if (access.refresh(log) || hasNewTls) {
+        boolean hasNewAccess = access.refresh(log);
+        if (isFirstRefresh || hasNewAccess) {
+            access.get().warnings().forEach(log::warn);
+        }
+        isFirstRefresh = false;
+        if (hasNewAccess || hasNewTls) {
             listeners.forEach(Runnable::run);
         }
         Instant now = Instant.now();

@@ -2,13 +2,6 @@ package dev.rumor.settings;
 
 import dev.rumor.client.text.Suggestion;
 import dev.rumor.compat.node.Release01Node;
-import java.io.IOException;
-import java.io.Reader;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -16,7 +9,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -80,7 +72,7 @@ public final class ConfigSources {
         Map<Setting<?>, String> values = new HashMap<>();
         variables.forEach((name, value) -> {
             if (byVariable.containsKey(name)) {
-                values.put(byVariable.get(name), value);
+                values.put(byVariable.get(name), byVariable.get(name).withoutComment(value));
             } else if (name.startsWith(Setting.PREFIX)
                     && !OTHER_VARIABLES.contains(name)
                     && !Release01Node.ignoresVariable(name)
@@ -92,7 +84,7 @@ public final class ConfigSources {
         Map<Setting<?>, String> aliasValues = new HashMap<>();
         aliases.forEach((setting, name) -> {
             if (variables.containsKey(name)) {
-                aliasValues.put(setting, variables.get(name));
+                aliasValues.put(setting, setting.withoutComment(variables.get(name)));
             }
         });
         sources.add(new Source(aliasValues, aliases::get));
@@ -106,21 +98,8 @@ public final class ConfigSources {
     }
 
     public ConfigSources addFile(Path file) {
-        Properties properties = new Properties();
-        String path = file.toAbsolutePath().toString();
-        try (Reader reader = Files.newBufferedReader(file, StandardCharsets.UTF_8)) {
-            properties.load(reader);
-        } catch (NoSuchFileException missing) {
-            throw new IllegalArgumentException("cannot read " + path + ": no such file");
-        } catch (AccessDeniedException denied) {
-            throw new IllegalArgumentException("cannot read " + path + ": permission denied");
-        } catch (CharacterCodingException notText) {
-            throw new IllegalArgumentException("cannot read " + path + ": it is not valid UTF-8");
-        } catch (IOException | IllegalArgumentException unreadable) {
-            throw new IllegalArgumentException("cannot read " + path + ": " + unreadable.getMessage());
-        }
-        Map<String, String> values = new HashMap<>();
-        properties.stringPropertyNames().forEach(name -> values.put(name, properties.getProperty(name)));
+        Map<String, String> values = ConfigFile.read(file);
+        known.forEach(each -> values.computeIfPresent(each.name(), (name, text) -> each.withoutComment(text)));
         return addValues(values, " in " + file);
     }
 

@@ -2,8 +2,8 @@ package dev.rumor.settings;
 
 import dev.rumor.client.Address;
 import dev.rumor.client.text.Quantity;
+import dev.rumor.client.text.UserText;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -50,7 +50,7 @@ public final class Setting<T> {
     /// A setting of any type, without a default.
     ///
     /// @param name as in a file, for example `gossip-interval`
-    /// @param placeholder the name of the value in the help text
+    /// @param placeholder the name of the value in the help text; `FILE` or `DIR` for a path
     /// @param range the valid values in words; empty if the description explains them
     /// @param parser throws [IllegalArgumentException] with a sentence for the user if the text is not valid
     /// @param description one or more complete sentences
@@ -91,8 +91,12 @@ public final class Setting<T> {
             String name, String min, String max, String defaultValue, String description) {
         String range = "0, or " + min + " to " + max;
         Function<String, Duration> parser =
-                text -> text.equals("0") ? Duration.ZERO : parseDuration(text, min, max, range);
+                text -> isZero(text) ? Duration.ZERO : parseDuration(text, min, max, range);
         return of(name, "DURATION", range, parser, description).withDefault(defaultValue);
+    }
+
+    private static boolean isZero(String text) {
+        return text.equals("0") || Quantity.parseDuration(text).equals(Optional.of(Duration.ZERO));
     }
 
     private static Duration parseDuration(String text, String min, String max, String range) {
@@ -146,9 +150,9 @@ public final class Setting<T> {
 
     /// An option without a value on the command line; `true` or `false` elsewhere.
     public static Setting<Boolean> flag(String name, String description) {
-        Function<String, Boolean> parser = text -> switch (text) {
-            case "true" -> true;
-            case "false" -> false;
+        Function<String, Boolean> parser = text -> switch (text.toLowerCase(Locale.ROOT)) {
+            case "true", "yes", "on", "1" -> true;
+            case "false", "no", "off", "0" -> false;
             default -> throw outOfRange(text, "true or false");
         };
         return of(name, "", "true or false", parser, description).withDefault("false");
@@ -161,7 +165,7 @@ public final class Setting<T> {
 
     /// The parts of a list that is separated by commas.
     public static Stream<String> split(String text) {
-        return Arrays.stream(text.split(",")).map(String::strip).filter(each -> !each.isEmpty());
+        return UserText.list(text);
     }
 
     /// The error for a value that is not valid.
@@ -238,7 +242,16 @@ public final class Setting<T> {
 
     /// @throws IllegalArgumentException with a sentence for the user if the text is not valid
     public T parse(String text) {
-        return parser.apply(text.strip());
+        return parser.apply(isPath() ? UserText.path(text.strip()).toString() : UserText.value(text));
+    }
+
+    /// Removes a comment from a value in a file or in the environment.
+    String withoutComment(String text) {
+        return isPath() ? UserText.pathWithoutComment(text) : UserText.withoutComment(text);
+    }
+
+    private boolean isPath() {
+        return placeholder.equals("FILE") || placeholder.equals("DIR");
     }
 
     /// The default in the form of user input. Empty for a setting without a default or with a computed one.

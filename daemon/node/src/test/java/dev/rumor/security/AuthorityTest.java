@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -76,6 +77,48 @@ class AuthorityTest extends SecuredNodes {
             assertThatThrownBy(() -> authenticate(openTls(node, context), stranger))
                     .hasMessageContaining("not for a node of cluster 'default'");
         }
+    }
+
+    private Path issue(String owner, KeyPurposeId usage) throws Exception {
+        return authority.issue(file("usage.pem"), "default/" + owner, Instant.now().plus(Duration.ofDays(90)), usage);
+    }
+
+    @Test
+    void theExtendedKeyUsageMustFitTheRole() throws Exception {
+        connect(issue("client/web", KeyPurposeId.id_kp_clientAuth)).broadcast("a", DATA);
+        connect(issue("client/web", KeyPurposeId.anyExtendedKeyUsage)).broadcast("a", DATA);
+        assertThatThrownBy(() -> connect(issue("client/web", KeyPurposeId.id_kp_serverAuth)))
+                .hasMessageContaining("lacks clientAuth, which a client needs");
+
+        Path pem = issue("node/n2", KeyPurposeId.id_kp_serverAuth);
+        NodeSecurity.Authority files = new NodeSecurity.Authority(pem, pem, file("ca"));
+        NodeSecurity peer = credentials("n2", files);
+        authenticate(openTls(node, peer.tcpContext(false)), peer);
+
+        issue("node/n2", KeyPurposeId.id_kp_codeSigning);
+        assertThatThrownBy(() -> credentials("n2", files)).hasMessageContaining("lacks serverAuth");
+        SslContext context = new TlsContext(
+                TlsContext.Role.CLIENT,
+                CertifiedKey.read(pem, pem),
+                InsecureTrustManagerFactory.INSTANCE.getTrustManagers());
+        assertThatThrownBy(() -> authenticate(openTls(node, context), peer)).hasMessageContaining("lacks serverAuth");
+    }
+
+    @Test
+    void anAuthorityInACommentIsNotTrusted() throws Exception {
+        TestAuthority old = new TestAuthority();
+        write("ca", "\uFEFF" + old.pem().replaceAll("(?m)^", "# "), authority.pem().replace("\n", " \r\n  "));
+        reload(node);
+        connect(authority.issue(file("client.pem"), "default/client/web")).broadcast("a", DATA);
+        assertThatThrownBy(() -> connect(old.issue(file("client.pem"), "default/client/web")))
+                .hasMessageContaining("not from a trusted authority");
+    }
+
+    @Test
+    void theLogNamesRightsWithQuotesOrCommas() throws Exception {
+        write("access", "web write a # a, b", "web read a, write b", "web get \"app/\"");
+        reload(node);
+        assertThat(log()).contains("line 2 of", "line 3 of", "part of the topic").doesNotContain("line 1 of");
     }
 
     @Test

@@ -12,9 +12,12 @@ import java.time.Instant;
 import java.util.Date;
 import java.util.List;
 import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.asn1.x509.KeyPurposeId;
+import org.bouncycastle.cert.X509v3CertificateBuilder;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
@@ -38,11 +41,11 @@ final class TestAuthority {
         return issue(file, owner, Instant.now().plus(Duration.ofDays(90)));
     }
 
-    Path issue(Path file, String owner, Instant end) throws Exception {
+    Path issue(Path file, String owner, Instant end, KeyPurposeId... usages) throws Exception {
         KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
         generator.initialize(256);
         KeyPair keys = generator.generateKeyPair();
-        byte[] certificate = new JcaX509v3CertificateBuilder(
+        X509v3CertificateBuilder builder = new JcaX509v3CertificateBuilder(
                         root.chain().getFirst(),
                         BigInteger.ONE,
                         Date.from(end.minus(Duration.ofDays(100))),
@@ -52,8 +55,11 @@ final class TestAuthority {
                 .addExtension(
                         Extension.subjectAlternativeName,
                         false,
-                        new GeneralNames(new GeneralName(GeneralName.uniformResourceIdentifier, "rumor://" + owner)))
-                .build(new JcaContentSignerBuilder("SHA256withECDSA").build(root.key()))
+                        new GeneralNames(new GeneralName(GeneralName.uniformResourceIdentifier, "rumor://" + owner)));
+        if (usages.length > 0) {
+            builder.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(usages));
+        }
+        byte[] certificate = builder.build(new JcaContentSignerBuilder("SHA256withECDSA").build(root.key()))
                 .getEncoded();
         PrivateFiles.write(
                 file,

@@ -89,7 +89,7 @@ class ConfigSourcesTest {
         assertThatThrownBy(() -> sources.addFile(unknown)).hasMessage("unknown setting colour in " + unknown);
         Path missing = directory.resolve("missing");
         assertThatThrownBy(() -> sources.addFile(missing)).hasMessage("cannot read " + missing + ": no such file");
-        Path binary = Files.write(directory.resolve("binary"), new byte[] {(byte) 0xff, (byte) 0xfe, 0});
+        Path binary = Files.write(directory.resolve("binary"), new byte[] {(byte) 0xe9, 0});
         assertThatThrownBy(() -> sources.addFile(binary))
                 .hasMessage("cannot read " + binary + ": it is not valid UTF-8");
     }

@@ -37,20 +37,29 @@ class SettingTest {
 
     @ParameterizedTest
     @CsvSource({"10ms,10", "500ms,500", "2s,2000", "3m,180000", "1h,3600000"})
+    @CsvSource({"1.5s,1500", "0h30m,1800000", "1m 30s 5ms,90005", "27 min,1620000", "0.25h,900000"})
     void aDurationHasAUnit(String text, long millis) {
         assertThat(DURATION.parse(text)).hasMillis(millis);
     }
 
     @ParameterizedTest
-    @CsvSource({"0,0", "1s,1", "7d,604800"})
+    @CsvSource({"0,0", "0s,0", "1h30m,5400", "1s,1", "7d,604800"})
     void aDurationCanAllowZero(String text, long seconds) {
         assertThat(DURATION_OR_ZERO.parse(text)).hasSeconds(seconds);
     }
 
     @ParameterizedTest
     @CsvSource({"0,0", "7B,7", "2KiB,2048", "8MiB,8388608"})
+    @CsvSource({"2 MiB,2097152", "1MB,1000000", "0.001GB,1000000", "1.5kib,1536", "4Mi,4194304", "0.1KiB,102"})
     void aSizeHasAUnitUnlessItIsZero(String text, long bytes) {
         assertThat(SIZE.parse(text)).isEqualTo(bytes);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"True,False", "yes,NO", "on,off", "1,0"})
+    void aFlagAcceptsTheUsualWords(String on, String off) {
+        assertThat(FLAG.parse(on)).isTrue();
+        assertThat(FLAG.parse(off)).isFalse();
     }
 
     @Test
@@ -72,13 +81,13 @@ class SettingTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"9ms", "1", "61m", "1 s", "999999999999d"})
+    @CsvSource({"9ms", "1", "61m", "1M", "1m30", "1s1m", "1s1s", "10.5ms", "999999999999d"})
     void anInvalidDurationIsRefusedWithTheRangeAndTheUnits(String text) {
         assertRefused(DURATION, text, "must be 10ms to 1h, in ms, s, m, h or d, not '" + text + "'");
     }
 
     @ParameterizedTest
-    @CsvSource({"9MiB", "1MB", "-1", "999999999999999TiB"})
+    @CsvSource({"9MiB", "1M", "1.000", "-1", "999999999999999TiB"})
     void anInvalidSizeIsRefusedWithTheRangeAndTheUnits(String text) {
         assertRefused(SIZE, text, "must be 0B to 8MiB, in B, KiB, MiB, GiB or TiB, not '" + text + "'");
     }
@@ -86,7 +95,7 @@ class SettingTest {
     @Test
     void anInvalidChoiceIsRefusedWithTheValidOnes() {
         assertRefused(CHOICE, "e", "must be a, b or c-d, not 'e'");
-        assertRefused(FLAG, "yes", "must be true or false, not 'yes'");
+        assertRefused(FLAG, "maybe", "must be true or false, not 'maybe'");
     }
 
     private static void assertRefused(Setting<?> setting, String text, String message) {
