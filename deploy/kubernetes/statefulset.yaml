@@ -54,17 +54,33 @@ spec:
             # A name that follows it to its next address.
             - --advertise
             - $(POD_NAME).rumor:7400
+            # The names that pods in other namespaces use.
+            - --http-hosts
+            - >-
+              rumor-client.$(POD_NAMESPACE),
+              rumor-client.$(POD_NAMESPACE).svc,
+              rumor-client.$(POD_NAMESPACE).svc.cluster.local,
+              $(POD_NAME).rumor.$(POD_NAMESPACE),
+              $(POD_NAME).rumor.$(POD_NAMESPACE).svc,
+              $(POD_NAME).rumor.$(POD_NAMESPACE).svc.cluster.local,
+              rumor.$(POD_NAMESPACE),
+              rumor.$(POD_NAMESPACE).svc,
+              rumor.$(POD_NAMESPACE).svc.cluster.local
           env:
             - name: POD_NAME
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.name
+            - name: POD_NAMESPACE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.namespace
           ports:
             - name: gossip
               containerPort: 7400
             - name: http
               containerPort: 7500
-          # A log of 512 MiB, the most that it grows to, is read within seconds; a slow disk has five minutes.
+          # The daemon has five minutes to read its log.
           startupProbe:
             httpGet:
               path: /live
@@ -121,5 +137,5 @@ spec:
         accessModes: [ReadWriteOnce]
         resources:
           requests:
-            # The log takes at most 512 MiB (--retain-hard).
-            storage: 1Gi
+            # Three times --retain-hard, twice --max-keys-bytes, and free space.
+            storage: 4Gi

@@ -1,5 +1,7 @@
 package dev.rumor.deploy;
 
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
@@ -8,6 +10,7 @@ import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -30,7 +33,8 @@ final class KubernetesManifests {
     /// All files except the kustomization.
     static List<String> files() {
         try (Stream<Path> files = Files.list(DIRECTORY)) {
-            return files.map(each -> each.getFileName().toString())
+            return files.filter(Files::isRegularFile)
+                    .map(each -> each.getFileName().toString())
                     .filter(each -> !each.equals("kustomization.yaml"))
                     .sorted()
                     .toList();
@@ -53,6 +57,26 @@ final class KubernetesManifests {
 
     static HasMetadata parse(String document) {
         return MODEL.unmarshal(document);
+    }
+
+    /// The options in the arguments of the container, without the dashes. A flag has the value `true`.
+    ///
+    /// @param name the name of the pod and of its node; the namespace is `rumor`
+    static Map<String, String> settings(Container daemon, String name) {
+        Map<String, String> fields =
+                Map.of("metadata.name", name, "spec.nodeName", name, "metadata.namespace", "rumor");
+        List<String> words = new ArrayList<>(daemon.getArgs());
+        for (EnvVar each : daemon.getEnv()) {
+            String value = fields.get(each.getValueFrom().getFieldRef().getFieldPath());
+            words.replaceAll(word -> word.replace("$(" + each.getName() + ")", value));
+        }
+        Map<String, String> settings = new HashMap<>();
+        for (int k = 1; k < words.size(); k++) {
+            String option = words.get(k).substring("--".length());
+            boolean isFlag = k + 1 == words.size() || words.get(k + 1).startsWith("--");
+            settings.put(option, isFlag ? "true" : words.get(++k));
+        }
+        return settings;
     }
 
     /// The model stores unknown fields as additional properties. In our files, these are spelling errors.

@@ -18,7 +18,6 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.openshift.api.model.monitoring.v1.ServiceMonitor;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -116,15 +115,26 @@ class KubernetesTest {
 
     /// The configuration that results from the arguments of the container.
     private Config config() {
-        List<String> flags = daemon.getArgs();
-        assertThat(flags.getFirst()).isEqualTo("daemon");
-        Map<String, String> settings = new HashMap<>(Map.of("name", "rumor-0", "data-dir", "/data"));
-        for (int k = 1; k < flags.size(); k++) {
-            String name = flags.get(k).substring("--".length());
-            boolean isFlag = k + 1 == flags.size() || flags.get(k + 1).startsWith("--");
-            settings.put(name, isFlag ? "true" : flags.get(++k).replace("$(POD_NAME)", "rumor-0"));
-        }
+        assertThat(daemon.getArgs()).startsWith("daemon");
+        Map<String, String> settings = KubernetesManifests.settings(daemon, "rumor-0");
+        settings.putAll(Map.of("name", "rumor-0", "data-dir", "/data"));
         return ProgramSettings.config(settings);
+    }
+
+    /// After a partition, a log can have three times its limit. A save needs a second copy of the keys.
+    @Test
+    void theVolumeHoldsTheLargestLogAndAllKeys() {
+        long needed = 3 * config().get(NodeSettings.RETAIN_HARD) + 2 * config().get(NodeSettings.MAX_KEYS_BYTES);
+        var claim = daemons.getSpec().getVolumeClaimTemplates().getFirst().getSpec();
+        var size = claim.getResources().getRequests().get("storage");
+        assertThat(size.getNumericalAmount().longValue()).isGreaterThan(needed);
+    }
+
+    @Test
+    void theChartHasTheVersionOfTheProgram() {
+        String version = Checkout.read("pom.xml").replaceFirst("(?s).*?<version>(.*?)</version>.*", "$1");
+        assertThat(Checkout.read("deploy/helm/rumor/Chart.yaml").lines())
+                .contains("version: " + version, "appVersion: " + version);
     }
 
     @Test

@@ -1,0 +1,27 @@
+{{- range $component := list "gossip" "client" }}
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ include "rumor.name" $ }}{{ if eq $component "client" }}-client{{ end }}
+  {{- include "rumor.metadata" $ | nindent 2 }}
+    app.kubernetes.io/component: {{ $component }}
+spec:
+  {{- if eq $component "gossip" }}
+  # The seeds. A daemon becomes ready only after it has found the others.
+  clusterIP: None
+  publishNotReadyAddresses: true
+  {{- else if eq $.Values.kind "DaemonSet" }}
+  # Each pod reaches the daemon on its own node.
+  internalTrafficPolicy: Local
+  {{- end }}
+  selector:
+    {{- include "rumor.labels" $ | nindent 4 }}
+  ports:
+    - name: gossip
+      port: 7400
+      targetPort: gossip
+    - name: http
+      port: 7500
+      targetPort: http
+{{- end }}

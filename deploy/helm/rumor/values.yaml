@@ -1,0 +1,57 @@
+# DaemonSet: one daemon on each node. StatefulSet: a fixed number of daemons with persistent volumes.
+kind: DaemonSet
+
+image:
+  # Required: the name under which you have pushed the image.
+  repository: ""
+  # The default is the appVersion of the chart.
+  tag: ""
+  pullPolicy: IfNotPresent
+imagePullSecrets: []
+
+# An existing secret with the files of `rumor init`. It is mounted at /credentials.
+secretName: rumor
+
+clusterDomain: cluster.local
+
+# Options of `rumor daemon` without the dashes, such as `retain-for: 7d`. They replace those of the chart, except that
+# `http-hosts` adds names. A value can use $(POD_NAME), $(POD_NAMESPACE) and $(NODE_NAME).
+settings: {}
+
+daemonSet:
+  # The data directory on each node is HOSTPATH/NAMESPACE/RELEASE.
+  hostPath: /var/lib/rumor-pods
+  # The kubelet creates the directory for root. For another user, create it on each node with that owner.
+  runAsUser: 0
+  # Pods on a node without a daemon cannot connect, so the daemon tolerates all taints.
+  tolerations:
+    - operator: Exists
+
+statefulSet:
+  replicas: 5
+  # Three times --retain-hard, twice --max-keys-bytes, and free space.
+  storage: 4Gi
+  storageClassName: ""
+  tolerations: []
+
+resources:
+  requests:
+    cpu: 100m
+    memory: 256Mi
+  limits:
+    memory: 1Gi
+
+nodeSelector:
+  kubernetes.io/os: linux
+affinity: {}
+priorityClassName: ""
+podAnnotations: {}
+extraEnv: []
+extraVolumes: []
+extraVolumeMounts: []
+
+# Needs the Prometheus operator, and a secret with the file metrics.token.
+serviceMonitor:
+  enabled: false
+  secretName: rumor-metrics
+  labels: {}
