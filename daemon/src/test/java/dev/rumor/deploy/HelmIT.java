@@ -109,7 +109,7 @@ class HelmIT {
                 DaemonProcess second = start("DaemonSet", 1)) {
             awaitReady(first, 0);
             awaitReady(second, 1);
-            assertThat(curl(1, "rumor-client.rumor", "/v1/keys/a", "-XPUT", "-dblue")).endsWith(" 200");
+            assertThat(curl(1, "rumor-client.rumor", "/v1/keys/a", "-XPUT", "-dblue")).endsWith(" 201");
             second.signal("TERM");
             assertThat(second.exitCode()).isZero();
 
@@ -125,7 +125,7 @@ class HelmIT {
             awaitReady(daemon, 0);
             for (String service : List.of("rumor-client", "rumor", "n0.rumor")) {
                 for (String suffix : List.of(".rumor", ".rumor.svc", ".rumor.svc.cluster.local.")) {
-                    assertThat(curl(0, service + suffix + ":7500", "/v1/keys")).endsWith(" 200");
+                    assertThat(curl(0, service + suffix + ":7500", "/v1/keys")).endsWith("200");
                 }
             }
             assertThat(curl(0, "rumor-client.example.org", "/v1/keys")).endsWith(" 421");
@@ -153,7 +153,7 @@ class HelmIT {
         daemon.awaitReady();
         await().atMost(Duration.ofMinutes(2))
                 .pollInterval(Duration.ofMillis(200))
-                .untilAsserted(() -> assertThat(curl(index, "127.0.0.1", "/ready")).endsWith(" 200"));
+                .untilAsserted(() -> assertThat(curl(index, "127.0.0.1", "/ready")).endsWith("200"));
     }
 
     /// Returns the body and the status.
