@@ -1,29 +1,37 @@
 package dev.rumor.client.cli;
 
 import dev.rumor.client.Acknowledgement;
+import dev.rumor.client.Health;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.Wait;
 import dev.rumor.client.text.JsonFormat;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
+import picocli.CommandLine.ParameterException;
 
 public final class DeleteCommand implements Callable<Integer> {
 
     private static final String[] DESCRIPTION = {
-        "Delete a key on all nodes.",
+        "Delete a key, or all keys with a prefix, on all nodes.",
         "",
         "Prints the id of the write. If the node does not have the key, the command exits with code 5. It deletes the "
                 + "key in this case too, because another node can have a value that this node has not received.",
+        "",
+        "With --prefix, the command deletes the keys that list prints, and prints the id of the last write. If there "
+                + "are none, it exits with code 5.",
         ""
     };
 
     private CommandSpec spec;
     private String key;
+    private String prefix;
+    private boolean dryRun;
     private RecordId expected;
     private boolean json;
     private final WaitOptions waitOptions = new WaitOptions();
@@ -43,9 +51,16 @@ public final class DeleteCommand implements Callable<Integer> {
                                         + "with code 6."),
                         RecordId::parse,
                         id -> expected = id)
+                .option(
+                        OptionSpec.builder("--prefix")
+                                .paramLabel("PREFIX")
+                                .description("Delete all keys that begin with this text, for example app/."),
+                        text -> text,
+                        text -> prefix = text)
+                .flag("--dry-run", "With --prefix: print the keys, and delete nothing.", on -> dryRun = on)
                 .flag("--json", "Print JSON.", on -> json = on)
                 .parameter(
-                        PositionalParamSpec.builder().required(true).paramLabel("KEY"),
+                        PositionalParamSpec.builder().arity("0..1").paramLabel("KEY"),
                         text -> text,
                         text -> key = text);
         spec = node.addTo(waitOptions.addTo(command));
@@ -54,16 +69,62 @@ public final class DeleteCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        require(key != null || prefix != null, "delete needs KEY");
+        require(prefix == null || key == null && expected == null, "--prefix excludes KEY and --if-match");
+        // An unset variable of a script must not delete all keys.
+        require(prefix == null || !prefix.isEmpty(), "--prefix must not be empty");
+        require(prefix != null || !dryRun, "--dry-run needs --prefix");
         Wait wait = waitOptions.toWait(spec);
+        try (RumorClient client = node.connect()) {
+            return prefix == null ? deleteKey(client, wait) : deletePrefix(client, wait);
+        }
+    }
+
+    private void require(boolean condition, String problem) {
+        if (!condition) {
+            throw new ParameterException(spec.commandLine(), problem);
+        }
+    }
+
+    private int deleteKey(RumorClient client, Wait wait) {
         KeyChange change =
                 expected == null ? KeyChange.delete(key) : KeyChange.delete(key).ifMatch(expected);
-        try (RumorClient client = node.connect()) {
-            boolean exists = client.get(key).isPresent();
-            Acknowledgement result = client.write(List.of(change), wait);
-            stdio.out().println(json ? JsonFormat.acknowledgement(result, 0, !wait.isLocal()) : result.first());
-            stdio.out().flush();
-            int code = MissingReceipts.report(result, wait, stdio);
-            return exists || code != ExitCode.DONE.number() ? code : ExitCode.NOT_FOUND.number();
+        boolean exists = client.get(key).isPresent();
+        int code = report(client.write(List.of(change), wait), wait);
+        return exists || code != ExitCode.DONE.number() ? code : ExitCode.NOT_FOUND.number();
+    }
+
+    private int deletePrefix(RumorClient client, Wait wait) {
+        List<InputKey> keys = new ArrayList<>();
+        KeyDiff diff = new KeyDiff(stdio.out(), json);
+        client.forEachKey(prefix, value -> {
+            keys.add(InputKey.delete(value.key()));
+            if (dryRun) {
+                diff.print(KeyChange.delete(value.key()), value);
+            }
+        });
+        stdio.out().flush();
+        if (client.health().flatMap(Health::outOfContact).isPresent()) {
+            stdio.printError("the node is out of contact, so other nodes can have more keys with this prefix");
         }
+        if (keys.isEmpty()) {
+            stdio.printError("no key begins with " + prefix);
+            return ExitCode.NOT_FOUND.number();
+        }
+        if (dryRun) {
+            stdio.printError("would delete " + InputKey.count(keys.size()));
+            return ExitCode.DONE.number();
+        }
+        Acknowledgement last = new KeyBatches(client, client.status().limits(), stdio, "deleted")
+                .write(keys, wait)
+                .orElseThrow();
+        stdio.printError("deleted " + InputKey.count(keys.size()));
+        return report(last, wait);
+    }
+
+    private int report(Acknowledgement result, Wait wait) {
+        stdio.out().println(json ? JsonFormat.acknowledgement(result, 0, !wait.isLocal()) : result.first());
+        stdio.out().flush();
+        return MissingReceipts.report(result, wait, stdio);
     }
 }

@@ -5,19 +5,23 @@ import dev.rumor.client.RumorClient;
 import dev.rumor.client.text.JsonFormat;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
+import picocli.CommandLine.ParameterException;
 
 public final class ExportCommand implements Callable<Integer> {
 
     private static final String[] DESCRIPTION = {
-        "Print all keys as lines of JSON, for example for a backup.",
+        "Print all keys, or those with a prefix, as lines of JSON, for example for a backup.",
         "",
         "The command import reads this format. Each object has the keys key, value (or value_base64 if it is not valid "
                 + "UTF-8), id, node and time, and expires or while_up if the value has a lifetime.",
         ""
     };
 
+    private CommandSpec spec;
     private String prefix = "";
+    private String prefixOption;
     private final NodeOptions node = new NodeOptions();
     private final Stdio stdio;
 
@@ -27,6 +31,10 @@ public final class ExportCommand implements Callable<Integer> {
 
     CommandSpec spec() {
         CommandBuilder command = new CommandBuilder("export", this, DESCRIPTION)
+                .option(
+                        OptionSpec.builder("--prefix").paramLabel("PREFIX").description("The same as the argument."),
+                        text -> text,
+                        text -> prefixOption = text)
                 .parameter(
                         PositionalParamSpec.builder()
                                 .arity("0..1")
@@ -34,13 +42,17 @@ public final class ExportCommand implements Callable<Integer> {
                                 .description("Export only keys that begin with this text."),
                         text -> text,
                         text -> prefix = text);
-        return node.addTo(command);
+        spec = node.addTo(command);
+        return spec;
     }
 
     @Override
     public Integer call() {
+        if (prefixOption != null && !prefix.isEmpty()) {
+            throw new ParameterException(spec.commandLine(), "PREFIX and --prefix cannot be combined");
+        }
         try (RumorClient client = node.connect()) {
-            for (KeyValue value : client.list(prefix)) {
+            for (KeyValue value : client.list(prefixOption == null ? prefix : prefixOption)) {
                 stdio.out().println(JsonFormat.value(value));
             }
         }

@@ -1,51 +1,39 @@
 package dev.rumor.client.cli;
 
-import dev.rumor.client.KeyChange;
+import dev.rumor.client.Health;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.Status;
 import dev.rumor.client.Wait;
 import dev.rumor.client.text.Quantity;
-import java.io.File;
-import java.io.IOException;
-import java.io.InputStream;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.PositionalParamSpec;
+import picocli.CommandLine.ParameterException;
 
 public final class ImportCommand implements Callable<Integer> {
 
     private static final String[] DESCRIPTION = {
-        "Set the keys in a file that export has written, or in standard input.",
+        "Set the keys in a file, in a directory, or in standard input.",
         "",
-        "Existing values are replaced, and all other keys remain. Values that have expired in the meantime are "
-                + "skipped. "
-                + "Of each object, the command uses the keys key, value or value_base64, expires and while_up. With "
-                + "\"deleted\": true instead of a value, it deletes the key. A value that is not a string is "
-                + "stored as its JSON text. The keys id, node and time are allowed, and all others are errors.",
+        "Reads the output of 'rumor export', 'consul kv export' and 'etcdctl get -w json', nested JSON and YAML, "
+                + ".env files and Java properties. In a directory, each file that is not hidden becomes one key.",
         "",
-        "The command skips values with while_up that another node has written. Only that node can tie them to itself.",
+        "The command checks the whole input first, and writes only the keys that differ. If it fails after it has "
+                + "imported some keys, it names the first key that is missing. Repeat the command to continue.",
         "",
-        "If the command fails after it has imported some keys, it names the line from which to continue.",
+        "The command skips values that have expired, and values with while_up that another node has written. Only "
+                + "that node can tie them to itself.",
         ""
     };
 
-    /// The daemon accepts at most 8 MiB in one request.
-    private static final int MAX_BATCH_BYTES = 1 << 20;
-
-    private static final int CHANGE_OVERHEAD_BYTES = 32;
-
-    private static final int MAX_BATCH_CHANGES = 1_000;
-
-    private File file;
-    private long imported;
-    private long skipped;
-
-    /// All lines before this one have been imported or skipped.
-    private int firstPendingLine;
-
+    private CommandSpec spec;
+    private boolean dryRun;
+    private boolean prune;
+    private boolean force;
+    private boolean json;
+    private final ImportSource source = new ImportSource();
     private final NodeOptions node = new NodeOptions();
     private final Stdio stdio;
 
@@ -54,64 +42,108 @@ public final class ImportCommand implements Callable<Integer> {
     }
 
     CommandSpec spec() {
-        CommandBuilder command = new CommandBuilder("import", this, DESCRIPTION)
-                .parameter(
-                        PositionalParamSpec.builder()
-                                .arity("0..1")
-                                .paramLabel("FILE")
-                                .description("Default: standard input."),
-                        File::new,
-                        path -> file = path);
-        return node.addTo(command);
+        CommandBuilder command = source.addTo(new CommandBuilder("import", this, DESCRIPTION))
+                .flag("--dry-run", "Print the differences, and write nothing.", on -> dryRun = on)
+                .flag(
+                        "--prune",
+                        "Delete the keys below --prefix that are not in the input and have no lifetime.",
+                        on -> prune = on)
+                .flag(
+                        "--force",
+                        "Prune even more than half of the keys, or on a node that is out of contact.",
+                        on -> force = on)
+                .flag("--json", "Print JSON.", on -> json = on);
+        spec = node.addTo(command);
+        return spec;
     }
 
     @Override
-    public Integer call() throws IOException {
-        try (InputStream opened = file == null ? null : KeyLines.open(file);
-                RumorClient client = node.connect()) {
-            importLines(new KeyLines(opened == null ? stdio.in() : opened), client);
-            stdio.printError("imported " + keys(imported)
-                    + (skipped == 0
-                            ? ""
-                            : ", skipped " + keys(skipped) + " that other nodes have set with --while-up"));
-            return ExitCode.DONE.number();
-        } catch (IOException | RumorException e) {
-            if (imported > 0) {
-                stdio.printError("imported " + keys(imported) + ", and stopped before line " + firstPendingLine);
+    public Integer call() {
+        if (prune && source.prefix().isEmpty()) {
+            throw new ParameterException(spec.commandLine(), "--prune needs a --prefix that is not empty");
+        }
+        if (force && !prune) {
+            throw new ParameterException(spec.commandLine(), "--force needs --prune");
+        }
+        try {
+            importAll(source.read(stdio));
+        } catch (OutOfMemoryError e) {
+            throw RumorException.failed("the input does not fit into the heap of "
+                    + Quantity.bytes(Runtime.getRuntime().maxMemory())
+                    + ": split it, or set a larger heap, as in RUMOR_JAVA_OPTS=-Xmx4g");
+        }
+        return ExitCode.DONE.number();
+    }
+
+    private void importAll(List<InputKey> input) {
+        try (RumorClient client = node.connect()) {
+            Status status = client.status();
+            List<InputKey> own = input.stream()
+                    .filter(each -> !each.change().whileUp()
+                            || each.writer() == null
+                            || each.writer().equals(status.name()))
+                    .toList();
+            own.forEach(each -> each.check(status.limits().maxPayload()));
+            if (prune && own.isEmpty()) {
+                throw RumorException.failed("--prune refuses an input without keys: to delete all keys, use "
+                        + "'rumor delete --prefix " + source.prefix() + "'");
             }
-            throw e;
+            ImportPlan plan = new ImportPlan(own, dryRun);
+            if (!own.isEmpty()) {
+                compare(plan, client);
+            }
+            if (dryRun) {
+                plan.print(new KeyDiff(stdio.out(), json));
+                stdio.out().flush();
+            }
+            if (prune && !force) {
+                plan.checkPruning();
+            }
+            if (!dryRun) {
+                new KeyBatches(client, status.limits(), stdio, "imported").write(plan.changes(), Wait.local());
+            }
+            report(plan, input.size() - own.size());
         }
     }
 
-    private static String keys(long count) {
-        return Quantity.number(count) + (count == 1 ? " key" : " keys");
+    /// A plain import does not depend on the comparison: a node that is not ready accepts writes, and a client can
+    /// have the right to set keys without the right to get them.
+    private void compare(ImportPlan plan, RumorClient client) {
+        boolean isRequired = prune || dryRun;
+        Optional<Health> health = client.health();
+        boolean isSynchronised = health.map(Health::synchronised).orElse(true);
+        if (!isSynchronised && !isRequired) {
+            stdio.printError("the node is not ready, so unchanged keys are written too");
+            return;
+        }
+        boolean isOutdated = isSynchronised && health.flatMap(Health::outOfContact).isPresent();
+        if (isOutdated && prune && !force) {
+            throw RumorException.failed("--prune needs current keys, but the node is out of contact with its "
+                    + "cluster: use another node, or add --force");
+        }
+        if (isOutdated) {
+            stdio.printError("the node is out of contact, so unchanged keys are written too");
+        }
+        try {
+            String prefix = prune ? source.prefix() : plan.commonPrefix();
+            client.forEachKey(prefix, current -> plan.compare(current, prune, isOutdated));
+        } catch (RumorException e) {
+            if (isRequired) {
+                throw e;
+            }
+            stdio.printError("cannot compare the keys, so unchanged keys are written too: " + e.getMessage());
+        }
     }
 
-    private void importLines(KeyLines lines, RumorClient client) throws IOException {
-        Status status = client.status();
-        String node = status.name();
-        long maxBytes = LineBroadcaster.batchBytes(status.limits(), MAX_BATCH_BYTES);
-        List<KeyChange> batch = new ArrayList<>();
-        long bytes = 0;
-        for (KeyChange next = lines.next(); next != null; next = lines.next()) {
-            if (next.whileUp() && lines.writer() != null && !lines.writer().equals(node)) {
-                skipped++;
-                continue;
-            }
-            int size = CHANGE_OVERHEAD_BYTES + next.key().length() + (next.value() == null ? 0 : next.value().length);
-            if (!batch.isEmpty() && (bytes + size > maxBytes || batch.size() == MAX_BATCH_CHANGES)) {
-                client.write(batch, Wait.local());
-                imported += batch.size();
-                firstPendingLine = lines.line();
-                batch = new ArrayList<>();
-                bytes = 0;
-            }
-            batch.add(next);
-            bytes += size;
+    private void report(ImportPlan plan, int skipped) {
+        if (json && !dryRun) {
+            stdio.out().println(plan.counts().put("skipped", skipped));
+            stdio.out().flush();
+        } else if (skipped == 0) {
+            stdio.printError(plan.summary());
+        } else {
+            stdio.printError(plan.summary() + ", skipped " + InputKey.count(skipped)
+                    + " that other nodes have set with --while-up");
         }
-        if (!batch.isEmpty()) {
-            client.write(batch, Wait.local());
-        }
-        imported += batch.size();
     }
 }

@@ -57,16 +57,20 @@ final class KeyLine {
             }
             return line;
         } catch (StreamConstraintsException e) {
-            StreamReadConstraints limits = JSON.streamReadConstraints();
-            throw new IllegalArgumentException("the JSON exceeds a limit: "
-                    + Quantity.number(limits.getMaxNestingDepth()) + " levels of nesting, "
-                    + Quantity.number(limits.getMaxNumberLength()) + " digits in a number, "
-                    + Quantity.number(limits.getMaxNameLength()) + " characters in a name, or "
-                    + Quantity.number(limits.getMaxStringLength()) + " in a string");
+            throw new IllegalArgumentException(exceededLimit());
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException(
                     "invalid JSON at column " + e.getLocation().getColumnNr());
         }
+    }
+
+    static String exceededLimit() {
+        StreamReadConstraints limits = JSON.streamReadConstraints();
+        return "the JSON exceeds a limit: "
+                + Quantity.number(limits.getMaxNestingDepth()) + " levels of nesting, "
+                + Quantity.number(limits.getMaxNumberLength()) + " digits in a number, "
+                + Quantity.number(limits.getMaxNameLength()) + " characters in a name, or "
+                + Quantity.number(limits.getMaxStringLength()) + " in a string";
     }
 
     private static Field readField(JsonParser json, String line) throws IOException {

@@ -18,37 +18,12 @@ import java.util.Optional;
 /// Reads keys as lines of JSON, in the format of `rumor export`.
 final class KeyLines {
 
-    /// Returns one character for each byte. Each line is decoded separately, so that an error names the right line.
-    private final BufferedReader reader;
-
-    private int line;
-
-    /// The node that wrote the value of the current line, or null if the line does not contain it.
-    private String writer;
-
-    KeyLines(InputStream input) {
-        this.reader = new BufferedReader(new InputStreamReader(input, StandardCharsets.ISO_8859_1));
-    }
-
-    /// The node that wrote the value that [#next] has returned, or null if the line does not contain it.
-    String writer() {
-        return writer;
-    }
-
-    /// The number of the line that [#next] has returned.
-    int line() {
-        return line;
-    }
+    private KeyLines() {}
 
     /// @throws RumorException with a sentence for the user if the file is invalid
     static List<KeyChange> readAll(File file) throws IOException {
         try (InputStream input = open(file)) {
-            KeyLines lines = new KeyLines(input);
-            List<KeyChange> changes = new ArrayList<>();
-            for (KeyChange next = lines.next(); next != null; next = lines.next()) {
-                changes.add(next);
-            }
-            return changes;
+            return read(input).stream().map(InputKey::change).toList();
         }
     }
 
@@ -66,35 +41,40 @@ final class KeyLines {
         }
     }
 
-    /// Returns the next key that has not expired, or null at the end.
+    /// Returns the keys that have not expired.
     ///
-    /// @throws RumorException with a sentence for the user if the line is invalid
-    KeyChange next() throws IOException {
+    /// @throws RumorException with a sentence for the user if a line is invalid
+    static List<InputKey> read(InputStream input) throws IOException {
+        // One character for each byte. Each line is decoded separately, so that an error names the right line.
+        BufferedReader reader = new BufferedReader(new InputStreamReader(input, StandardCharsets.ISO_8859_1));
+        List<InputKey> keys = new ArrayList<>();
+        int line = 0;
         for (String bytes = reader.readLine(); bytes != null; bytes = reader.readLine()) {
             line++;
             try {
-                Optional<KeyChange> change = parse(bytes.getBytes(StandardCharsets.ISO_8859_1));
-                if (change.isPresent()) {
-                    return change.get();
-                }
+                parse(bytes.getBytes(StandardCharsets.ISO_8859_1), line).ifPresent(keys::add);
             } catch (IllegalArgumentException invalid) {
-                throw RumorException.failed("line " + line + ": " + invalid.getMessage());
+                throw InputKey.error(line, invalid.getMessage());
             }
         }
-        return null;
+        return keys;
     }
 
-    private Optional<KeyChange> parse(byte[] bytes) throws IOException {
+    static String wrongEncoding(byte[] bytes) {
+        return "the text is not valid UTF-8: convert it with 'iconv -f "
+                + (Utf8.hasUtf16Mark(bytes) ? "UTF-16" : "ENCODING") + " -t UTF-8'";
+    }
+
+    private static Optional<InputKey> parse(byte[] bytes, int line) throws IOException {
         String text = Utf8.decode(bytes)
                 .map(Utf8::withoutMark)
-                .orElseThrow(
-                        () -> new IllegalArgumentException("the text is not valid UTF-8: convert it with 'iconv -f "
-                                + (Utf8.hasUtf16Mark(bytes) ? "UTF-16" : "ENCODING") + " -t UTF-8'"));
-        if (text.isBlank()) {
+                .orElseThrow(() -> new IllegalArgumentException(wrongEncoding(bytes)));
+        String content = text.stripLeading();
+        if (content.isEmpty() || content.startsWith("#") || content.startsWith("//")) {
             return Optional.empty();
         }
         KeyLine parsed = KeyLine.parse(text);
-        writer = parsed.writer();
-        return parsed.change();
+        String writer = parsed.writer();
+        return parsed.change().map(change -> new InputKey(change, line, writer, System.nanoTime()));
     }
 }

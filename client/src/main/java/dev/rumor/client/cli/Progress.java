@@ -12,6 +12,7 @@ final class Progress implements AutoCloseable {
     private static final String ERASE_LINE = "\r\033[K";
 
     private final Stdio stdio;
+    private final String unit;
     private final String action;
     private final boolean writesOutput;
     private final long start = System.nanoTime();
@@ -24,7 +25,13 @@ final class Progress implements AutoCloseable {
     /// @param action a verb for the counted records, for example "stored" or "read"
     /// @param writesOutput whether the command writes to standard output at the same time
     Progress(Stdio stdio, String action, boolean writesOutput) {
+        this(stdio, "records", action, writesOutput);
+    }
+
+    /// @param unit follows the count, for example "of 5,000 keys"
+    Progress(Stdio stdio, String unit, String action, boolean writesOutput) {
         this.stdio = stdio;
+        this.unit = unit;
         this.action = action;
         this.writesOutput = writesOutput;
     }
@@ -47,7 +54,7 @@ final class Progress implements AutoCloseable {
 
     private String line(long nanos) {
         long perSecond = (long) (records * 1e9 / nanos);
-        return Quantity.number(records) + " records " + action + ", " + Quantity.bytes(bytes) + ", "
+        return Quantity.number(records) + " " + unit + " " + action + ", " + Quantity.bytes(bytes) + ", "
                 + Quantity.number(perSecond) + "/s";
     }
 

@@ -16,6 +16,7 @@ import dev.rumor.client.protocol.ProtobufMapper;
 import dev.rumor.proto.client.v2.BroadcastReply;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest;
+import dev.rumor.proto.client.v2.Limits;
 import dev.rumor.proto.client.v2.StatusReply;
 import dev.rumor.proto.client.v2.WriteReply;
 import java.io.IOException;
@@ -73,7 +74,9 @@ final class FakeKeys {
                 (request, connection) -> connection.reply(
                         request,
                         ClientReply.newBuilder()
-                                .setStatus(StatusReply.newBuilder().setName("n1"))));
+                                .setStatus(StatusReply.newBuilder()
+                                        .setName("n1")
+                                        .setLimits(Limits.newBuilder().setMaxPayload(1 << 20)))));
     }
 
     /// The next watch receives these events, and then it ends.

@@ -8,6 +8,7 @@ import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.cli.Cli.Result;
+import dev.rumor.proto.client.v2.ClientRequest.AskedCase;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Optional;
@@ -54,8 +55,24 @@ class KeyCommandsTest {
                 "{'key':'a'}   | 'value' is missing",
             })
     void importNamesTheInvalidLine(String line, String problem) {
-        assertThat(Cli.run(daemon, "\n" + line.replace('\'', '"'), "import"))
+        assertThat(Cli.run(daemon, "\n" + line.replace('\'', '"'), "import", "--format=jsonl"))
                 .isEqualTo(new Result(1, "", "rumor: line 2: " + problem + "\n"));
+    }
+
+    @Test
+    void importNamesTheKeysWhoseResultIsUnknown() {
+        daemon.on(AskedCase.WRITE, (request, connection) -> connection.close());
+        Result result = Cli.run(daemon, "A=1\nB=2", "import");
+        assertThat(result.code()).isEqualTo(3);
+        assertThat(result.err()).contains("the result is unknown for the next 2 keys, up to line 2 ('B')");
+    }
+
+    @Test
+    void onlyAPlainImportContinuesWithoutTheCurrentKeys() {
+        daemon.on(AskedCase.WATCH, (request, connection) -> connection.close());
+        assertThat(Cli.run(daemon, "A=1", "import", "--prefix=a/", "--prune").code()).isEqualTo(3);
+        assertThat(Cli.run(daemon, "B=1", "import").code()).isZero();
+        assertThat(keys.written()).extracting(KeyChange::key).containsExactly("B");
     }
 
     @Test

@@ -151,6 +151,11 @@ class KeyLinesTest {
     }
 
     @Test
+    void commentLinesAreSkipped() throws IOException {
+        assertWrites(json("# keys\n  {'key':'a','value':'# 1'}\n // end"), KeyChange.set("a", json("# 1")));
+    }
+
+    @Test
     void anUnusedFieldCanBeNullOrEmpty() throws IOException {
         assertWrites(json("""
                         {'key':'a','value':null,'deleted':true}
@@ -188,13 +193,13 @@ class KeyLinesTest {
     }
 
     @Test
-    void anImportThatFailsLateNamesTheFirstLineThatWasNotImported() {
+    void anInvalidLineAfterTheFirstBatchPreventsAllWrites() {
         String lines = IntStream.range(0, 1_002)
                 .mapToObj(k -> "{\"key\":\"k" + k + "\",\"value\":\"1\"}\n")
                 .collect(Collectors.joining());
         Result result = Cli.run(daemon, lines + "oops", "import");
         assertThat(result.code()).isEqualTo(1);
-        assertThat(result.err()).contains("imported 1,000 keys, and stopped before line 1001", "line 1003: invalid");
-        assertThat(keys.written()).hasSize(1_000);
+        assertThat(result.err()).contains("line 1003: invalid");
+        assertThat(keys.written()).isEmpty();
     }
 }

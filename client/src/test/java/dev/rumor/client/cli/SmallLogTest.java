@@ -35,6 +35,7 @@ class SmallLogTest {
                 .collect(Collectors.joining());
         List<ClientRequest> requests = new CopyOnWriteArrayList<>();
         try (FakeDaemon daemon = FakeDaemon.start()) {
+            new FakeKeys(daemon).onList();
             daemon.on(
                     AskedCase.STATUS,
                     (request, client) -> client.reply(

@@ -1,0 +1,107 @@
+package dev.rumor.client.cli;
+
+import dev.rumor.client.KeyChange;
+import dev.rumor.client.KeyValue;
+import dev.rumor.client.RumorException;
+import dev.rumor.client.text.JsonObject;
+import dev.rumor.client.text.Quantity;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/// The differences between an input and the keys of a node.
+@NullMarked
+final class ImportPlan {
+
+    private final Map<String, InputKey> writes = new LinkedHashMap<>();
+    private final List<InputKey> pruned = new ArrayList<>();
+
+    /// Only a dry run needs the previous values.
+    private final Map<String, KeyValue> previous = new HashMap<>();
+
+    private final boolean isDryRun;
+    private int unchanged;
+    private int existing;
+    private int emptied;
+
+    /// If the input repeats a key, its last value counts.
+    ImportPlan(List<InputKey> input, boolean isDryRun) {
+        this.isDryRun = isDryRun;
+        for (InputKey each : input) {
+            writes.remove(each.key()); // errors rely on the order of the lines
+            writes.put(each.key(), each);
+        }
+    }
+
+    /// The longest prefix of all keys of the input.
+    String commonPrefix() {
+        String prefix = writes.keySet().stream().findFirst().orElse("");
+        for (String key : writes.keySet()) {
+            while (!key.startsWith(prefix)) {
+                prefix = prefix.substring(0, prefix.offsetByCodePoints(prefix.length(), -1));
+            }
+        }
+        return prefix;
+    }
+
+    /// Call this once for each value of the node.
+    ///
+    /// @param isOutdated whether other nodes may have a newer value, which the import must replace
+    void compare(KeyValue current, boolean prunes, boolean isOutdated) {
+        InputKey wanted = writes.get(current.key());
+        // A value with a lifetime belongs to a running program, for example the address of a service.
+        boolean isPermanent = current.expires().isEmpty() && !current.whileUp();
+        existing += isPermanent ? 1 : 0;
+        if (wanted == null) {
+            if (!prunes || !isPermanent) {
+                return;
+            }
+            pruned.add(InputKey.delete(current.key()));
+        } else if (isPermanent
+                && !isOutdated
+                && wanted.change().equals(KeyChange.set(current.key(), current.value()))) {
+            writes.remove(current.key());
+            unchanged++;
+            return;
+        } else if (isPermanent && wanted.valueBytes() == 0 && current.value().length > 0) {
+            emptied++;
+        }
+        if (isDryRun) {
+            previous.put(current.key(), current);
+        }
+    }
+
+    /// The loss of most values indicates a wrong file or prefix, or the output of `etcdctl get --keys-only`.
+    void checkPruning() {
+        int lost = pruned.size() + emptied;
+        if (lost > existing / 2) {
+            throw RumorException.failed("--prune would delete or empty " + Quantity.number(lost) + " of "
+                    + InputKey.count(existing) + ", which is more than half; nothing was written: check the input "
+                    + "with --dry-run, and add --force if it is right");
+        }
+    }
+
+    /// The pruned keys come last, so a failure cannot leave a renamed key without both of its names.
+    List<InputKey> changes() {
+        return Stream.concat(writes.values().stream(), pruned.stream()).toList();
+    }
+
+    void print(KeyDiff diff) {
+        changes().forEach(each -> diff.print(each.change(), previous.get(each.key())));
+    }
+
+    String summary() {
+        return (isDryRun ? "would import " : "imported ")
+                + InputKey.count(writes.size())
+                + (pruned.isEmpty() ? "" : (isDryRun ? ", would prune " : ", pruned ") + InputKey.count(pruned.size()))
+                + (unchanged == 0 ? "" : ", " + Quantity.number(unchanged) + " unchanged");
+    }
+
+    JsonObject counts() {
+        return new JsonObject().put("imported", writes.size()).put("pruned", pruned.size()).put("unchanged", unchanged);
+    }
+}
