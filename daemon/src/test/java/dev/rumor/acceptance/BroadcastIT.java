@@ -23,7 +23,7 @@ class BroadcastIT {
             List<Program> broadcasts = new ArrayList<>();
             for (int i = 0; i < inputs.size(); i++) {
                 Path file = inputs.get(i).write(directory.resolve("input" + i), i == 0 ? "" : "\n");
-                broadcasts.add(cluster.get(i).startCommand("broadcast", "--file", file.toString()));
+                broadcasts.add(cluster.get(i).startCommand("broadcast", "--raw", "--file", file.toString()));
             }
 
             Records expected = new Records();

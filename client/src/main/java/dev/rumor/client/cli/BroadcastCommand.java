@@ -23,8 +23,7 @@ public final class BroadcastCommand implements Callable<Integer> {
     private static final String[] DESCRIPTION = {
         "Broadcast a text, or the lines of a file or of standard input, to all members of the cluster.",
         "",
-        "Each line becomes one record. Only LF ends a line; CR is part of the record. An empty line becomes an "
-                + "empty record.",
+        "Each line becomes one record. LF or CRLF ends a line. An empty line becomes an empty record.",
         "",
         "Prints the id of each record when the node has stored it. After a failure, standard error "
                 + "names the first line that was not confirmed. No line is stored after a refused one. The command "
@@ -45,6 +44,7 @@ public final class BroadcastCommand implements Callable<Integer> {
     private File file;
     private boolean json;
     private boolean quiet;
+    private boolean raw;
     private String text;
     private final WaitOptions waitOptions = new WaitOptions();
     private final NodeOptions node = new NodeOptions();
@@ -72,6 +72,7 @@ public final class BroadcastCommand implements Callable<Integer> {
                                 .description("Broadcast the lines of this file."),
                         File::new,
                         value -> file = value)
+                .flag("--raw", "Keep a byte order mark, and a CR at the end of a line.", value -> raw = value)
                 .flag("--json", "Print JSON.", value -> json = value)
                 .flag("--quiet", "Do not print record ids.", value -> quiet = value)
                 .parameter(
@@ -150,7 +151,8 @@ public final class BroadcastCommand implements Callable<Integer> {
         if (file == null && stdio.isInteractive()) {
             stdio.writeError("Reading from standard input. Each line becomes one record. Press Ctrl-D to finish.\n");
         }
-        LineReader lines = new LineReader(input, RumorClient.MAX_PAYLOAD_BYTES);
+        LineReader bytes = new LineReader(input, RumorClient.MAX_PAYLOAD_BYTES);
+        LineReader lines = raw ? bytes : bytes.asText();
         LineBroadcaster broadcaster =
                 new LineBroadcaster(client, topic, wait, lines, client.status().limits()).start();
         long lastConfirmed = 0;

@@ -1,16 +1,19 @@
 package dev.rumor.client.cli;
 
 import dev.rumor.client.RumorException;
+import dev.rumor.client.text.Utf8;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
+import java.util.stream.IntStream;
 
-/// Splits input into lines. Only LF ends a line. Lines are bytes, so the encoding does not matter, and CR is
-/// part of the line. An LF at the end of the input does not begin another line.
+/// Splits input into lines. Lines are bytes, so the encoding does not matter. LF ends a line, and CR is part of it
+/// unless you call [#asText]. An LF at the end of the input does not begin another line.
 final class LineReader {
 
     private static final int INITIAL_BUFFER_BYTES = 64 << 10;
     private static final int NOT_FOUND = -1;
+    private static final byte[] BYTE_ORDER_MARK = {(byte) 0xef, (byte) 0xbb, (byte) 0xbf};
 
     private final InputStream in;
     private final int maxBytes;
@@ -20,11 +23,20 @@ final class LineReader {
     private int scanned;
     private int end;
     private boolean atEndOfInput;
+    private boolean isText;
+    private boolean mayHaveMark;
 
     /// @param maxBytes the maximum length of a line; it also limits the size of the buffer
     LineReader(InputStream in, int maxBytes) {
         this.in = in;
         this.maxBytes = maxBytes;
+    }
+
+    /// Makes the reader remove the CR of each CRLF, and a byte order mark at the start of the input.
+    LineReader asText() {
+        isText = true;
+        mayHaveMark = true;
+        return this;
     }
 
     /// Waits for the next line.
@@ -39,7 +51,19 @@ final class LineReader {
         if (exceedsLimit() && (lineFeed == NOT_FOUND || lineFeed - start > maxBytes)) {
             throw RumorException.failed("the line has more than " + maxBytes + " bytes, the limit of a record");
         }
+        if (mayHaveMark) {
+            mayHaveMark = false;
+            skipMark(Arrays.copyOfRange(buffer, start, lineFeed == NOT_FOUND ? end : lineFeed));
+        }
         return lineFeed == NOT_FOUND ? removeLastLine() : removeLine(lineFeed);
+    }
+
+    private void skipMark(byte[] line) {
+        if (Arrays.equals(Arrays.copyOf(line, BYTE_ORDER_MARK.length), BYTE_ORDER_MARK)) {
+            start += BYTE_ORDER_MARK.length;
+        } else if (Utf8.hasUtf16Mark(line) && IntStream.range(0, line.length).anyMatch(k -> line[k] == 0)) {
+            throw RumorException.failed(KeyLines.wrongEncoding(line) + ", or use --raw");
+        }
     }
 
     /// Whether [#next] returns a line without waiting for more input.
@@ -57,7 +81,8 @@ final class LineReader {
     }
 
     private byte[] removeLine(int lineFeed) {
-        byte[] line = Arrays.copyOfRange(buffer, start, lineFeed);
+        boolean isCrLf = isText && lineFeed > start && buffer[lineFeed - 1] == '\r';
+        byte[] line = Arrays.copyOfRange(buffer, start, isCrLf ? lineFeed - 1 : lineFeed);
         start = lineFeed + 1;
         return line;
     }

@@ -12,6 +12,7 @@ import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest;
 import dev.rumor.proto.client.v2.Failure;
 import dev.rumor.proto.client.v2.Wait;
+import java.io.ByteArrayInputStream;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -59,7 +60,27 @@ class BroadcastCommandTest {
     void eachLineOfStandardInputBecomesARecord() {
         Result result = Cli.run(daemon, "a\n\nb\r\nc", "broadcast");
         assertThat(result).isEqualTo(new Result(0, ids(1, 4), ""));
-        assertThat(stored()).containsExactly("a", "", "b\r", "c");
+        assertThat(stored()).containsExactly("a", "", "b", "c");
+    }
+
+    @Test
+    void onlyTheFirstByteOrderMarkAndTheCrOfCrLfAreRemoved() {
+        Cli.run(daemon, "\uFEFFa\r\n\r\n\uFEFF # b\rc \r\r\n", "broadcast");
+        assertThat(stored()).containsExactly("a", "", "\uFEFF # b\rc \r");
+    }
+
+    @Test
+    void rawLinesKeepAllBytes() {
+        Cli.run(daemon, "\uFEFFa\r\n", "broadcast", "--raw");
+        assertThat(stored()).containsExactly("\uFEFFa\r");
+    }
+
+    @Test
+    void utf16IsNamed() {
+        Result result = Cli.run(daemon, new ByteArrayInputStream(new byte[] {-1, -2, 'a', 0, '\n', 0}), "broadcast");
+        assertThat(result.code()).isEqualTo(1);
+        assertThat(result.err()).contains("iconv -f UTF-16");
+        assertThat(stored()).isEmpty();
     }
 
     @Test
