@@ -15,8 +15,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/// Reads each file below a directory as one key. An unreadable file is an error, because `--prune` would otherwise
-/// delete its key.
+/// Reads each file below a directory as one key. An unreadable file is an error, because `--prune` would
+/// otherwise delete its key.
 @NullMarked
 final class DirectoryKeys {
 

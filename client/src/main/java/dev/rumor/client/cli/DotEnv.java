@@ -6,8 +6,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
-/// Parses a `.env` file. The library dotenv-java would change values: it keeps single quotes, and ends an unquoted
-/// password or URL at `#`. It also refuses `export`.
+/// Parses a `.env` file. The library dotenv-java would change values: it keeps single quotes, and ends an
+/// unquoted password or URL at `#`. It also refuses `export`.
 @NullMarked
 final class DotEnv {
 

@@ -100,7 +100,8 @@ public final class ImportCommand implements Callable<Integer> {
                 plan.checkPruning();
             }
             if (!dryRun) {
-                new KeyBatches(client, status.limits(), stdio, "imported").write(plan.changes(), Wait.local());
+                String action = prune ? "imported or pruned" : "imported";
+                new KeyBatches(client, status.limits(), stdio, action).write(plan.changes(), Wait.local());
             }
             report(plan, input.size() - own.size());
         }

@@ -7,8 +7,8 @@ import java.io.InputStream;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 
-/// Splits input into lines. Lines are bytes, so the encoding does not matter. LF ends a line, and CR is part of it
-/// unless you call [#asText]. An LF at the end of the input does not begin another line.
+/// Splits input into lines. Lines are bytes, so the encoding does not matter. LF ends a line, and CR is part
+/// of it unless you call [#asText]. An LF at the end of the input does not begin another line.
 final class LineReader {
 
     private static final int INITIAL_BUFFER_BYTES = 64 << 10;

@@ -33,6 +33,9 @@ final class YamlDocuments {
     private static final String STANDARD_TAG = "tag:yaml.org,2002:";
     private static final Set<String> TAGS = Set.of("!!str", "!!int", "!!float", "!!bool", "!!map", "!!seq");
 
+    /// Text from a web page can have this character as indentation or after a name.
+    private static final Pattern MISPLACED_SPACE = Pattern.compile("(\\S+:)?\\xA0");
+
     /// Aliases of aliases multiply, so a few lines could fill the memory.
     private static final long MAX_ALIAS_BYTES = 64 << 20;
 
@@ -126,6 +129,9 @@ final class YamlDocuments {
     private DocumentNode scalar(ScalarEvent event, int line) {
         checkTag(event.getTag(), line);
         String text = event.getValue();
+        if (event.isPlain() && MISPLACED_SPACE.matcher(text).lookingAt()) {
+            throw InputKey.error(line, "YAML reads a no-break space (U+00A0) as text: use a space, or quotes");
+        }
         bytes += text.length();
         boolean isPlain = event.isPlain() && !event.getTag().equals(Optional.of(STANDARD_TAG + "str"));
         return isPlain && NULLS.contains(text)

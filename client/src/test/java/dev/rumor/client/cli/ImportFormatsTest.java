@@ -113,6 +113,7 @@ class ImportFormatsTest {
         a.yaml       | a: 1¶b: ~                            | line 2: the key 'b' is null
         a.yaml       | a: 1¶---¶b: 2                        | line 3: a second document
         a.yaml       | a: 1¶b: c: d                         | line 2: invalid YAML
+        a.yaml       | a:¶  b:\u00a01                       | line 2: YAML reads a no-break space
         a.yaml       | a: !vault x                          | the tag !vault
         a.yaml       | a: &x [*x]                           | the alias *x
         a.yaml       | a: {{ b }}                           | a name must be text
