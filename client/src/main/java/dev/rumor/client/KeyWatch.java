@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 ///
 /// A slow application does not receive every value, but always the newest value of each key.
 ///
-/// Use a watch on one thread. Only [#close] may be called on another thread.
+/// Use a watch on one thread. Only [#close] and [#reconnect] may be called on another thread.
 public final class KeyWatch implements Iterator<KeyEvent>, AutoCloseable {
 
     private final String prefix;
@@ -102,6 +102,12 @@ public final class KeyWatch implements Iterator<KeyEvent>, AutoCloseable {
             receive();
         }
         return received != null;
+    }
+
+    /// Replaces the connection, for example to use a renewed certificate. The watch continues as after a lost
+    /// connection, so [#hasNext] fails if the node refuses the new credentials.
+    public void reconnect(ConnectOptions connect) {
+        reconnector.renew(connect);
     }
 
     /// Ends the watch. If [#hasNext] is waiting on another thread, it returns false.

@@ -15,10 +15,11 @@ final class Reconnector<R extends AutoCloseable> {
     private static final Duration MAX_PAUSE = Duration.ofSeconds(2);
 
     private final List<Address> nodes;
-    private final ConnectOptions options;
+    private volatile ConnectOptions options;
     private final Consumer<String> log;
     private final Function<Connection, R> start;
     private final CountDownLatch closed = new CountDownLatch(1);
+    private volatile boolean isRenewing;
     private int currentNode;
     private volatile R reader;
     private volatile Connection connection;
@@ -81,6 +82,12 @@ final class Reconnector<R extends AutoCloseable> {
         if (isClosed()) {
             return;
         }
+        if (isRenewing) {
+            isRenewing = false;
+            if (connect() == null) {
+                return;
+            }
+        }
         throwIfPermanent(reason);
         currentNode = (currentNode + 1) % nodes.size();
         log.accept(reason.getMessage() + "; trying " + (nodes.size() == 1 ? "again" : nodes.get(currentNode)));
@@ -107,6 +114,13 @@ final class Reconnector<R extends AutoCloseable> {
             Thread.currentThread().interrupt();
             throw RumorException.failed("interrupted while waiting for a daemon");
         }
+    }
+
+    /// Makes [#call] connect again, first to the same node. Can be called on any thread.
+    void renew(ConnectOptions newOptions) {
+        options = Arguments.required(newOptions, "connect");
+        isRenewing = true;
+        connection.close();
     }
 
     /// The reader at the current node.

@@ -4,11 +4,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.rumor.client.Address;
+import dev.rumor.client.ConnectOptions;
+import dev.rumor.client.Credentials;
 import dev.rumor.client.RumorClient;
+import dev.rumor.client.security.ClusterSecrets;
 import dev.rumor.deploy.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -192,6 +197,45 @@ class WatchApplyIT {
         await().until(() -> watch.errorLines().stream().filter(line -> line.contains("failed: ")).count() == 2);
         assertThat(home.resolve("out/other")).hasContent("1");
         assertThat(home.resolve("out/.rumor-watch-new")).doesNotExist();
+    }
+
+    /// Only the second token may read the key `b`.
+    @Test
+    void sighupUsesANewTokenAndSurvivesAnInvalidOne() throws IOException {
+        Path secret = Files.writeString(home.resolve("secret"), ClusterSecrets.generate());
+        String[] security = {"--secret-file=" + secret, "--access-file=" + home.resolve("access")};
+        Path token = token("first", "get a", security);
+        Path second = token("second", "admin", security);
+        int port = DaemonProcess.freePorts(1).getFirst();
+        try (DaemonProcess secured = new DaemonProcess(home, "n1", port, List.of(), security)) {
+            secured.start().awaitReady();
+            ConnectOptions options = new ConnectOptions(Duration.ofMinutes(5), Credentials.token(second));
+            try (RumorClient admin = RumorClient.connect(Address.parse(secured.address()), options)) {
+                admin.set("a", "1".getBytes(UTF_8));
+                String line = "exec \"$0\" watch --timeout 5m --token-file '" + token + "' --node " + secured.address();
+                watch = Program.start(
+                        home, "env", "--default-signal=HUP", "sh", "-c", line, Program.LAUNCHER.toString());
+                await().until(() -> watch.outputLines().contains("a  1"));
+                Files.writeString(token, "incomplete");
+                watch.signal("HUP");
+                awaitLog("cannot connect again after SIGHUP");
+                admin.set("a", "2".getBytes(UTF_8));
+                await().until(() -> watch.outputLines().contains("a  2"));
+                Files.write(token, Files.readAllBytes(second));
+                watch.signal("HUP");
+                awaitLog("reloaded after SIGHUP");
+                admin.set("b", "3".getBytes(UTF_8));
+                await().until(() -> watch.outputLines().contains("b  3"));
+                assertThat(watch.outputLines()).containsExactly("a  1", "a  2", "b  3");
+            }
+        }
+    }
+
+    private Path token(String name, String rights, String[] files) {
+        try (Program token = Program.startCommand(home, "token", "--as", name, "--allow", rights, files[0], files[1])) {
+            assertThat(token.exitCode()).isZero();
+            return token.output();
+        }
     }
 
     @Test

@@ -37,6 +37,7 @@ public final class WatchCommand implements Callable<Integer> {
     private String from;
     private boolean json;
     private CommandSpec spec;
+    private volatile KeyWatch running;
     private final ApplyOptions apply = new ApplyOptions();
     private final NodeOptions node = new NodeOptions();
     private final Stdio stdio;
@@ -71,6 +72,7 @@ public final class WatchCommand implements Callable<Integer> {
         apply.check(prefix, json || !from.isEmpty(), spec);
         Hangup.handle(this::reload);
         try (KeyWatch watch = KeyWatch.open(prefix, from, node.addresses(), node.options(), stdio::printError)) {
+            running = watch;
             if (apply.areUsed()) {
                 apply.run(prefix, node, watch, this::printConflict, stdio);
                 return ExitCode.DONE.number();
@@ -91,6 +93,9 @@ public final class WatchCommand implements Callable<Integer> {
             ConnectOptions options = node.options();
             // A refusal would end the running watch, so another watch tests the credentials.
             KeyWatch.open(prefix, "", node.addresses(), options, null).close();
+            if (running != null) {
+                running.reconnect(options);
+            }
             stdio.printError("reloaded after SIGHUP");
         } catch (RumorException e) {
             stdio.printError("cannot connect again after SIGHUP: " + e.getMessage() + "; the watch continues");
