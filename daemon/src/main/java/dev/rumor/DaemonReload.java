@@ -85,8 +85,8 @@ final class DaemonReload {
         if (environmentFile.isEmpty()) {
             return Stream.empty();
         }
-        Supplier<IllegalArgumentException> unreadable = () -> new IllegalArgumentException(
-                "cannot read " + environmentFile.get() + ", whose changes need a restart");
+        Supplier<IllegalArgumentException> unreadable = () ->
+                new IllegalArgumentException("cannot read " + environmentFile.get() + ", whose changes need a restart");
         Properties before = startedVariables.orElseThrow(unreadable);
         Properties now = variables(environmentFile.get()).orElseThrow(unreadable);
         return Stream.concat(before.stringPropertyNames().stream(), now.stringPropertyNames().stream())

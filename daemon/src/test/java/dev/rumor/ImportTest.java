@@ -48,8 +48,10 @@ class ImportTest {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         Stdio stdio = Stdio.of(new ByteArrayInputStream(input.getBytes(UTF_8)), out, err);
-        String line = command + " --timeout 2m --node " + TestNodes.address(nodes.all().getFirst());
-        int code = Main.commandLine(stdio, Map.of("XDG_STATE_HOME", directory.toString())).execute(line.split(" "));
+        String line = command + " --timeout 2m --node "
+                + TestNodes.address(nodes.all().getFirst());
+        int code = Main.commandLine(stdio, Map.of("XDG_STATE_HOME", directory.toString()))
+                .execute(line.split(" "));
         assertThat(code).as(err.toString(UTF_8)).isEqualTo(expectedCode);
         return new Result(out.toString(UTF_8), err.toString(UTF_8));
     }
@@ -125,7 +127,8 @@ class ImportTest {
         second.close();
         await().untilAsserted(() -> assertThat(run(1, PRUNE, "a=1").err()).contains("out of contact"));
         assertThat(run(0, "import --prefix app/", "a=1").err()).contains("imported 1 key");
-        assertThat(run(4, "delete --prefix app/ --wait 2 --within 50ms", "").err()).contains("out of contact");
+        assertThat(run(4, "delete --prefix app/ --wait 2 --within 50ms", "").err())
+                .contains("out of contact");
     }
 
     @Test
@@ -147,7 +150,8 @@ class ImportTest {
         run(0, "import", lines(600, "app/" + "語".repeat(100), "x".repeat(2_048)));
         assertThat(print("delete --prefix app/ --dry-run")).hasLineCount(600);
         run(2, "delete --prefix=", "");
-        assertThat(run(0, "delete --prefix app/ --wait all --within 2m", "").err()).contains("deleted 600 keys");
+        assertThat(run(0, "delete --prefix app/ --wait all --within 2m", "").err())
+                .contains("deleted 600 keys");
         run(5, "delete --prefix app/", "");
         assertThat(print("list")).isEqualTo("apple  1\n");
     }

@@ -52,7 +52,8 @@ class HangupIT {
     }
 
     private static void awaitLog(Program program, String message) {
-        await().until(() -> !program.isAlive() || Files.readString(program.errors()).contains(message));
+        await().until(() ->
+                !program.isAlive() || Files.readString(program.errors()).contains(message));
         assertThat(program.errors()).content().contains(message);
     }
 
@@ -63,9 +64,14 @@ class HangupIT {
         String line = "exec '" + Program.LAUNCHER + "' " + command + " --ephemeral";
         ProcessHandle rumor;
         try (Program terminal = Program.start(directory, script, "--quiet", "--command", line, "/dev/null")) {
-            await().until(() -> !terminal.isAlive() || Files.readString(terminal.output()).contains("ready on"));
+            await().until(() ->
+                    !terminal.isAlive() || Files.readString(terminal.output()).contains("ready on"));
             assertThat(terminal.output()).content().contains("ready on");
-            rumor = ProcessHandle.of(terminal.pid()).orElseThrow().children().findFirst().orElseThrow();
+            rumor = ProcessHandle.of(terminal.pid())
+                    .orElseThrow()
+                    .children()
+                    .findFirst()
+                    .orElseThrow();
         }
         try {
             // An ended process counts as alive until init collects it, but it has no arguments.

@@ -58,7 +58,11 @@ final class NamespaceHosts implements AutoCloseable {
     private Program awaitReady(Program program) {
         programs.add(program);
         await().until(() -> !program.outputLines().isEmpty() || !program.isAlive());
-        assertThat(program.outputLines()).as("%s", program.errorLines()).first().asString().contains("ready");
+        assertThat(program.outputLines())
+                .as("%s", program.errorLines())
+                .first()
+                .asString()
+                .contains("ready");
         return program;
     }
 

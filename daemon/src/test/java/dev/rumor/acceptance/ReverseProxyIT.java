@@ -80,8 +80,8 @@ class ReverseProxyIT {
         set("other", "1");
         node.rumor().set("flags/binary", new byte[] {-1}).join();
         await().untilAsserted(() -> assertThat(all)
-                .allSatisfy(each -> assertThat(lastValues(each))
-                        .isIn("{'flags/binary':b'\\xff'}", "{'flags/binary':<Bufferff>}")));
+                .allSatisfy(each ->
+                        assertThat(lastValues(each)).isIn("{'flags/binary':b'\\xff'}", "{'flags/binary':<Bufferff>}")));
     }
 
     @Test
@@ -100,7 +100,8 @@ class ReverseProxyIT {
                 "node",
                 Checkout.ROOT.resolve("daemon/src/test/browser/proxy.mjs").toString(),
                 "http://" + documented + "/",
-                Files.createDirectories(Checkout.ROOT.resolve("daemon/target/page")).toString(),
+                Files.createDirectories(Checkout.ROOT.resolve("daemon/target/page"))
+                        .toString(),
                 "http://" + plain + "/rumor/",
                 example("js", "new EventSource('/v1/keys"));
         awaitStep(browser, "stop the node");
@@ -145,7 +146,14 @@ class ReverseProxyIT {
 
     private void startNode(String http) throws IOException {
         Map<String, String> settings = Map.of(
-                "name", "n1", "listen", "127.0.0.1:0", "http", http, "data-dir", home.resolve("n1").toString());
+                "name",
+                "n1",
+                "listen",
+                "127.0.0.1:0",
+                "http",
+                http,
+                "data-dir",
+                home.resolve("n1").toString());
         node = DaemonNode.start(ProgramSettings.config(settings), NodeObserver.NONE);
         node.rumor().ready().join();
     }
@@ -191,7 +199,8 @@ class ReverseProxyIT {
 
     private static void awaitValues(List<Program> examples, String expected) {
         await().untilAsserted(() -> assertThat(examples)
-                .allSatisfy(each -> assertThat(lastValues(each)).as("%s", each.errorLines()).isEqualTo(expected)));
+                .allSatisfy(each ->
+                        assertThat(lastValues(each)).as("%s", each.errorLines()).isEqualTo(expected)));
     }
 
     private static String lastValues(Program example) {

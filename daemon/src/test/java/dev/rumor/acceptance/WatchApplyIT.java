@@ -85,12 +85,16 @@ class WatchApplyIT {
     }
 
     private String result() {
-        return client.get("rumor-watch/" + prefix() + "n1").flatMap(value -> value.text()).orElse("");
+        return client.get("rumor-watch/" + prefix() + "n1")
+                .flatMap(value -> value.text())
+                .orElse("");
     }
 
     private List<Long> pids() throws IOException {
         Path file = home.resolve("pids");
-        return Files.exists(file) ? Files.readAllLines(file).stream().map(Long::valueOf).toList() : List.of();
+        return Files.exists(file)
+                ? Files.readAllLines(file).stream().map(Long::valueOf).toList()
+                : List.of();
     }
 
     /// A process that has ended has no command, even if no parent has collected its exit code.
@@ -194,7 +198,10 @@ class WatchApplyIT {
         set("small/large", "x".repeat(100_000));
         awaitLog("failed: cannot write " + home.resolve("out/small/large"));
         set("other", "2");
-        await().until(() -> watch.errorLines().stream().filter(line -> line.contains("failed: ")).count() == 2);
+        await().until(() -> watch.errorLines().stream()
+                        .filter(line -> line.contains("failed: "))
+                        .count()
+                == 2);
         assertThat(home.resolve("out/other")).hasContent("1");
         assertThat(home.resolve("out/.rumor-watch-new")).doesNotExist();
     }

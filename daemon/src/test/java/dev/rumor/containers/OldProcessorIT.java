@@ -45,7 +45,8 @@ class OldProcessorIT {
     @Test
     void theLauncherRuns() {
         List<String> init = List.of(BUILT + "/program/rumor", "init", directory.toString());
-        assertThat(Docker.execute(init, Map.of("JAVA_HOME", directory.toString()))).contains("client.aot");
+        assertThat(Docker.execute(init, Map.of("JAVA_HOME", directory.toString())))
+                .contains("client.aot");
         assertThat(directory.resolve("cluster.secret")).isNotEmptyFile();
     }
 

@@ -83,7 +83,8 @@ class PackageContentsIT {
 
     private static List<Path> libraries(String pattern) throws IOException {
         try (Stream<Path> jars = Files.list(PORTABLE.resolve("lib"))) {
-            return jars.filter(jar -> jar.getFileName().toString().matches(pattern)).toList();
+            return jars.filter(jar -> jar.getFileName().toString().matches(pattern))
+                    .toList();
         }
     }
 }

@@ -64,7 +64,8 @@ class SystemdServiceIT {
                 "sh",
                 "-ec",
                 BOOT);
-        await("systemd").until(() -> sh("systemctl is-active default.target || true").equals("active"));
+        await("systemd")
+                .until(() -> sh("systemctl is-active default.target || true").equals("active"));
     }
 
     @AfterEach

@@ -18,7 +18,10 @@ import picocli.CommandLine.Model.OptionSpec;
 @NullMarked
 final class AccessOptions {
 
-    private record Owner(String text, @Nullable UserPrincipal user, @Nullable GroupPrincipal group) {}
+    private record Owner(
+            String text,
+            @Nullable UserPrincipal user,
+            @Nullable GroupPrincipal group) {}
 
     private int mode = FileAccess.UNSET;
     private @Nullable Owner owner;

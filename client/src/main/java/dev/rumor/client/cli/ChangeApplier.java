@@ -66,7 +66,8 @@ final class ChangeApplier {
     private void report(String change, String result, Optional<Duration> pause) {
         if (!result.startsWith(HostResults.OK)) {
             stdio.printError("change " + change + " " + result
-                    + pause.map(time -> "; next attempt in " + Quantity.format(time)).orElse(""));
+                    + pause.map(time -> "; next attempt in " + Quantity.format(time))
+                            .orElse(""));
         }
         // Other hosts count the failures, so a halted retry must not withdraw one.
         boolean hidesFailure = result.startsWith(HostResults.HALTED) && published.startsWith(HostResults.FAILED);

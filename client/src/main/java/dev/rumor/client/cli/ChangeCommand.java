@@ -20,7 +20,11 @@ import org.jspecify.annotations.Nullable;
 /// @param timeout null if the command may run forever
 @NullMarked
 record ChangeCommand(
-        String text, String prefix, Map<String, String> connection, Duration firstWarning, @Nullable Duration timeout) {
+        String text,
+        String prefix,
+        Map<String, String> connection,
+        Duration firstWarning,
+        @Nullable Duration timeout) {
 
     static final Duration FIRST_WARNING = Duration.ofSeconds(30);
 

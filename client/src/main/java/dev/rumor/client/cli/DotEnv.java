@@ -76,7 +76,8 @@ final class DotEnv {
     }
 
     private boolean consume(Pattern pattern) {
-        boolean found = matcher.usePattern(pattern).region(position, text.length()).lookingAt();
+        boolean found =
+                matcher.usePattern(pattern).region(position, text.length()).lookingAt();
         if (found) {
             position = matcher.end();
         }

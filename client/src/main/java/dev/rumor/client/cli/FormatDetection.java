@@ -79,7 +79,8 @@ final class FormatDetection {
         // A line with a misspelt field must cause an error, and not become nested keys.
         boolean isExport = text.startsWith("{\n")
                 ? fields.containsAll(List.of("key", "value"))
-                : text.startsWith("{") && Stream.of("key", "value", "value_base64").anyMatch(fields::contains);
+                : text.startsWith("{")
+                        && Stream.of("key", "value", "value_base64").anyMatch(fields::contains);
         return isExport || text.isEmpty() ? Optional.of(ImportFormat.JSONL) : Optional.empty();
     }
 

@@ -117,7 +117,8 @@ public final class ImportCommand implements Callable<Integer> {
             stdio.printError("the node is not ready, so unchanged keys are written too");
             return;
         }
-        boolean isOutdated = isSynchronised && health.flatMap(Health::outOfContact).isPresent();
+        boolean isOutdated =
+                isSynchronised && health.flatMap(Health::outOfContact).isPresent();
         if (isOutdated && prune && !force) {
             throw RumorException.failed("--prune needs current keys, but the node is out of contact with its "
                     + "cluster: use another node, or add --force");

@@ -102,6 +102,9 @@ final class ImportPlan {
     }
 
     JsonObject counts() {
-        return new JsonObject().put("imported", writes.size()).put("pruned", pruned.size()).put("unchanged", unchanged);
+        return new JsonObject()
+                .put("imported", writes.size())
+                .put("pruned", pruned.size())
+                .put("unchanged", unchanged);
     }
 }

@@ -78,7 +78,9 @@ final class ImportSource {
             stdio.printError("the keys already begin with " + prefix + ", so they get it twice; to avoid this, add "
                     + "--strip-prefix " + prefix);
         }
-        return prefix.isEmpty() && stripped.isEmpty() ? keys : keys.stream().map(this::rename).toList();
+        return prefix.isEmpty() && stripped.isEmpty()
+                ? keys
+                : keys.stream().map(this::rename).toList();
     }
 
     private InputKey rename(InputKey input) {

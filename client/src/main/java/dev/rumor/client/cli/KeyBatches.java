@@ -49,7 +49,9 @@ final class KeyBatches {
                 List<InputKey> batch = changes.subList(start, end);
                 last = tryWrite(batch, end == changes.size() ? wait : Wait.local());
                 if (last.isPresent()) {
-                    progress.advance(batch.size(), batch.stream().mapToLong(InputKey::valueBytes).sum());
+                    progress.advance(
+                            batch.size(),
+                            batch.stream().mapToLong(InputKey::valueBytes).sum());
                     start = end;
                 }
             }
@@ -84,7 +86,8 @@ final class KeyBatches {
     /// @return nothing if the batch was too large
     private Optional<Acknowledgement> tryWrite(List<InputKey> batch, Wait wait) {
         try {
-            return Optional.of(client.write(batch.stream().map(InputKey::withRemainingLifetime).toList(), wait));
+            return Optional.of(client.write(
+                    batch.stream().map(InputKey::withRemainingLifetime).toList(), wait));
         } catch (RumorException e) {
             if (e.code() != ErrorCode.TOO_LARGE || batch.size() == 1) {
                 throw e;

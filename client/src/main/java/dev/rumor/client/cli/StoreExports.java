@@ -25,12 +25,14 @@ final class StoreExports {
         Set<String> scopes = new HashSet<>();
         int folders = 0;
         int flagged = 0;
-        for (DocumentNode entry : documents.stream().flatMap(StoreExports::items).toList()) {
+        for (DocumentNode entry :
+                documents.stream().flatMap(StoreExports::items).toList()) {
             String key = text(entry, "key").orElseThrow(() -> missing(entry, "key"));
             if (field(entry, "value").isEmpty()) {
                 throw missing(entry, "value");
             }
-            scopes.add(text(entry, "partition").orElse("") + "/" + text(entry, "namespace").orElse(""));
+            scopes.add(text(entry, "partition").orElse("") + "/"
+                    + text(entry, "namespace").orElse(""));
             if (scopes.size() > 1) {
                 throw InputKey.error(entry.line(), "a second namespace begins: import each one with its own --prefix");
             }

@@ -78,7 +78,8 @@ final class YamlDocuments {
         List<DocumentNode> documents = new ArrayList<>();
         while (events.hasNext()) {
             Event event = events.next();
-            boolean isEmpty = event instanceof ScalarEvent scalar && scalar.getValue().isEmpty();
+            boolean isEmpty =
+                    event instanceof ScalarEvent scalar && scalar.getValue().isEmpty();
             if (event instanceof NodeEvent && !isEmpty) {
                 documents.add(read(event, 0));
             }
@@ -136,7 +137,8 @@ final class YamlDocuments {
         boolean isPlain = event.isPlain() && !event.getTag().equals(Optional.of(STANDARD_TAG + "str"));
         return isPlain && NULLS.contains(text)
                 ? new DocumentNode.Scalar(line, "null", true)
-                : new DocumentNode.Scalar(line, text, isPlain && JSON_LITERAL.matcher(text).matches());
+                : new DocumentNode.Scalar(
+                        line, text, isPlain && JSON_LITERAL.matcher(text).matches());
     }
 
     private DocumentNode sequence(int line, int depth) {
@@ -155,7 +157,9 @@ final class YamlDocuments {
                 throw InputKey.error(line(next.getStartMark()), "a name must be text; {{ and [ need quotes");
             }
             DocumentNode value = read(events.next(), depth + 1);
-            if (next instanceof ScalarEvent written && written.isPlain() && name.text().equals("<<")) {
+            if (next instanceof ScalarEvent written
+                    && written.isPlain()
+                    && name.text().equals("<<")) {
                 merged.addAll(value instanceof DocumentNode.Sequence list ? list.items() : List.of(value));
             } else {
                 mapping.add(next instanceof ScalarEvent original ? original.getValue() : name.text(), value);

@@ -70,7 +70,8 @@ class KeyCommandsTest {
     @Test
     void onlyAPlainImportContinuesWithoutTheCurrentKeys() {
         daemon.on(AskedCase.WATCH, (request, connection) -> connection.close());
-        assertThat(Cli.run(daemon, "A=1", "import", "--prefix=a/", "--prune").code()).isEqualTo(3);
+        assertThat(Cli.run(daemon, "A=1", "import", "--prefix=a/", "--prune").code())
+                .isEqualTo(3);
         assertThat(Cli.run(daemon, "B=1", "import").code()).isZero();
         assertThat(keys.written()).extracting(KeyChange::key).containsExactly("B");
     }

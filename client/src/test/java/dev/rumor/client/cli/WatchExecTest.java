@@ -171,13 +171,17 @@ class WatchExecTest {
         };
         try (KeyWatch watch = open()) {
             KeyStateReader reader = KeyStateReader.start(watch, "", conflict -> received.countDown());
-            new ChangeApplier(target, Optional.empty(), Optional.empty(), silent()).run(reader, () -> {
-                try {
-                    received.await();
-                } catch (InterruptedException e) {
-                    throw new IllegalStateException(e);
-                }
-            }, false);
+            new ChangeApplier(target, Optional.empty(), Optional.empty(), silent())
+                    .run(
+                            reader,
+                            () -> {
+                                try {
+                                    received.await();
+                                } catch (InterruptedException e) {
+                                    throw new IllegalStateException(e);
+                                }
+                            },
+                            false);
         }
         assertThat(applied).containsExactly("2");
     }

@@ -243,7 +243,8 @@ class WatchWriteTest {
     }
 
     private String permissions(String path) throws IOException {
-        return PosixFilePermissions.toString(Files.getPosixFilePermissions(directory().resolve(path)));
+        return PosixFilePermissions.toString(
+                Files.getPosixFilePermissions(directory().resolve(path)));
     }
 
     @Test

@@ -58,9 +58,10 @@ public final class Config {
         values.remove(NodeSettings.DATA_DIR);
         Optional<Path> directory = dataDir(sources, () -> defaultDataDir(sources));
         directory.ifPresent(path -> values.put(NodeSettings.DATA_DIR, path));
-        String name = directory.isPresent() && sources.find(NodeSettings.DATA_DIR).isEmpty()
-                ? directory.get().getFileName().toString()
-                : sources.find(NodeSettings.NAME).orElseGet(HostName::asNodeName);
+        String name =
+                directory.isPresent() && sources.find(NodeSettings.DATA_DIR).isEmpty()
+                        ? directory.get().getFileName().toString()
+                        : sources.find(NodeSettings.NAME).orElseGet(HostName::asNodeName);
         Set<Setting<?>> explicit = new HashSet<>(values.keySet());
         explicit.removeIf(each -> sources.find(each).isEmpty());
         Config config = new Config(values, explicit, name);

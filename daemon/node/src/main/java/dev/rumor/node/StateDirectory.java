@@ -36,7 +36,8 @@ final class StateDirectory {
     static String defaultName(Path cluster) {
         String host = HostName.asNodeName();
         boolean keepsOldName = DataDirectory.exists(cluster.resolve(HostName.UNKNOWN))
-                && (!DataDirectory.exists(cluster.resolve(host)) || HostName.ifResolvable().isEmpty());
+                && (!DataDirectory.exists(cluster.resolve(host))
+                        || HostName.ifResolvable().isEmpty());
         return keepsOldName ? HostName.UNKNOWN : host;
     }
 

@@ -13,7 +13,8 @@ public final class Ipv6Zones {
     /// A link-local address keeps its zone, because it does not work without one.
     public static Address remove(Address address) {
         String host = address.host().split("%", -1)[0];
-        boolean isKept = host.equals(address.host()) || InetAddress.ofLiteral(host).isLinkLocalAddress();
+        boolean isKept =
+                host.equals(address.host()) || InetAddress.ofLiteral(host).isLinkLocalAddress();
         return isKept ? address : new Address(host, address.port());
     }
 }

@@ -274,7 +274,9 @@ final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
 
     private void probe(PeerConnection peer) {
         KnownMembers known = host.knownMembers().orElse(null);
-        Member member = known == null || peer.isProbed ? null : known.named(peer.member()).orElse(null);
+        Member member = known == null || peer.isProbed
+                ? null
+                : known.named(peer.member()).orElse(null);
         List<Address> addresses = member == null ? List.of() : parseAddresses(member.name(), member.addresses());
         peer.isProbed = true;
         if (addresses.isEmpty()) {

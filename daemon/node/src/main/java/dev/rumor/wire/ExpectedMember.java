@@ -25,7 +25,8 @@ public final class ExpectedMember {
                 .setTag(expected.tag())
                 .build()
                 .toByteString();
-        var field = UnknownFieldSet.Field.newBuilder().addLengthDelimited(origin).build();
+        var field =
+                UnknownFieldSet.Field.newBuilder().addLengthDelimited(origin).build();
         var fields = UnknownFieldSet.newBuilder().addField(FIELD_NUMBER, field).build();
         return ProtobufCodec.encodeFrame(
                 PeerEncoder.encode(message).toBuilder().setUnknownFields(fields).build());

@@ -139,8 +139,8 @@ class ReusedAddressTest {
 
     private static void awaitCluster(Rumor... members) {
         for (Rumor each : members) {
-            await().until(() ->
-                    TestNodes.seesCompleteCluster(each, members.length) && each.members().size() == members.length);
+            await().until(() -> TestNodes.seesCompleteCluster(each, members.length)
+                    && each.members().size() == members.length);
         }
     }
 }

@@ -35,8 +35,12 @@ record Preconditions(@Nullable Tags match, @Nullable Tags noneMatch) {
 
     static Preconditions of(ApiRequest request) {
         return new Preconditions(
-                request.listHeader(HttpHeaderNames.IF_MATCH).map(list -> parse(list, true)).orElse(null),
-                request.listHeader(HttpHeaderNames.IF_NONE_MATCH).map(list -> parse(list, false)).orElse(null));
+                request.listHeader(HttpHeaderNames.IF_MATCH)
+                        .map(list -> parse(list, true))
+                        .orElse(null),
+                request.listHeader(HttpHeaderNames.IF_NONE_MATCH)
+                        .map(list -> parse(list, false))
+                        .orElse(null));
     }
 
     /// In `If-Match`, a weak tag matches no value, and an id needs no quotes.

@@ -70,7 +70,9 @@ class CurlIT {
         assertThat(curl(KEY, "-XPUT", "-HIf-Match: " + OTHER_TAG, "-HIf-Match: " + tag()))
                 .startsWith("HTTP/1.1 200 ");
         String current = tag();
-        assertThat(put("-HIf-Match: \"x\", " + OTHER_TAG)).startsWith("HTTP/1.1 412 ").contains(current);
+        assertThat(put("-HIf-Match: \"x\", " + OTHER_TAG))
+                .startsWith("HTTP/1.1 412 ")
+                .contains(current);
         assertThat(put("-HIf-Match: W/" + current)).startsWith("HTTP/1.1 412 ").contains("weak ETag");
         assertThat(put("-HIf-Match;")).startsWith("HTTP/1.1 400 ");
         assertThat(curl(KEY, "-HIf-Match: " + OTHER_TAG)).startsWith("HTTP/1.1 412 ");
@@ -80,13 +82,16 @@ class CurlIT {
     @Test
     void ifNoneMatchAlsoComparesWeakTags() {
         assertThat(put("-HIf-None-Match: \"x\", W/" + tag())).startsWith("HTTP/1.1 412 ");
-        assertThat(curl(KEY, "-XPUT", "-HIf-Match: " + tag(), "-HIf-None-Match: *")).startsWith("HTTP/1.1 412 ");
+        assertThat(curl(KEY, "-XPUT", "-HIf-Match: " + tag(), "-HIf-None-Match: *"))
+                .startsWith("HTTP/1.1 412 ");
         assertThat(put("-HIf-None-Match: " + OTHER_TAG)).startsWith("HTTP/1.1 200 ");
     }
 
     @Test
     void aPartialPutDoesNotReplaceTheValue() {
-        assertThat(put("-HContent-Range: bytes 2-4/5")).startsWith("HTTP/1.1 400 ").contains("Content-Range");
+        assertThat(put("-HContent-Range: bytes 2-4/5"))
+                .startsWith("HTTP/1.1 400 ")
+                .contains("Content-Range");
         assertThat(curl(KEY)).endsWith("first");
     }
 
@@ -102,9 +107,11 @@ class CurlIT {
 
     @Test
     void theHostOfAnAbsoluteTargetReplacesTheHeader() {
-        assertThat(curl("/", "--request-target", base + KEY, "-HHost: foreign.example")).endsWith("first");
+        assertThat(curl("/", "--request-target", base + KEY, "-HHost: foreign.example"))
+                .endsWith("first");
         assertThat(curl("/", "--request-target", "HTTP://localhost", "--head")).contains("text/html");
-        assertThat(curl("/", "--request-target", "http://foreign.example" + KEY)).startsWith("HTTP/1.1 421 ");
+        assertThat(curl("/", "--request-target", "http://foreign.example" + KEY))
+                .startsWith("HTTP/1.1 421 ");
         for (String invalid : List.of("http://", "http://:80", "http://user@localhost")) {
             assertThat(curl("/", "--request-target", invalid + KEY)).startsWith("HTTP/1.1 400 ");
         }
@@ -135,8 +142,10 @@ class CurlIT {
                 "application/json-seq")) {
             assertThat(curl(KEY, "-HAccept: " + raw)).as(raw).endsWith("first");
         }
-        assertThat(curl(KEY, "-HAccept: text/html", "-HAccept: Application/JSON;q=0.1")).endsWith("}");
-        assertThat(curl("/v1/keys", "--head", "-HAccept: text/event-stream;q=0, */*")).contains("x-ndjson");
+        assertThat(curl(KEY, "-HAccept: text/html", "-HAccept: Application/JSON;q=0.1"))
+                .endsWith("}");
+        assertThat(curl("/v1/keys", "--head", "-HAccept: text/event-stream;q=0, */*"))
+                .contains("x-ndjson");
     }
 
     private String curl(String path, String... options) {

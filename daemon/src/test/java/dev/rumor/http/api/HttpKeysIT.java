@@ -142,7 +142,9 @@ class HttpKeysIT {
 
     @Test
     void concurrentWritesDoNotMakeAnExistingKeySeemAbsent() throws IOException {
-        Rumor node = nodes.start("n1", Map.of("ephemeral", "false", "data-dir", directory.resolve("n1").toString()));
+        Rumor node = nodes.start(
+                "n1",
+                Map.of("ephemeral", "false", "data-dir", directory.resolve("n1").toString()));
         http.send(node, "PUT", "/v1/keys/a", "1");
         assertThat(sendConcurrently(node, "PUT")).contains(200).isSubsetOf(200, 503);
         assertThat(sendConcurrently(node, "DELETE")).containsOnlyOnce(200).isSubsetOf(200, 412, 503);
