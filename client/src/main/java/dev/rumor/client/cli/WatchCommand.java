@@ -71,7 +71,8 @@ public final class WatchCommand implements Callable<Integer> {
     public Integer call() {
         apply.check(prefix, json || !from.isEmpty(), spec);
         Hangup.handle(this::reload);
-        try (KeyWatch watch = KeyWatch.open(prefix, from, node.addresses(), node.options(), stdio::printError)) {
+        try (KeyWatch watch = node.whenListening(
+                () -> KeyWatch.open(prefix, from, node.addresses(), node.options(), stdio::printError))) {
             running = watch;
             if (apply.areUsed()) {
                 apply.run(prefix, node, watch, this::printConflict, stdio);
