@@ -194,7 +194,7 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "state/StateMap.java",
                     "long complete = lifetimes.completeTimestamp(this::timestamp);",
                     // The map also keeps no tombstone for watchers, as when it is near its limits.
-                    "long complete = lifetimes.completeTimestamp(any -> Long.MAX_VALUE); keepNanos = 0; keepCount = 0;"),
+                    "long complete = lifetimes.completeTimestamp(_ -> Long.MAX_VALUE); keepNanos = 0; keepCount = 0;"),
             new PlantedBug(
                     "the write that arrives last wins",
                     184,
