@@ -4,6 +4,7 @@ import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyWatch;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.text.Quantity;
+import dev.rumor.client.text.UserText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,12 +47,12 @@ final class ApplyOptions {
     /// Adds these options after the command's own options.
     CommandBuilder addTo(CommandBuilder builder) {
         builder.option(
-                OptionSpec.builder("--write")
-                        .paramLabel("DIR")
-                        .description("Keep a file with the value of each key in this directory. The path of "
-                                + "the file is the key without PREFIX."),
-                text -> Path.of(text).toAbsolutePath(),
-                path -> directory = path);
+                        OptionSpec.builder("--write")
+                                .paramLabel("DIR")
+                                .description("Keep a file with the value of each key in this directory. The path of "
+                                        + "the file is the key without PREFIX."),
+                        text -> UserText.path(text).toAbsolutePath(),
+                        path -> directory = path);
         return access.addTo(builder)
                 .option(
                         OptionSpec.builder("--exec")

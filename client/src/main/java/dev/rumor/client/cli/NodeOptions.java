@@ -5,6 +5,7 @@ import dev.rumor.client.ConnectOptions;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.text.Quantity;
+import dev.rumor.client.text.UserText;
 import java.net.ConnectException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -34,7 +35,7 @@ final class NodeOptions {
             .type(List.class)
             .auxiliaryTypes(Address.class)
             .splitRegex(",")
-            .converters(new CommandBuilder.Converter<>(Address::parse))
+            .converters(new CommandBuilder.Converter<>(text -> Address.parse(UserText.value(text))))
             .description("The node to connect to. Of several nodes, the command uses the first that it can reach. The "
                     + "default port is 7400. Default: $RUMOR_NODE, or 127.0.0.1.")
             .build();
@@ -137,12 +138,12 @@ final class NodeOptions {
     }
 
     private List<Address> defaultAddresses() {
-        String value = System.getenv(VARIABLE);
+        String value = UserText.value(UserText.withoutComment(System.getenv().getOrDefault(VARIABLE, "")));
         try {
-            return value == null || value.isBlank()
+            return value.isEmpty()
                     ? credentials.localNodes(DEFAULT)
                     : Stream.of(value.split(",", -1))
-                            .map(String::strip)
+                            .map(UserText::value)
                             .map(Address::parse)
                             .toList();
         } catch (IllegalArgumentException invalid) {

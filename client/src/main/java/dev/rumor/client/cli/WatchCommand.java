@@ -7,6 +7,7 @@ import dev.rumor.client.KeyWatch;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.text.JsonFormat;
 import dev.rumor.client.text.TerminalText;
+import dev.rumor.client.text.UserText;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -53,7 +54,7 @@ public final class WatchCommand implements Callable<Integer> {
                                 .paramLabel("CURSOR")
                                 .defaultValue("")
                                 .description("Print only the changes after this cursor."),
-                        text -> text,
+                        UserText::value,
                         text -> from = text)
                 .flag("--json", "Print JSON: one object per line.", on -> json = on)
                 .parameter(

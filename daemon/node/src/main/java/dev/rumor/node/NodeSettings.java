@@ -76,7 +76,7 @@ public final class NodeSettings {
                     + " URI:rumor://CLUSTER/node/NAME. Use it with --tls-key and --tls-ca instead of --secret-file."));
 
     public static final Setting<Path> TLS_KEY =
-            NETWORK.add(file("tls-key", "Private key for --tls-cert in PEM format (PKCS #8)."));
+            NETWORK.add(file("tls-key", "Private key for --tls-cert in PEM format (PKCS #8, PKCS #1 or SEC1)."));
 
     public static final Setting<Path> TLS_CA =
             NETWORK.add(file("tls-ca", "Authorities that issue the certificates of nodes and clients, in PEM format."));
