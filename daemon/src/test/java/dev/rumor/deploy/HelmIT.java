@@ -87,7 +87,10 @@ class HelmIT {
               http-hosts: [keys.example.org]
               tls-cert: /tls/$(NODE_NAME).crt
             """);
-        assertThat(objects).hasSize(4).flatMap(KubernetesManifests::unknownFields).isEmpty();
+        assertThat(objects)
+                .hasSize(4)
+                .flatMap(KubernetesManifests::unknownFields)
+                .isEmpty();
         Map<String, String> settings = settings(objects, "n0");
         assertThat(settings)
                 .containsAllEntriesOf(Map.of("max-keys", "2000000", "seeds", "a,b", "tls-cert", "/tls/n0.crt"))
@@ -109,13 +112,15 @@ class HelmIT {
                 DaemonProcess second = start("DaemonSet", 1)) {
             awaitReady(first, 0);
             awaitReady(second, 1);
-            assertThat(curl(1, "rumor-client.rumor", "/v1/keys/a", "-XPUT", "-dblue")).endsWith(" 201");
+            assertThat(curl(1, "rumor-client.rumor", "/v1/keys/a", "-XPUT", "-dblue"))
+                    .endsWith(" 201");
             second.signal("TERM");
             assertThat(second.exitCode()).isZero();
 
             Files.move(second.dataDirectory(), directory.resolve("destroyed"));
             awaitReady(second.start(), 1);
-            assertThat(curl(1, "rumor-client.rumor.svc.cluster.local", "/v1/keys/a")).isEqualTo("blue 200");
+            assertThat(curl(1, "rumor-client.rumor.svc.cluster.local", "/v1/keys/a"))
+                    .isEqualTo("blue 200");
         }
     }
 
@@ -140,7 +145,8 @@ class HelmIT {
         }
         Map<String, String> settings = settings(render("kind: " + kind), "n" + index);
         assertThat(settings.remove("seeds")).isEqualTo("rumor:7400");
-        assertThat(settings.remove(kind.equals("DaemonSet") ? "name" : "advertise")).startsWith("n" + index);
+        assertThat(settings.remove(kind.equals("DaemonSet") ? "name" : "advertise"))
+                .startsWith("n" + index);
         settings.put("http", "127.0.0.1:" + httpPorts.get(index));
         String[] options = settings.entrySet().stream()
                 .map(each -> "--" + each.getKey() + "=" + each.getValue().replace("/credentials", "" + directory))
@@ -153,7 +159,8 @@ class HelmIT {
         daemon.awaitReady();
         await().atMost(Duration.ofMinutes(2))
                 .pollInterval(Duration.ofMillis(200))
-                .untilAsserted(() -> assertThat(curl(index, "127.0.0.1", "/ready")).endsWith("200"));
+                .untilAsserted(
+                        () -> assertThat(curl(index, "127.0.0.1", "/ready")).endsWith("200"));
     }
 
     /// Returns the body and the status.

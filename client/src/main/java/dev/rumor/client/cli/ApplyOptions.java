@@ -47,12 +47,12 @@ final class ApplyOptions {
     /// Adds these options after the command's own options.
     CommandBuilder addTo(CommandBuilder builder) {
         builder.option(
-                        OptionSpec.builder("--write")
-                                .paramLabel("DIR")
-                                .description("Keep a file with the value of each key in this directory. The path of "
-                                        + "the file is the key without PREFIX."),
-                        text -> UserText.path(text).toAbsolutePath(),
-                        path -> directory = path);
+                OptionSpec.builder("--write")
+                        .paramLabel("DIR")
+                        .description("Keep a file with the value of each key in this directory. The path of "
+                                + "the file is the key without PREFIX."),
+                text -> UserText.path(text).toAbsolutePath(),
+                path -> directory = path);
         return access.addTo(builder)
                 .option(
                         OptionSpec.builder("--exec")

@@ -90,8 +90,7 @@ public final class Setting<T> {
     public static Setting<Duration> durationOrZero(
             String name, String min, String max, String defaultValue, String description) {
         String range = "0, or " + min + " to " + max;
-        Function<String, Duration> parser =
-                text -> isZero(text) ? Duration.ZERO : parseDuration(text, min, max, range);
+        Function<String, Duration> parser = text -> isZero(text) ? Duration.ZERO : parseDuration(text, min, max, range);
         return of(name, "DURATION", range, parser, description).withDefault(defaultValue);
     }
 

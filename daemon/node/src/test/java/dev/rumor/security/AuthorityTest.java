@@ -80,7 +80,8 @@ class AuthorityTest extends SecuredNodes {
     }
 
     private Path issue(String owner, KeyPurposeId usage) throws Exception {
-        return authority.issue(file("usage.pem"), "default/" + owner, Instant.now().plus(Duration.ofDays(90)), usage);
+        return authority.issue(
+                file("usage.pem"), "default/" + owner, Instant.now().plus(Duration.ofDays(90)), usage);
     }
 
     @Test
@@ -107,7 +108,10 @@ class AuthorityTest extends SecuredNodes {
     @Test
     void anAuthorityInACommentIsNotTrusted() throws Exception {
         TestAuthority old = new TestAuthority();
-        write("ca", "\uFEFF" + old.pem().replaceAll("(?m)^", "# "), authority.pem().replace("\n", " \r\n  "));
+        write(
+                "ca",
+                "\uFEFF" + old.pem().replaceAll("(?m)^", "# "),
+                authority.pem().replace("\n", " \r\n  "));
         reload(node);
         connect(authority.issue(file("client.pem"), "default/client/web")).broadcast("a", DATA);
         assertThatThrownBy(() -> connect(old.issue(file("client.pem"), "default/client/web")))
@@ -118,7 +122,9 @@ class AuthorityTest extends SecuredNodes {
     void theLogNamesRightsWithQuotesOrCommas() throws Exception {
         write("access", "web write a # a, b", "web read a, write b", "web get \"app/\"");
         reload(node);
-        assertThat(log()).contains("line 2 of", "line 3 of", "part of the topic").doesNotContain("line 1 of");
+        assertThat(log())
+                .contains("line 2 of", "line 3 of", "part of the topic")
+                .doesNotContain("line 1 of");
     }
 
     @Test
