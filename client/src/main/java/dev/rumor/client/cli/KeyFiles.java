@@ -1,5 +1,6 @@
 package dev.rumor.client.cli;
 
+import dev.rumor.client.RumorException;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -242,7 +243,16 @@ final class KeyFiles implements ChangeTarget, AutoCloseable {
                 attempt(each.getKey(), () -> deleteNewFile(each.getKey()));
             }
         }
+        Set<String> untouched = Set.copyOf(blocked);
         restoreAll(previous);
+        for (String path : blocked) {
+            // The journal has the only copy of such a file, and must not be finished.
+            if (!untouched.contains(path)
+                    && journal.replaced.getOrDefault(path, Optional.empty()).isPresent()) {
+                throw RumorException.failed("cannot restore " + tree.file(path)
+                        + "; repair this path, and the next start restores the original content");
+            }
+        }
     }
 
     /// The command may have edited a file of the current change. After a restart, only the content shows that the

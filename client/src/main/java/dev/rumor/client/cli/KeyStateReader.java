@@ -81,7 +81,7 @@ final class KeyStateReader {
             hadKeys = false;
         } else if (event instanceof KeyEvent.Live live) {
             // After a start or reset without values, the keys are deleted, unless the node has lost its data.
-            hadKeys |= CursorTracker.shareOrigin(cursor, live.cursor());
+            hadKeys |= CursorTracker.continues(cursor, live.cursor());
             cursor = hadKeys ? live.cursor() : cursor;
             publish(KeyState.of(keys, hadKeys, cursor));
         }

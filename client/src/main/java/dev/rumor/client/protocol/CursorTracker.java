@@ -2,9 +2,8 @@ package dev.rumor.client.protocol;
 
 import dev.rumor.client.RecordId;
 import java.nio.charset.StandardCharsets;
-import java.util.Collections;
-import java.util.HashSet;
-import java.util.Set;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.zip.CRC32C;
 
 /// Computes the cursor after each record of a batch. The node sends only the cursor before the batch;
@@ -44,20 +43,27 @@ public final class CursorTracker {
         return withChecksum(text.toString());
     }
 
-    /// Whether both cursors contain records of one origin. Otherwise one of the nodes may have lost its data.
-    public static boolean shareOrigin(String one, String other) {
-        return !Collections.disjoint(origins(one), origins(other));
+    /// Whether both cursors contain records of one origin, and the later one is behind for none of them. Otherwise the
+    /// node may have lost its data, or was restored from a backup.
+    public static boolean continues(String earlier, String later) {
+        Map<String, String> shared = numbers(earlier);
+        Map<String, String> current = numbers(later);
+        shared.keySet().retainAll(current.keySet());
+        return !shared.isEmpty()
+                && shared.entrySet().stream()
+                        .allMatch(each -> each.getValue().compareTo(current.get(each.getKey())) <= 0);
     }
 
-    private static Set<String> origins(String cursor) {
-        Set<String> origins = new HashSet<>();
+    /// All numbers have the same length, so their texts have the same order.
+    private static Map<String, String> numbers(String cursor) {
+        Map<String, String> numbers = new HashMap<>();
         String[] parts = cursor.split("/");
         for (int k = 1; k + 2 < parts.length; k += 2) {
             if (!parts[k + 1].equals(RecordId.format(0))) {
-                origins.add(parts[k]);
+                numbers.put(parts[k], parts[k + 1]);
             }
         }
-        return origins;
+        return numbers;
     }
 
     private static String withChecksum(String text) {

@@ -272,6 +272,20 @@ class WatchExecTest {
     }
 
     @Test
+    void anOriginalFileThatCannotBeRestoredIsKeptForTheNextStart() throws IOException {
+        Files.createDirectories(directory());
+        Files.writeString(file("a"), "original");
+        keys.onWatch("nginx/a", "1").onWatch("nginx/a", "1");
+        Result result = watchAndWrite("ln -sf elsewhere conf.d/a; false");
+        Files.delete(file("a"));
+        watchAndWrite("false");
+
+        assertThat(file("a")).hasContent("original");
+        assertThat(result.code()).isOne();
+        assertThat(result.err()).contains("cannot restore " + file("a"));
+    }
+
+    @Test
     void aSkippedKeyIsPublishedAndRunsNoCommand() throws IOException {
         Files.createFile(Files.createDirectories(file("a")).resolve("own"));
         publishedId("echo >output");

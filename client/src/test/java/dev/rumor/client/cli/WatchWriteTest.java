@@ -237,6 +237,16 @@ class WatchWriteTest {
         assertThat(files()).isEqualTo(Map.of("b", "2"));
     }
 
+    @Test
+    void filesRemainIfTheNodeHasReturnedToAnOlderState() throws IOException {
+        keys.onWatch(
+                events -> events.send(set("nginx/a", "1"), new KeyEvent.Live("rumor/n1~00000a/000000000002/0000000")));
+        keys.onWatch(events -> events.send(new KeyEvent.Live("rumor/n1~00000a/000000000001/0000000")));
+        watch();
+        assertThat(watch().err()).contains("it may have lost its data");
+        assertThat(files()).isEqualTo(Map.of("a", "1"));
+    }
+
     private void apply(String... state) {
         keys.onWatch(state);
         assertThat(watch()).isEqualTo(SUCCESS);
