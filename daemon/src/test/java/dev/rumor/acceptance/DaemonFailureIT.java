@@ -28,7 +28,7 @@ class DaemonFailureIT {
                 SteadyLoad second = new SteadyLoad(cluster.get(1), LINES_PER_SECOND);
                 SteadyLoad lost = new SteadyLoad(cluster.get(2), LINES_PER_SECOND)) {
             DaemonProcess killed = cluster.get(2);
-            await("the load").until(() -> killed.records() > MIN_RECORDS);
+            await("the load").until(() -> killed.records() > MIN_RECORDS && lost.hasAcknowledgedRecords());
 
             killed.kill();
             assertThat(lost.exitCode()).as("exit code of its client").isIn(1, 3);

@@ -62,6 +62,10 @@ final class SteadyLoad implements AutoCloseable {
         return broadcast.exitCode();
     }
 
+    boolean hasAcknowledgedRecords() {
+        return !broadcast.outputLines().isEmpty();
+    }
+
     List<String> errorLines() {
         return broadcast.errorLines();
     }

@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.github.dockerjava.api.command.InspectContainerResponse.ContainerState;
 import com.github.dockerjava.api.model.ContainerNetwork;
+import com.github.dockerjava.api.model.HealthCheck;
 import dev.rumor.acceptance.DaemonProcess;
 import dev.rumor.client.Address;
 import dev.rumor.client.RumorClient;
@@ -38,6 +39,8 @@ final class DaemonContainer extends GenericContainer<DaemonContainer> {
         this.name = name;
         this.network = network;
         this.address = "127.0.0.1:" + port;
+        // Each health check starts a JVM. Those of a large cluster would take the processors from all other tests.
+        withCreateContainerCmdModifier(create -> create.withHealthcheck(new HealthCheck().withTest(List.of("NONE"))));
         setPortBindings(List.of("127.0.0.1:" + port + ":" + GOSSIP_PORT));
         withNetwork(network);
         withNetworkAliases(SHARED_NAME);

@@ -59,7 +59,13 @@ class RumorImageIT {
         String volume = Docker.run("volume", "create");
         run("--volume", volume + ":/credentials", image.name(), "init", "/credentials");
         String container = Docker.run(
-                "run", "--detach", "--health-interval", "1s", "--volume", volume + ":/credentials:ro", image.name());
+                "run",
+                "--detach",
+                "--health-interval=1s",
+                "--health-timeout=5m",
+                "--volume",
+                volume + ":/credentials:ro",
+                image.name());
         try {
             await("the health of the container")
                     .untilAsserted(
