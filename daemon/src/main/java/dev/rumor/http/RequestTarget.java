@@ -1,10 +1,9 @@
 package dev.rumor.http;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.rumor.client.text.Utf8;
 import io.netty.handler.codec.http.QueryStringDecoder;
-import java.nio.charset.CharacterCodingException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,13 +62,10 @@ final class RequestTarget {
     }
 
     private static String text(String bytes) {
-        try {
-            return isAscii(bytes)
-                    ? bytes
-                    : UTF_8.newDecoder().decode(ISO_8859_1.encode(bytes)).toString();
-        } catch (CharacterCodingException invalid) {
-            throw HttpError.invalid("the URL is not valid UTF-8");
-        }
+        return isAscii(bytes)
+                ? bytes
+                : Utf8.decode(bytes.getBytes(ISO_8859_1))
+                        .orElseThrow(() -> HttpError.invalid("the URL is not valid UTF-8"));
     }
 
     private static boolean isAscii(String bytes) {

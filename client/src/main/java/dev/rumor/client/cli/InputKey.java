@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 record InputKey(KeyChange change, int line, @Nullable String writer, long readNanos) {
 
     private static final int MAX_KEY_BYTES = 512;
-    private static final int MAX_TTL_DAYS = 36_500;
     private static final int MAX_SHOWN_CHARACTERS = 200;
 
     static InputKey set(String key, byte[] value, int line) {
@@ -90,8 +89,8 @@ record InputKey(KeyChange change, int line, @Nullable String writer, long readNa
             throw invalid("has a value of " + Quantity.number(valueBytes()) + " bytes, and the limit is "
                     + Quantity.number(maxValueBytes) + " (--max-payload)");
         }
-        if (change.ttl().compareTo(Duration.ofDays(MAX_TTL_DAYS)) > 0) {
-            throw invalid("must expire within " + Quantity.number(MAX_TTL_DAYS) + " days");
+        if (change.ttl().compareTo(Duration.ofDays(Quantity.MAX_TTL_DAYS)) > 0) {
+            throw invalid("must expire within " + Quantity.number(Quantity.MAX_TTL_DAYS) + " days");
         }
     }
 

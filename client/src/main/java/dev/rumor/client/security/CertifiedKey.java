@@ -21,7 +21,7 @@ public record CertifiedKey(PrivateKey key, List<X509Certificate> chain) {
     /// @throws IOException with a sentence for the user
     public static CertifiedKey read(Path certificateFile, Path keyFile) throws IOException {
         List<X509Certificate> chain = Certificates.read(certificateFile);
-        PKCS8EncodedKeySpec encoded = KeyFile.read(keyFile, chain.get(0).getPublicKey());
+        PKCS8EncodedKeySpec encoded = PrivateKeyFile.read(keyFile, chain.get(0).getPublicKey());
         String mismatch = "the key " + keyFile + " does not belong to the certificate " + certificateFile;
         try {
             PrivateKey key = KeyFactory.getInstance(chain.get(0).getPublicKey().getAlgorithm())

@@ -22,7 +22,7 @@ public final class Quantity {
             Pattern.compile("([0-9]{1,15})\\h*B?|([0-9]{1,15}(?:\\.[0-9]{1,9})?)\\h*([KMGT])(B|IB?)");
 
     private static final Duration MAX_TIMEOUT = Duration.ofHours(24);
-    private static final int MAX_TTL_DAYS = 36_500;
+    public static final int MAX_TTL_DAYS = 36_500;
     private static final List<String> SIZES = List.of("B", "KiB", "MiB", "GiB", "TiB", "PiB", "EiB");
 
     /// Parses a timeout such as `500ms`, from 1 ms to 24 h.

@@ -595,14 +595,10 @@ public final class Replica {
             follower.readNext();
             follower.reportStoppedLogs();
             if (isComplete() && !needsCopy()) {
-                repeat(returning.afterReadmissions(status).stream()
-                        .filter(draft -> !writes.isWriting(draft.key()))
-                        .toList());
+                repeatUnlessWriting(returning.afterReadmissions(status));
                 Set<Origin> expired = members.expired(status);
                 members.forget(expired);
-                repeat(Retirement.nextWrites(map, status, expired).stream()
-                        .filter(draft -> !writes.isWriting(draft.key()))
-                        .toList());
+                repeatUnlessWriting(Retirement.nextWrites(map, status, expired));
             }
             shortage.update(status, isComplete() && !needsCopy());
             if (shortage.isTooSmall()) {
@@ -773,6 +769,10 @@ public final class Replica {
                 }
             }
         }
+    }
+
+    private void repeatUnlessWriting(List<Draft> drafts) {
+        repeat(drafts.stream().filter(draft -> !writes.isWriting(draft.key())).toList());
     }
 
     private void repeat(List<Draft> drafts) {

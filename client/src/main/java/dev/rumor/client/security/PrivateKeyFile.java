@@ -16,7 +16,7 @@ import org.jspecify.annotations.NullMarked;
 /// The JDK reads only PKCS #8, which consists of a version, an algorithm, and a key in one of the other formats.
 /// This class adds the first two and leaves the parsing to the JDK, so the client needs no ASN.1 library.
 @NullMarked
-final class KeyFile {
+final class PrivateKeyFile {
 
     private static final Pattern PKCS8 = Pattern.compile("-----BEGIN PRIVATE KEY-----([^-]*)-----END ");
     private static final Pattern BARE = Pattern.compile("-----BEGIN (?:RSA|EC) PRIVATE KEY-----([^-]*)-----END ");
@@ -76,5 +76,5 @@ final class KeyFile {
         return out.toByteArray();
     }
 
-    private KeyFile() {}
+    private PrivateKeyFile() {}
 }
