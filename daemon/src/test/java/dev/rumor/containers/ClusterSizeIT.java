@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// Adds ten daemons to a cluster while clients broadcast, and evicts one.
-@ExtendWith({Docker.class, RumorImage.Builder.class})
+@ExtendWith({Docker.class, RumorImage.Builder.class, OneClusterAtATime.class})
 @Tag("slow")
 class ClusterSizeIT {
 
