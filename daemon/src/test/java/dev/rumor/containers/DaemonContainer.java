@@ -3,6 +3,7 @@ package dev.rumor.containers;
 import static org.awaitility.Awaitility.await;
 
 import com.github.dockerjava.api.command.InspectContainerResponse.ContainerState;
+import com.github.dockerjava.api.exception.InternalServerErrorException;
 import com.github.dockerjava.api.model.ContainerNetwork;
 import com.github.dockerjava.api.model.HealthCheck;
 import dev.rumor.acceptance.DaemonProcess;
@@ -137,8 +138,14 @@ final class DaemonContainer extends GenericContainer<DaemonContainer> {
                 .exec();
     }
 
+    /// With cgroup v1 on a busy machine, runc can give up before all threads are frozen. It then resumes them.
     void pause() {
-        dockerClient.pauseContainerCmd(getContainerId()).exec();
+        await(name + " is paused")
+                .ignoreExceptionsInstanceOf(InternalServerErrorException.class)
+                .until(() -> {
+                    dockerClient.pauseContainerCmd(getContainerId()).exec();
+                    return state().getPaused();
+                });
     }
 
     void unpause() {
