@@ -47,6 +47,7 @@ class BenchCommandTest {
     /// Starts the classes under test, without the launcher.
     private static final List<String> RUMOR = List.of(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-XX:TieredStopAtLevel=1",
             "-cp",
             System.getProperty("java.class.path"),
             Main.class.getName());

@@ -24,7 +24,8 @@ import org.testcontainers.lifecycle.Startables;
 /// methods that wait for equal or committed records also check that no acknowledged record is missing.
 final class ContainerCluster implements AutoCloseable {
 
-    private static final Duration BROADCAST_INTERVAL = Duration.ofMillis(20);
+    /// All containers together may get only one core, and the load must leave a part of it to a starting daemon.
+    private static final Duration BROADCAST_INTERVAL = Duration.ofMillis(80);
 
     private final RumorImage image;
     private final Network network = Network.newNetwork();

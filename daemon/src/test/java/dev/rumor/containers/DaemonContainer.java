@@ -42,6 +42,8 @@ final class DaemonContainer extends GenericContainer<DaemonContainer> {
         this.address = "127.0.0.1:" + port;
         // Each health check starts a JVM. Those of a large cluster would take the processors from all other tests.
         withCreateContainerCmdModifier(create -> create.withHealthcheck(new HealthCheck().withTest(List.of("NONE"))));
+        // In a short test, the optimizing compiler uses more CPU time than it saves.
+        withEnv("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1");
         setPortBindings(List.of("127.0.0.1:" + port + ":" + GOSSIP_PORT));
         withNetwork(network);
         withNetworkAliases(SHARED_NAME);
