@@ -128,12 +128,7 @@ public final class DaemonProcess implements AutoCloseable {
     public DaemonProcess start() {
         program = Program.startRumor(
                 directory,
-                List.of(
-                        "-Xmx" + heapMib + "m",
-                        "-XX:TieredStopAtLevel=" + compilerLevel,
-                        "-Xbootclasspath/a:" + Program.bootClassPath(),
-                        "-XX:AOTCache=" + Program.HOME.resolve("target/rumor.aot"),
-                        "-Xlog:aot=off"),
+                Program.withCache("-Xmx" + heapMib + "m", "-XX:TieredStopAtLevel=" + compilerLevel),
                 options);
         return this;
     }

@@ -87,7 +87,16 @@ public final class Program implements AutoCloseable {
 
     /// Starts a short-lived command such as `broadcast` or `read`.
     static Program startCommand(Path directory, String... arguments) {
-        return startRumor(directory, List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"), List.of(arguments));
+        return startRumor(directory, withCache("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"), List.of(arguments));
+    }
+
+    /// Adds the options of the JVM for the start-up cache, which saves half of the CPU time of a start.
+    static List<String> withCache(String... jvmOptions) {
+        List<String> options = new ArrayList<>(List.of(jvmOptions));
+        options.add("-Xbootclasspath/a:" + bootClassPath());
+        options.add("-XX:AOTCache=" + HOME.resolve("target/rumor.aot"));
+        options.add("-Xlog:aot=off");
+        return options;
     }
 
     /// Starts an executable file. Its output is written to the same directory.
