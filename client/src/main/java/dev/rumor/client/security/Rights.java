@@ -25,7 +25,13 @@ public record Rights(String name, List<Rule> rules) {
         GET,
         METRICS,
         /// Includes all other actions.
-        ADMIN;
+        ADMIN,
+        REGISTER,
+        DISCOVER;
+
+        private boolean isAboutServices() {
+            return this == REGISTER || this == DISCOVER;
+        }
 
         @Override
         public String toString() {
@@ -33,7 +39,7 @@ public record Rights(String name, List<Rule> rules) {
         }
     }
 
-    /// @param text a topic, or the prefix of topics or keys
+    /// @param text a topic or a service, or the prefix of topics, services or keys
     public record Rule(Action action, String text, boolean isPrefix) {}
 
     public static Rights admin(String name) {
@@ -60,13 +66,15 @@ public record Rights(String name, List<Rule> rules) {
                     .filter(each -> each.toString().equals(word))
                     .findFirst()
                     .orElseThrow(() -> new IllegalArgumentException(
-                            "unknown right: use write TOPIC, read TOPIC, set PREFIX, get PREFIX, metrics or admin"));
+                            "unknown right: use write TOPIC, read TOPIC, set PREFIX, get PREFIX, register SERVICE,"
+                                    + " discover SERVICE, metrics or admin"));
             if (action == Action.METRICS || action == Action.ADMIN) {
                 rules.add(new Rule(action, "", true));
             } else if (rest.hasNext()) {
                 rules.add(parseRule(action, rest.next()));
             } else {
-                throw new IllegalArgumentException("'" + action + "' needs a topic or a prefix; use * for all");
+                String subject = action.isAboutServices() ? "the name of a service" : "a topic or a prefix";
+                throw new IllegalArgumentException("'" + action + "' needs " + subject + "; use * for all");
             }
         }
         return rules;
@@ -81,10 +89,11 @@ public record Rights(String name, List<Rule> rules) {
         return new Rule(action, text, hasStar || action == Action.SET || action == Action.GET);
     }
 
-    /// @param subject a topic or a key; empty for [Action#METRICS] and [Action#ADMIN]
+    /// @param subject a topic, a key or a service; empty for [Action#METRICS] and [Action#ADMIN]
     public boolean allows(Action action, String subject) {
         for (Rule rule : rules) {
-            boolean matches = rule.isPrefix() ? subject.startsWith(rule.text()) : subject.equals(rule.text());
+            boolean matches = (rule.isPrefix() || subject.length() == rule.text().length())
+                    && subject.regionMatches(action.isAboutServices(), 0, rule.text(), 0, rule.text().length());
             if (rule.action() == Action.ADMIN || rule.action() == action && matches) {
                 return true;
             }
@@ -114,6 +123,11 @@ public record Rights(String name, List<Rule> rules) {
     /// A list or a watch needs the right for some keys with the prefix. Filter the result with [#filter].
     public Optional<String> watchDenial(String prefix) {
         return prefixDenial(Action.GET, prefix);
+    }
+
+    /// @param service empty for a list of all services, which needs the right for at least one
+    public Optional<String> discoverDenial(String service) {
+        return service.isEmpty() ? prefixDenial(Action.DISCOVER, "") : denial(Action.DISCOVER, service);
     }
 
     private Optional<String> prefixDenial(Action action, String prefix) {

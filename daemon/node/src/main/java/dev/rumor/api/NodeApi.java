@@ -1,5 +1,6 @@
 package dev.rumor.api;
 
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -20,4 +21,7 @@ public interface NodeApi {
 
     /// The size of the largest payload or value, so that a front end need not receive a larger one.
     int maxPayload();
+
+    /// Forbids health checks to connect to a listener of a front end, which may trust connections from this host.
+    default void declareOwnPort(InetSocketAddress bound) {}
 }

@@ -82,6 +82,12 @@ public interface Session {
     /// Fails with [dev.rumor.client.ErrorCode#NOT_KNOWN] if the node does not know which members have the record.
     CompletableFuture<Receipts> receipts(RecordId id);
 
+    // --- services
+
+    default Services services() {
+        throw new UnsupportedOperationException();
+    }
+
     // --- the cluster
 
     /// The state of the node at one moment.

@@ -1,0 +1,287 @@
+package dev.rumor.client;
+
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// A health check of an instance or of a member. Other members never see the target, the headers or the body.
+///
+/// A definition is immutable. Each `with` method returns a copy, or throws an [IllegalArgumentException] if the
+/// value is outside the [ServiceLimits].
+@NullMarked
+public final class CheckDefinition {
+
+    public enum Kind {
+        HTTP,
+        TCP,
+        TTL;
+
+        /// The name in JSON, for example `http`.
+        public String label() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /// Never changed after the constructor of the definition has received it.
+    private static final class Fields {
+        Kind kind = Kind.TTL;
+        String target = "";
+        Duration ttl = Duration.ZERO;
+        String id = "";
+        String name = "";
+        String serviceId = "";
+        String notes = "";
+        Duration interval = Duration.ofSeconds(10);
+        Duration timeout = Duration.ofSeconds(10);
+        CheckStatus initialStatus = CheckStatus.CRITICAL;
+        Duration deregisterAfter = Duration.ZERO;
+        String method = "GET";
+        Map<String, List<String>> headers = Map.of();
+        String body = "";
+        boolean skipVerify;
+    }
+
+    private final Fields fields;
+
+    private CheckDefinition(Fields fields) {
+        this.fields = fields;
+    }
+
+    /// A status of 2xx is passing, 429 is a warning, and everything else is critical, also a redirect.
+    public static CheckDefinition http(String url) {
+        return connecting(Kind.HTTP, ServiceLimits.url(url));
+    }
+
+    /// Passing if the address accepts a connection.
+    ///
+    /// @param address `HOST:PORT`; without a host, `localhost`
+    public static CheckDefinition tcp(String address) {
+        return connecting(Kind.TCP, address);
+    }
+
+    /// The application reports the status. The check becomes critical if there is no report for this time.
+    public static CheckDefinition ttl(Duration ttl) {
+        Fields fields = new Fields();
+        fields.ttl = ServiceLimits.duration("the TTL of a check", ttl, ServiceLimits.MIN_INTERVAL);
+        return new CheckDefinition(fields);
+    }
+
+    private static CheckDefinition connecting(Kind kind, String target) {
+        Fields fields = new Fields();
+        fields.kind = kind;
+        fields.target = target;
+        CheckDefinition check = new CheckDefinition(fields);
+        check.endpoint(); // validates the host and the port
+        return check;
+    }
+
+    /// The unresolved host and the port of the target; empty for a TTL check.
+    public Optional<InetSocketAddress> endpoint() {
+        if (kind() == Kind.TTL) {
+            return Optional.empty();
+        }
+        String address = kind() == Kind.TCP ? target() : hostAndPort(URI.create(target()));
+        ServiceLimits.require(address.matches(".*:\\d{1,9}"), "the address of a check must have the form HOST:PORT");
+        int colon = address.lastIndexOf(':');
+        int port = Integer.parseInt(address.substring(colon + 1));
+        return Optional.of(InetSocketAddress.createUnresolved(
+                colon == 0 ? "localhost" : ServiceLimits.host("the host of a check", address.substring(0, colon)),
+                ServiceLimits.unsignedShort("the port of a check", port, 1)));
+    }
+
+    /// [URI#getHost] refuses underscores, which the names of containers often have.
+    private static String hostAndPort(URI url) {
+        String address = url.getRawAuthority().replaceFirst(".*@", "");
+        int defaultPort = "https".equalsIgnoreCase(url.getScheme()) ? 443 : 80;
+        return address.matches(".*:\\d+") ? address : address + ":" + defaultPort;
+    }
+
+    public Kind kind() {
+        return fields.kind;
+    }
+
+    /// The URL or the address; empty for a TTL check.
+    public String target() {
+        return fields.target;
+    }
+
+    /// Zero unless this is a TTL check.
+    public Duration ttl() {
+        return fields.ttl;
+    }
+
+    /// Unique among the checks of a member. If it is empty, a check in a service definition gets `service:ID`, or
+    /// `service:ID:1` and so on if there are several. Any other check gets its name.
+    public String id() {
+        return fields.id;
+    }
+
+    public CheckDefinition withId(String id) {
+        return with(copy -> copy.id = ServiceLimits.line("the id of a check", id, ServiceLimits.MAX_CHECK_ID));
+    }
+
+    public String name() {
+        return fields.name;
+    }
+
+    public CheckDefinition withName(String name) {
+        return with(copy -> copy.name = ServiceLimits.line("the name of a check", name, ServiceLimits.MAX_CHECK_ID));
+    }
+
+    /// The instance to which a separate check is added; empty for the member. Ignored in a service definition.
+    public String serviceId() {
+        return fields.serviceId;
+    }
+
+    public CheckDefinition withServiceId(String serviceId) {
+        String checked = ServiceLimits.line("the id of an instance", serviceId, ServiceLimits.MAX_ID);
+        return with(copy -> copy.serviceId = checked);
+    }
+
+    public String notes() {
+        return fields.notes;
+    }
+
+    public CheckDefinition withNotes(String notes) {
+        return with(copy -> copy.notes = ServiceLimits.notes(notes));
+    }
+
+    /// The default is 10 seconds.
+    public Duration interval() {
+        return fields.interval;
+    }
+
+    public CheckDefinition withInterval(Duration interval) {
+        Duration checked = ServiceLimits.duration("the interval of a check", interval, ServiceLimits.MIN_INTERVAL);
+        return with(copy -> copy.interval = checked);
+    }
+
+    /// The default is 10 seconds.
+    public Duration timeout() {
+        return fields.timeout;
+    }
+
+    public CheckDefinition withTimeout(Duration timeout) {
+        Duration checked = ServiceLimits.duration("the timeout of a check", timeout, Duration.ofMillis(1));
+        return with(copy -> copy.timeout = checked);
+    }
+
+    /// The status until the first result. The default is critical.
+    public CheckStatus initialStatus() {
+        return fields.initialStatus;
+    }
+
+    public CheckDefinition withInitialStatus(CheckStatus initialStatus) {
+        return with(copy -> copy.initialStatus = Objects.requireNonNull(initialStatus));
+    }
+
+    /// The member removes the instance when this check has been critical for so long, but for at least a minute.
+    /// Zero means never.
+    public Duration deregisterAfter() {
+        return fields.deregisterAfter;
+    }
+
+    public CheckDefinition withDeregisterAfter(Duration deregisterAfter) {
+        Duration checked = ServiceLimits.duration("the time until deregistration", deregisterAfter, Duration.ZERO);
+        return with(copy -> copy.deregisterAfter = checked);
+    }
+
+    /// The default is `GET`.
+    public String method() {
+        return fields.method;
+    }
+
+    public CheckDefinition withMethod(String method) {
+        ServiceLimits.require(method.matches("[A-Z]{1,16}"), "the method of a check must be 1 to 16 of A-Z");
+        return with(copy -> copy.method = method);
+    }
+
+    public Map<String, List<String>> headers() {
+        return fields.headers;
+    }
+
+    public CheckDefinition withHeaders(Map<String, List<String>> headers) {
+        return with(copy -> copy.headers = ServiceLimits.headers(headers));
+    }
+
+    public String body() {
+        return fields.body;
+    }
+
+    public CheckDefinition withBody(String body) {
+        return with(copy -> copy.body = ServiceLimits.text("the body of a check", body, ServiceLimits.MAX_TOTAL));
+    }
+
+    /// Whether an HTTPS check accepts any certificate.
+    public boolean skipVerify() {
+        return fields.skipVerify;
+    }
+
+    public CheckDefinition withSkipVerify(boolean skipVerify) {
+        return with(copy -> copy.skipVerify = skipVerify);
+    }
+
+    private CheckDefinition with(Consumer<Fields> change) {
+        Fields copy = new Fields();
+        copy.kind = fields.kind;
+        copy.target = fields.target;
+        copy.ttl = fields.ttl;
+        copy.id = fields.id;
+        copy.name = fields.name;
+        copy.serviceId = fields.serviceId;
+        copy.notes = fields.notes;
+        copy.interval = fields.interval;
+        copy.timeout = fields.timeout;
+        copy.initialStatus = fields.initialStatus;
+        copy.deregisterAfter = fields.deregisterAfter;
+        copy.method = fields.method;
+        copy.headers = fields.headers;
+        copy.body = fields.body;
+        copy.skipVerify = fields.skipVerify;
+        change.accept(copy);
+        return new CheckDefinition(copy);
+    }
+
+    private List<Object> values() {
+        return List.of(
+                kind(),
+                target(),
+                ttl(),
+                id(),
+                name(),
+                serviceId(),
+                notes(),
+                interval(),
+                timeout(),
+                initialStatus(),
+                deregisterAfter(),
+                method(),
+                headers(),
+                body(),
+                skipVerify());
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof CheckDefinition that && values().equals(that.values());
+    }
+
+    @Override
+    public int hashCode() {
+        return values().hashCode();
+    }
+
+    @Override
+    public String toString() {
+        // The target, the headers and the body can contain secrets.
+        return "CheckDefinition" + List.of(kind(), id(), name());
+    }
+}

@@ -1,0 +1,178 @@
+package dev.rumor.client;
+
+import dev.rumor.client.text.Quantity;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+
+/// The limits of services, checks and member tags. Each method returns its argument, or throws an
+/// [IllegalArgumentException] with a sentence for the user. Lengths count characters.
+@NullMarked
+public final class ServiceLimits {
+
+    public static final int MAX_NAME = 128;
+    public static final int MAX_ID = 256;
+    public static final int MAX_TAGS = 128;
+    public static final int MAX_TAG = 2048;
+
+    /// Of metadata, of member tags, and of the headers of a check.
+    public static final int MAX_PAIRS = 64;
+
+    public static final int MAX_VALUE = 512;
+
+    /// Of all tags of an instance together, and likewise of its metadata, of headers and of a request body.
+    public static final int MAX_TOTAL = 16_384;
+
+    /// Of one instance, and of the member itself.
+    public static final int MAX_CHECKS = 16;
+
+    /// Of one member.
+    public static final int MAX_INSTANCES = 16_384;
+
+    public static final Duration MIN_INTERVAL = Duration.ofMillis(100);
+    public static final Duration MAX_DURATION = Duration.ofDays(365);
+
+    /// Leaves room for the prefix and the suffix of a default id.
+    static final int MAX_CHECK_ID = MAX_ID + 32;
+
+    private static final Pattern NAME = Pattern.compile("[\\w.:-]{1," + MAX_NAME + "}");
+    private static final Pattern HOST = Pattern.compile("[\\w.-]{1,253}");
+    private static final Pattern HEADER = Pattern.compile("[\\w!#$%&'*+.^`|~-]{1," + MAX_NAME + "}");
+
+    private ServiceLimits() {}
+
+    public static String serviceName(String name) {
+        return name("the name of a service", name);
+    }
+
+    /// The notes of a check, or the reason for maintenance.
+    public static String notes(String notes) {
+        return text("the notes or the reason", notes, MAX_VALUE);
+    }
+
+    /// Parses member tags of the form `NAME=VALUE`. A name alone has an empty value.
+    public static Map<String, String> memberTags(List<String> tags) {
+        Map<String, String> parsed = new TreeMap<>();
+        for (String tag : tags) {
+            String[] parts = tag.split("=", 2);
+            String name = name("the name of a member tag", parts[0]);
+            String value = line("the value of a member tag", parts.length == 2 ? parts[1] : "", MAX_VALUE);
+            require(parsed.put(name, value) == null, "the member tag '" + name + "' is given twice");
+        }
+        return pairs("member tags", parsed);
+    }
+
+    static String name(String subject, String name) {
+        require(NAME.matcher(name).matches(), subject + " must be 1 to " + MAX_NAME + " of A-Z a-z 0-9 . _ : -");
+        return name;
+    }
+
+    static String text(String subject, String text, int max) {
+        atMost("characters in " + subject, text.length(), max);
+        require(
+                text.codePoints().noneMatch(each -> Character.getType(each) == Character.SURROGATE),
+                subject + " must be valid Unicode");
+        return text;
+    }
+
+    static String line(String subject, String text, int max) {
+        require(text.chars().noneMatch(Character::isISOControl), subject + " must not contain control characters");
+        return text(subject, text, max);
+    }
+
+    /// Removes the brackets of an IPv6 address.
+    static String host(String subject, String host) {
+        if (HOST.matcher(host).matches()) {
+            return host;
+        }
+        String bare = host.startsWith("[") && host.endsWith("]") ? host.substring(1, host.length() - 1) : host;
+        String problem = subject + " must be an IP address or a host name, without a port";
+        require(bare.matches("[\\w:.%]{2,64}"), problem);
+        uri("//[" + bare + "]", problem);
+        return bare;
+    }
+
+    /// The messages do not repeat the URL, which can contain a secret.
+    static String url(String url) {
+        String problem = "the URL of a check must have the form http://HOST[:PORT]/PATH or https://HOST[:PORT]/PATH";
+        URI uri = uri(line("the URL of a check", url, MAX_TAG), problem);
+        require("http".equalsIgnoreCase(uri.getScheme()) || "https".equalsIgnoreCase(uri.getScheme()), problem);
+        require(uri.getRawAuthority() != null, problem);
+        return url;
+    }
+
+    private static URI uri(String text, String problem) {
+        try {
+            return new URI(text);
+        } catch (URISyntaxException e) {
+            throw new IllegalArgumentException(problem, e);
+        }
+    }
+
+    static List<String> tags(List<String> tags) {
+        atMost("tags", tags.size(), MAX_TAGS);
+        int total = 0;
+        for (String tag : tags) {
+            total += line("a tag", tag, MAX_TAG).length();
+        }
+        atMost("characters in all tags", total, MAX_TOTAL);
+        return List.copyOf(tags);
+    }
+
+    static Map<String, String> pairs(String subject, Map<String, String> pairs) {
+        atMost("entries in the " + subject, pairs.size(), MAX_PAIRS);
+        int total = 0;
+        for (Map.Entry<String, String> pair : pairs.entrySet()) {
+            total += name("a name in the " + subject, pair.getKey()).length();
+            total += text("a value in the " + subject, pair.getValue(), MAX_VALUE).length();
+        }
+        atMost("characters in the " + subject, total, MAX_TOTAL);
+        return pairs.isEmpty() ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(pairs));
+    }
+
+    static Map<String, List<String>> headers(Map<String, List<String>> headers) {
+        atMost("headers", headers.size(), MAX_PAIRS);
+        Map<String, List<String>> copy = new TreeMap<>();
+        int total = 0;
+        for (Map.Entry<String, List<String>> header : headers.entrySet()) {
+            require(HEADER.matcher(header.getKey()).matches(), "a header of the check has an invalid name");
+            for (String value : header.getValue()) {
+                total += header.getKey().length() + line("a header", value, MAX_TOTAL).length();
+            }
+            copy.put(header.getKey(), List.copyOf(header.getValue()));
+        }
+        atMost("characters in all headers", total, MAX_TOTAL);
+        return Collections.unmodifiableMap(copy);
+    }
+
+    static int unsignedShort(String subject, int value, int min) {
+        require(value >= min && value <= 65_535, subject + " must be between " + min + " and 65535, but is " + value);
+        return value;
+    }
+
+    /// Rounds down to milliseconds, which is the precision of all formats.
+    static Duration duration(String subject, Duration value, Duration min) {
+        require(
+                value.compareTo(min) >= 0 && value.compareTo(MAX_DURATION) <= 0,
+                subject + " must be between " + Quantity.format(min) + " and " + Quantity.format(MAX_DURATION));
+        return Duration.ofMillis(value.toMillis());
+    }
+
+    static void atMost(String things, int count, int max) {
+        if (count > max) {
+            throw new IllegalArgumentException("too many " + things + ": " + count + ", but the limit is " + max);
+        }
+    }
+
+    static void require(boolean condition, String problem) {
+        if (!condition) {
+            throw new IllegalArgumentException(problem);
+        }
+    }
+}
