@@ -2,46 +2,38 @@ package dev.rumor;
 
 import dev.rumor.client.Address;
 import dev.rumor.host.NodeObserver;
-import dev.rumor.http.api.HttpSettings;
 import dev.rumor.node.Config;
 import dev.rumor.node.Rumor;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/// A node with its HTTP interface, if it has one.
+/// A node with the interfaces that are switched on: HTTP, the Consul API and DNS.
 public final class DaemonNode implements AutoCloseable {
 
     private final Rumor rumor;
-    private final Optional<HttpApi> http;
+    private final FrontEnds frontEnds;
     private final CompletableFuture<Void> ended;
 
-    private DaemonNode(Rumor rumor, Optional<HttpApi> http) {
+    private DaemonNode(Rumor rumor, FrontEnds frontEnds) {
         this.rumor = rumor;
-        this.http = http;
-        this.ended = rumor.ended().whenComplete((done, stopped) -> http.ifPresent(HttpApi::close));
+        this.frontEnds = frontEnds;
+        this.ended = rumor.ended().whenComplete((done, stopped) -> frontEnds.close());
     }
 
     /// @throws IOException with a sentence for the user if the node cannot listen, or cannot use its data
     /// directory
     public static DaemonNode start(Config config, NodeObserver observer) throws IOException {
-        Optional<Address> address = config.find(HttpSettings.HTTP);
-        if (address.isEmpty()) {
-            return new DaemonNode(Rumor.start(config, observer), Optional.empty());
-        }
-        Logger log = LoggerFactory.getLogger("rumor." + config.name());
-        HttpApi http = new HttpApi(config, address.get(), log);
+        FrontEnds frontEnds = new FrontEnds(config);
+        Optional<Rumor> rumor = Optional.empty();
         try {
-            Rumor rumor = Rumor.start(config, http.observer().and(observer));
-            http.open(rumor);
-            if (!config.isSecured()) {
-                Config.warnIfReachable(http.address(), log);
-            }
-            return new DaemonNode(rumor, Optional.of(http));
+            frontEnds.bind();
+            rumor = Optional.of(Rumor.start(config, frontEnds.observerWith(observer)));
+            frontEnds.open(rumor.get());
+            return new DaemonNode(rumor.get(), frontEnds);
         } catch (IOException | RuntimeException failed) {
-            http.close();
+            rumor.ifPresent(Rumor::close);
+            frontEnds.close();
             throw failed;
         }
     }
@@ -52,10 +44,19 @@ public final class DaemonNode implements AutoCloseable {
 
     /// The address of the HTTP interface, with the port that the system chose.
     public Optional<Address> httpAddress() {
-        return http.map(HttpApi::address);
+        return frontEnds.address(FrontEnds.Kind.HTTP);
     }
 
-    /// Completes like [Rumor#ended], but only after the HTTP interface is closed.
+    public Optional<Address> consulAddress() {
+        return frontEnds.address(FrontEnds.Kind.CONSUL);
+    }
+
+    /// The address of the DNS server, for both UDP and TCP.
+    public Optional<Address> dnsAddress() {
+        return frontEnds.address(FrontEnds.Kind.DNS);
+    }
+
+    /// Completes like [Rumor#ended], but only after the interfaces are closed.
     CompletableFuture<Void> ended() {
         return ended;
     }

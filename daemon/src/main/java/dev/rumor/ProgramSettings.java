@@ -1,5 +1,6 @@
 package dev.rumor;
 
+import dev.rumor.client.Address;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.http.api.HttpSettings;
 import dev.rumor.maelstrom.Workload;
@@ -11,6 +12,7 @@ import dev.rumor.settings.SettingGroup;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -20,7 +22,28 @@ import java.util.stream.Stream;
 public final class ProgramSettings {
 
     private static final String SEND_INTERVAL_RANGE = "1ms to 24h, or a number of seconds such as 0.5";
+    private static final String DATACENTER_RANGE = "1 to 63 of a-z 0-9 _ -";
     private static final Pattern SECONDS = Pattern.compile("[0-9]{1,9}([.][0-9]{1,3})?");
+
+    // --- DNS
+
+    public static final SettingGroup DNS_GROUP = new SettingGroup("DNS");
+
+    public static final Setting<Address> DNS = DNS_GROUP.add(Setting.of(
+            "dns",
+            "[HOST:]PORT",
+            "",
+            text -> Address.parse(text.replaceFirst("^:?([0-9]+)$", "127.0.0.1:$1"), 8600),
+            "Address for DNS over UDP and TCP. The default host is 127.0.0.1, and the default port is 8600. DNS has"
+                    + " no tokens: anyone who can reach the address can look up all services and members."));
+
+    public static final Setting<String> DATACENTER = DNS_GROUP.add(Setting.of(
+                    "datacenter",
+                    "NAME",
+                    DATACENTER_RANGE,
+                    ProgramSettings::parseDatacenter,
+                    "Name of the datacenter in DNS and in the Consul API. Set the same name on all nodes.")
+            .withDefault("dc1"));
 
     // --- log
 
@@ -70,6 +93,7 @@ public final class ProgramSettings {
             NodeSettings.RECORDS,
             NodeSettings.KEYS,
             HttpSettings.GROUP,
+            DNS_GROUP,
             NodeSettings.GOSSIP,
             LOG);
 
@@ -99,6 +123,17 @@ public final class ProgramSettings {
     /// @param settings by name, for example `http`
     public static Config config(Map<String, String> settings) {
         return config(new ConfigSources(DAEMON).addValues(settings));
+    }
+
+    private static String parseDatacenter(String text) {
+        if (!text.matches("[\\w-]{1,63}")) {
+            throw Setting.outOfRange(text, DATACENTER_RANGE);
+        }
+        String name = text.toLowerCase(Locale.ROOT);
+        if (List.of("service", "node", "addr").contains(name)) {
+            throw Setting.outOfRange(text, "a name other than service, node and addr, which are parts of DNS names");
+        }
+        return name;
     }
 
     /// Also accepts a number of seconds, because similar programs read one from the variable `SEND_INTERVAL`.

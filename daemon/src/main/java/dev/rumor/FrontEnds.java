@@ -1,0 +1,77 @@
+package dev.rumor;
+
+import dev.rumor.client.Address;
+import dev.rumor.host.NodeObserver;
+import dev.rumor.http.api.HttpSettings;
+import dev.rumor.net.Sockets;
+import dev.rumor.node.Config;
+import dev.rumor.node.Rumor;
+import java.io.IOException;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The interfaces of a daemon that have a port of their own. They bind their ports before the node starts, so a
+/// node never joins its cluster only to fail on a port that is in use.
+@NullMarked
+final class FrontEnds implements AutoCloseable {
+
+    enum Kind {
+        HTTP,
+        CONSUL,
+        DNS
+    }
+
+    private record Bound(Address address, Consumer<Rumor> open, Runnable close) {}
+
+    private final Config config;
+    private final Logger log;
+    private final Map<Kind, Bound> bound = new EnumMap<>(Kind.class);
+    private NodeObserver observer = NodeObserver.NONE;
+
+    FrontEnds(Config config) {
+        this.config = config;
+        this.log = LoggerFactory.getLogger("rumor." + config.name());
+    }
+
+    /// After a failure, [#close] releases the ports that are already bound.
+    void bind() throws IOException {
+        Optional<Address> httpAddress = config.find(HttpSettings.HTTP);
+        if (httpAddress.isPresent()) {
+            HttpApi http = new HttpApi(config, httpAddress.get(), log);
+            bound.put(Kind.HTTP, new Bound(http.address(), http::open, http::close));
+            observer = http.observer();
+        }
+    }
+
+    /// Adds the observer that the front ends need.
+    NodeObserver observerWith(NodeObserver other) {
+        return observer == NodeObserver.NONE ? other : observer.and(other);
+    }
+
+    /// Starts to answer. All ports are forbidden to health checks before the first one opens.
+    void open(Rumor rumor) throws IOException {
+        for (Bound each : bound.values()) {
+            rumor.host().api().declareOwnPort(Sockets.resolve(each.address()));
+        }
+        bound.forEach((kind, each) -> {
+            each.open().accept(rumor);
+            if (kind != Kind.DNS && !config.isSecured()) {
+                Config.warnIfReachable(each.address(), log);
+            }
+        });
+    }
+
+    Optional<Address> address(Kind kind) {
+        return Optional.ofNullable(bound.get(kind)).map(Bound::address);
+    }
+
+    @Override
+    public void close() {
+        bound.values().forEach(each -> each.close().run());
+    }
+}
