@@ -46,7 +46,7 @@ final class HttpApi implements AutoCloseable {
         this.metrics = new DaemonMetrics(server, drops);
     }
 
-    private static HttpLimits limits(Config config, Logger log) throws IOException {
+    static HttpLimits limits(Config config, Logger log) throws IOException {
         long maxFiles = ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
                         && system.getMaxFileDescriptorCount() > 0
                 ? system.getMaxFileDescriptorCount()
@@ -87,19 +87,27 @@ final class HttpApi implements AutoCloseable {
     /// Starts to accept connections.
     void open(Rumor rumor) {
         NodeApi node = rumor.host().api();
-        node.authenticator().ifPresent(server::secure);
-        server.addHeaders(() -> node.outOfContact()
-                .map(time -> Map.of("rumor-out-of-contact", Long.toString(time.toSeconds())))
-                .orElse(Map.of()));
+        connect(server, node);
         Routes.Options options = new Routes.Options(
                 config.get(HttpSettings.READ_ONLY),
                 config.get(HttpSettings.METRICS_OPEN),
                 !config.get(NodeSettings.FIRST)
                         && !config.get(NodeSettings.SEEDS).isEmpty());
-        server.serve(Routes.of(node, options, metrics, spreads, server.loop()), hostNames());
+        server.serve(Routes.of(node, options, metrics, spreads, server.loop()), hostNames(config, requestedAddress));
     }
 
-    private Set<String> hostNames() {
+    static void connect(HttpServer server, NodeApi node) {
+        node.authenticator().ifPresent(server::secure);
+        server.addHeaders(() -> node.outOfContact()
+                .map(time -> Map.of("rumor-out-of-contact", Long.toString(time.toSeconds())))
+                .orElse(Map.of()));
+    }
+
+    HttpServer server() {
+        return server;
+    }
+
+    static Set<String> hostNames(Config config, Address requestedAddress) {
         return Stream.concat(
                         config.get(HttpSettings.HOSTS).stream(),
                         Stream.concat(

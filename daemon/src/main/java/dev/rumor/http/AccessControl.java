@@ -12,6 +12,7 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.ssl.OptionalSslHandler;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,10 +28,12 @@ final class AccessControl {
     private static final int HANDSHAKE_MILLIS = 5_000;
 
     private final Authenticator security;
+    private final Dialect dialect;
 
     /// @param security null if the node does not use security
-    AccessControl(Authenticator security) {
+    AccessControl(Authenticator security, Dialect dialect) {
         this.security = security;
+        this.dialect = dialect;
     }
 
     void addEncryption(Channel channel) {
@@ -62,8 +65,10 @@ final class AccessControl {
     }
 
     /// The header with the credentials, or null if the route needs none.
-    String authorization(Route route, HttpRequest request) {
-        return needsCredentials(route) ? request.headers().get(HttpHeaderNames.AUTHORIZATION) : null;
+    String authorization(Router.Match request) {
+        return needsCredentials(request.route())
+                ? dialect.authorization(request.headers(), request.queryParameters())
+                : null;
     }
 
     private boolean needsCredentials(Route route) {
@@ -83,9 +88,13 @@ final class AccessControl {
                 .or(() -> Optional.ofNullable(channel.pipeline().get(SslHandler.class))
                         .flatMap(handler ->
                                 security.rightsOfCertificate(handler.engine().getSession())))
-                .orElseThrow(() ->
-                        unauthorized("this node requires a token: send the header 'Authorization: Bearer VALUE' with"
-                                + " the bearer value of a token file, see 'rumor token'"));
+                .or(() -> dialect.loopbackRights().filter(rights -> isLoopback(channel)))
+                .orElseThrow(() -> unauthorized("this node requires a token: " + dialect.tokenAdvice()));
+    }
+
+    private static boolean isLoopback(Channel channel) {
+        return channel.remoteAddress() instanceof InetSocketAddress remote
+                && remote.getAddress().isLoopbackAddress();
     }
 
     private Rights rightsOfHeader(String header) {

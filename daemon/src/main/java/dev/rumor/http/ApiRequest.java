@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 /// @param answered completes on the HTTP event loop when the response is known, or the client has disconnected
 public record ApiRequest(
         List<String> pathParameters,
-        Map<String, String> queryParameters,
+        Map<String, List<String>> queryParameters,
         HttpHeaders headers,
         byte[] body,
         Principal client,
@@ -26,7 +26,7 @@ public record ApiRequest(
     private static final Pattern WEIGHT = Pattern.compile(";\\s*[qQ]=([0-9]*\\.[0-9]+|[0-9]+)");
 
     public Optional<String> parameter(String name) {
-        return Optional.ofNullable(queryParameters.get(name));
+        return Optional.ofNullable(queryParameters.get(name)).map(List::getFirst);
     }
 
     public Optional<String> header(CharSequence name) {

@@ -31,10 +31,16 @@ public sealed interface ApiResponse {
     /// with an error if the future fails.
     ///
     /// @param then runs on the HTTP event loop, like a [RouteHandler]
-    record Pending<T>(CompletableFuture<T> future, Function<T, ApiResponse> then) implements ApiResponse {}
+    /// @param isLongPoll whether the request waits for a change, so that it counts as an event stream
+    record Pending<T>(CompletableFuture<T> future, Function<T, ApiResponse> then, boolean isLongPoll)
+            implements ApiResponse {}
 
     static <T> ApiResponse after(CompletableFuture<T> future, Function<T, ApiResponse> then) {
-        return new Pending<>(future, then);
+        return new Pending<>(future, then, false);
+    }
+
+    static <T> ApiResponse longPoll(CompletableFuture<T> future, Function<T, ApiResponse> then) {
+        return new Pending<>(future, then, true);
     }
 
     /// Encodes large data on another thread.

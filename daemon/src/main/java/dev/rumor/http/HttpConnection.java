@@ -65,6 +65,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Respo
     /// @param headers returns the headers that every response gets at the moment
     record Shared(
             Router router,
+            Dialect dialect,
             AccessControl access,
             HttpConnectionLimits limits,
             StreamScheduler events,
@@ -245,7 +246,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Respo
         boolean hasBody = HttpUtil.getContentLength(head, 0L) != 0 || HttpUtil.isTransferEncodingChunked(head);
         try {
             Router.Match match = server.router.match(head);
-            if (tryAuthenticate(match.route(), head)) {
+            if (tryAuthenticate(match, head)) {
                 reading = match;
                 if (hasBody) {
                     expectBody(head);
@@ -259,7 +260,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Respo
             } else {
                 // An unread body would be parsed as the next request.
                 keepAlive &= !hasBody;
-                write(error.toResponse());
+                write(server.dialect.render(error));
             }
         }
     }
@@ -272,9 +273,10 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Respo
     }
 
     /// Runs before the body is read, so that strangers cannot occupy the memory for bodies.
-    private boolean tryAuthenticate(Route requested, HttpRequest head) {
+    private boolean tryAuthenticate(Router.Match match, HttpRequest head) {
+        Route requested = match.route();
         try {
-            authorization = server.access.authorization(requested, head);
+            authorization = server.access.authorization(match);
             server.access.checkEncryption(channel, requested, head);
             rights = server.access.authenticate(channel, requested, authorization);
             route = requested;
@@ -282,7 +284,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Respo
         } catch (HttpError refused) {
             countRefusal(HttpDropReason.AUTHENTICATION_FAILED, refused.getMessage());
             keepAlive = false;
-            write(refused.toResponse());
+            write(server.dialect.render(refused));
             return false;
         }
     }
@@ -367,7 +369,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Respo
         try {
             response = step.get();
         } catch (RuntimeException | Error failure) {
-            response = running == null ? null : errorOf(failure).toResponse();
+            response = running == null ? null : server.dialect.render(errorOf(failure));
         }
         if (running == null) {
             discard(response);
@@ -394,6 +396,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Respo
         Runnable resume = () -> respond(() -> pending.then().apply(future.join()));
         if (future.isDone()) {
             resume.run();
+        } else if (pending.isLongPoll() && !slot.tryStartStream()) {
+            future.cancel(false);
+            rejectAsOverloaded(server.limits.limits().streams() + " blocking queries and streams (--http-max-streams)");
         } else {
             slot.markBusy();
             awaited = future;
@@ -441,7 +446,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Respo
     private void reject(HttpError error, HttpDropReason reason) {
         server.onDrop.accept(reason);
         keepAlive = false;
-        write(error.toResponse());
+        write(server.dialect.render(error));
     }
 
     private void rejectAsOverloaded(String limit) {

@@ -52,6 +52,19 @@ public final class HttpError extends RuntimeException {
         };
     }
 
+    /// For an API that prescribes the status.
+    public static HttpError withStatus(int status, String message) {
+        return new HttpError(HttpResponseStatus.valueOf(status), ErrorCode.INVALID, message);
+    }
+
+    public int status() {
+        return status;
+    }
+
+    public Map<String, String> headers() {
+        return headers;
+    }
+
     ErrorCode code() {
         return code;
     }

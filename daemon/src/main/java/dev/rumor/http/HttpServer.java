@@ -44,16 +44,17 @@ public final class HttpServer implements AutoCloseable {
     private final HttpConnectionLimits limits;
     private Channel server;
     private InetSocketAddress address;
-    private AccessControl access = new AccessControl(null);
+    private Authenticator security;
+    private Dialect dialect = Dialect.OWN;
     private Supplier<Map<String, String>> headers = Map::of;
     private volatile HttpConnection.Shared shared;
 
-    private HttpServer(HttpLimits limits, Duration timeout, Consumer<HttpDropReason> onDrop, Logger log) {
+    private HttpServer(HttpConnectionLimits limits, Duration timeout, Consumer<HttpDropReason> onDrop, Logger log) {
         this.loop = HttpEventLoop.acquire();
         this.timeout = timeout;
         this.onDrop = onDrop;
         this.log = log;
-        this.limits = new HttpConnectionLimits(limits, onDrop);
+        this.limits = limits;
     }
 
     /// Binds the port. Connections are accepted after [#serve].
@@ -69,7 +70,16 @@ public final class HttpServer implements AutoCloseable {
     static HttpServer listen(
             InetSocketAddress address, HttpLimits limits, Duration timeout, Consumer<HttpDropReason> onDrop, Logger log)
             throws IOException {
-        HttpServer server = new HttpServer(limits, timeout, onDrop, log);
+        return bind(new HttpServer(new HttpConnectionLimits(limits, onDrop), timeout, onDrop, log), address);
+    }
+
+    /// Binds another port. Both servers share their limits, because they use the same heap and the same file limit.
+    /// Closing one closes the connections of both.
+    public HttpServer listenAlso(InetSocketAddress other) throws IOException {
+        return bind(new HttpServer(limits, timeout, onDrop, log), other);
+    }
+
+    private static HttpServer bind(HttpServer server, InetSocketAddress address) throws IOException {
         ChannelFuture bound = server.bootstrap().bind(address).awaitUninterruptibly();
         if (!bound.isSuccess()) {
             HttpEventLoop.release();
@@ -103,8 +113,13 @@ public final class HttpServer implements AutoCloseable {
 
     /// Offers HTTPS, and requires credentials. Call this method before [#serve].
     public void secure(Authenticator security) {
-        access = new AccessControl(security);
+        this.security = security;
         security.onChange(() -> Loops.post(loop, this::checkRights));
+    }
+
+    /// Call this method before [#serve].
+    public void setDialect(Dialect dialect) {
+        this.dialect = dialect;
     }
 
     /// Adds headers to every response. Call this method before [#serve].
@@ -130,8 +145,9 @@ public final class HttpServer implements AutoCloseable {
 
     void serve(List<Route> routes, Set<String> hostNames, Duration quietTime) {
         shared = new HttpConnection.Shared(
-                new Router(routes, hostNames),
-                access,
+                new Router(routes, hostNames, dialect),
+                dialect,
+                new AccessControl(security, dialect),
                 limits,
                 new StreamScheduler(loop, quietTime, true),
                 new StreamScheduler(loop, quietTime, false),

@@ -9,7 +9,6 @@ import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,14 +23,17 @@ final class Router {
 
     private final List<Route> routes;
     private final OriginCheck originCheck;
+    private final Dialect dialect;
 
     /// @param hostNames additional host names that the `Host` header may contain, in lower case
-    Router(Collection<Route> routes, Set<String> hostNames) {
+    Router(Collection<Route> routes, Set<String> hostNames, Dialect dialect) {
+        this.dialect = dialect;
         this.routes = List.copyOf(routes);
         this.originCheck = new OriginCheck(hostNames);
     }
 
-    record Match(Route route, List<String> pathParameters, Map<String, String> queryParameters, HttpHeaders headers) {}
+    record Match(
+            Route route, List<String> pathParameters, Map<String, List<String>> queryParameters, HttpHeaders headers) {}
 
     /// The error for a request that is not valid HTTP, or null.
     HttpError malformed(HttpRequest request) {
@@ -88,7 +90,7 @@ final class Router {
             return new HttpError(
                     HttpResponseStatus.NOT_FOUND,
                     ErrorCode.INVALID,
-                    "unknown path " + printable(path) + "; known paths: " + knownPaths());
+                    "unknown path " + printable(path) + "; " + dialect.pathAdvice(routes));
         }
         if (methods.contains("GET")) {
             methods.add("HEAD");
@@ -98,10 +100,6 @@ final class Router {
                 ErrorCode.INVALID,
                 printable(path) + " supports only " + String.join(", ", methods),
                 Map.of("allow", String.join(", ", methods)));
-    }
-
-    private String knownPaths() {
-        return routes.stream().map(Route::toString).distinct().sorted().collect(Collectors.joining(", "));
     }
 
     private static String printable(String text) {
@@ -126,12 +124,15 @@ final class Router {
                 ErrorCode.TOO_LARGE, "the body is too large: the limit is " + route.maxBodyBytes() + " bytes");
     }
 
-    private static Map<String, String> queryParameters(Route route, RequestTarget url) {
+    private Map<String, List<String>> queryParameters(Route route, RequestTarget url) {
         if (route.isProbe()) {
             return Map.of();
         }
-        Map<String, String> parameters = new HashMap<>();
-        url.parameters().forEach((name, values) -> {
+        Map<String, List<String>> parameters = url.parameters();
+        if (dialect.acceptsAnyParameter()) {
+            return parameters;
+        }
+        parameters.forEach((name, values) -> {
             if (!route.queryParameters().contains(name)) {
                 String known = String.join(", ", new TreeSet<>(route.queryParameters()));
                 throw HttpError.invalid("unknown parameter '" + printable(name) + "'"
@@ -139,7 +140,6 @@ final class Router {
             } else if (values.size() > 1) {
                 throw HttpError.invalid("the parameter '" + name + "' occurs more than once");
             }
-            parameters.put(name, values.getFirst());
         });
         return parameters;
     }

@@ -17,7 +17,7 @@ public enum Worker {
     STREAMS;
 
     /// The event loop encodes data up to this size itself, which takes less than a millisecond.
-    static final int MAX_LOOP_BYTES = 32 << 10;
+    public static final int MAX_LOOP_BYTES = 32 << 10;
 
     private static final int IDLE_SECONDS = 60;
 
@@ -34,7 +34,7 @@ public enum Worker {
         return ApiResponse.after(run(task), response -> response);
     }
 
-    <T> CompletableFuture<T> run(Supplier<T> task) {
+    public <T> CompletableFuture<T> run(Supplier<T> task) {
         return CompletableFuture.supplyAsync(task, executor);
     }
 }

@@ -1,0 +1,64 @@
+package dev.rumor;
+
+import dev.rumor.api.NodeApi;
+import dev.rumor.client.Address;
+import dev.rumor.consul.ConsulDialect;
+import dev.rumor.consul.ConsulRoutes;
+import dev.rumor.consul.ConsulSettings;
+import dev.rumor.http.HttpLimits;
+import dev.rumor.http.HttpServer;
+import dev.rumor.net.Sockets;
+import dev.rumor.node.Config;
+import dev.rumor.node.Rumor;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+import org.slf4j.Logger;
+
+/// Starts the server for the Consul API and connects it to the node. [ConsulRoutes] lists the paths.
+@NullMarked
+final class ConsulApi implements AutoCloseable {
+
+    private final Config config;
+    private final Address requestedAddress;
+    private final HttpServer server;
+
+    /// Binds the port. Connections are accepted after [#open].
+    ///
+    /// @param http the server of Rumor's own API, whose limits and metrics then cover both ports
+    /// @throws IOException with a message for the user if the port cannot be bound, or the limits conflict
+    ConsulApi(Config config, Address address, Optional<HttpServer> http, Logger log) throws IOException {
+        this.config = config;
+        this.requestedAddress = address;
+        InetSocketAddress resolved = Sockets.resolve(address);
+        HttpLimits limits = http.isPresent() ? http.get().limits() : HttpApi.limits(config, log);
+        try {
+            this.server = http.isPresent()
+                    ? http.get().listenAlso(resolved)
+                    : HttpServer.listen(resolved, limits, reason -> {}, log);
+        } catch (IOException failed) {
+            throw Sockets.listenFailure(address, failed.getCause());
+        }
+    }
+
+    /// Starts to accept connections.
+    void open(Rumor rumor) {
+        NodeApi node = rumor.host().api();
+        HttpApi.connect(server, node);
+        server.setDialect(new ConsulDialect(config.find(ConsulSettings.LOOPBACK_RIGHTS)));
+        ConsulRoutes.Options options =
+                new ConsulRoutes.Options(config.get(ProgramSettings.DATACENTER), config.get(ConsulSettings.LOCAL_CAS));
+        server.serve(ConsulRoutes.of(node, options, server.loop()), HttpApi.hostNames(config, requestedAddress));
+    }
+
+    /// The address with the actual port, which the system chose if port 0 was requested.
+    Address address() {
+        return new Address(requestedAddress.host(), server.address().getPort());
+    }
+
+    @Override
+    public void close() {
+        server.close();
+    }
+}

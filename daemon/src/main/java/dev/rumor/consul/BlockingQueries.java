@@ -1,0 +1,157 @@
+package dev.rumor.consul;
+
+import dev.rumor.client.security.Rights;
+import dev.rumor.http.ApiResponse;
+import dev.rumor.http.HttpError;
+import dev.rumor.net.Loops;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Answers reads, and holds a read with an `index` until its result differs. Equal requests share one computation
+/// for each change. A held request keeps no result in memory.
+///
+/// Used on the HTTP event loop only.
+final class BlockingQueries {
+
+    /// @param change starts to wait until the result may be outdated, also by a change before this call. The future
+    ///     can complete on any thread, and is cancelled when the last client has gone
+    record Reading(QueryResult result, Supplier<CompletableFuture<?>> change) {}
+
+    /// The result may depend only on the path, the parameters and the rights of the request.
+    @FunctionalInterface
+    interface Query {
+
+        /// Runs on the HTTP event loop. The future can complete on any thread.
+        CompletableFuture<Reading> read();
+    }
+
+    private record Key(
+            String route, String name, Map<String, List<String>> parameters, Rights rights, long fingerprint) {}
+
+    private static final Duration DEFAULT_WAIT = Duration.ofMinutes(5);
+    private static final Duration MAX_WAIT = Duration.ofMinutes(10);
+    private static final Set<String> WITHOUT_EFFECT = Set.of("index", "wait", "token", "stale", "consistent", "dc");
+
+    private final ScheduledExecutorService loop;
+    private final Map<Key, Group> groups = new HashMap<>();
+
+    BlockingQueries(ScheduledExecutorService loop) {
+        this.loop = loop;
+    }
+
+    ApiResponse answer(ConsulRequest request, Query query) {
+        long known = request.parameter("index").isEmpty() ? 0 : request.unsigned("index");
+        long nanos = waitNanos(request.parameter("wait"));
+        if (known == 0) {
+            return answerNow(query, known);
+        }
+        Map<String, List<String>> parameters = new HashMap<>(request.http().queryParameters());
+        parameters.keySet().removeAll(WITHOUT_EFFECT);
+        Key key = new Key(
+                request.route(),
+                request.name(),
+                Map.copyOf(parameters),
+                request.rights(),
+                ConsulIndex.fingerprint(known));
+        // Clients that have started together must not return together.
+        long jitter = ThreadLocalRandom.current().nextLong(nanos / 16 + 1);
+        return ApiResponse.longPoll(
+                groups.computeIfAbsent(key, any -> new Group(key, query)).add(nanos + jitter),
+                changed -> changed.map(result -> result.toResponse(known)).orElseGet(() -> answerNow(query, known)));
+    }
+
+    private static ApiResponse answerNow(Query query, long known) {
+        return ApiResponse.after(query.read(), reading -> reading.result().toResponse(known));
+    }
+
+    private static long waitNanos(String text) {
+        Duration wait = text.isEmpty()
+                ? DEFAULT_WAIT
+                : GoDuration.parse(text)
+                        .orElseThrow(() -> HttpError.invalid("invalid wait time: use a unit, as in 55s or 5m"));
+        return Math.min((wait.isPositive() ? wait : DEFAULT_WAIT).toNanos(), MAX_WAIT.toNanos());
+    }
+
+    /// The clients that have the same result of the same query. A group ends with its last client.
+    private final class Group {
+        private final Key key;
+        private final Query query;
+        private final Set<CompletableFuture<Optional<QueryResult>>> clients = new LinkedHashSet<>();
+        private @Nullable Future<?> awaited;
+
+        Group(Key key, Query query) {
+            this.key = key;
+            this.query = query;
+        }
+
+        /// The result is empty if the time ends first.
+        CompletableFuture<Optional<QueryResult>> add(long nanos) {
+            CompletableFuture<Optional<QueryResult>> client = new CompletableFuture<>();
+            Future<?> timer = loop.schedule(() -> client.complete(Optional.empty()), nanos, TimeUnit.NANOSECONDS);
+            clients.add(client);
+            client.whenComplete((result, failure) -> {
+                timer.cancel(false);
+                clients.remove(client);
+                if (clients.isEmpty()) {
+                    end();
+                }
+            });
+            if (clients.size() == 1) {
+                run(this::read);
+            }
+            return client;
+        }
+
+        private void end() {
+            groups.remove(key);
+            if (awaited != null) {
+                awaited.cancel(false);
+            }
+        }
+
+        private void read() {
+            CompletableFuture<Reading> reading = query.read();
+            if (reading.isDone()) {
+                compare(reading.join());
+            } else {
+                await(reading, this::compare);
+            }
+        }
+
+        private void compare(Reading reading) {
+            if (ConsulIndex.fingerprint(reading.result().index()) == key.fingerprint()) {
+                await(reading.change().get(), changed -> read());
+            } else {
+                List.copyOf(clients).forEach(client -> client.complete(Optional.of(reading.result())));
+            }
+        }
+
+        private <T> void await(CompletableFuture<T> future, Consumer<T> then) {
+            awaited = future;
+            future.whenComplete((result, failure) -> Loops.post(loop, () -> run(() -> then.accept(future.join()))));
+        }
+
+        private void run(Runnable step) {
+            try {
+                if (!clients.isEmpty()) {
+                    step.run();
+                }
+            } catch (RuntimeException failure) {
+                List.copyOf(clients).forEach(client -> client.completeExceptionally(failure));
+            }
+        }
+    }
+}

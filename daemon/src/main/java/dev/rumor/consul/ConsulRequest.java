@@ -1,0 +1,53 @@
+package dev.rumor.consul;
+
+import dev.rumor.api.Session;
+import dev.rumor.client.security.Rights;
+import dev.rumor.http.ApiRequest;
+import dev.rumor.http.HttpError;
+import java.util.List;
+
+/// A request that has passed the rules that all paths share.
+///
+/// @param route the pattern of the path
+record ConsulRequest(String route, ApiRequest http, Session session) {
+
+    /// The text that has matched the `**` of the route; may be empty.
+    String name() {
+        return http.pathParameters().isEmpty() ? "" : http.pathParameters().getFirst();
+    }
+
+    /// Whether the parameter is present, whatever its value.
+    boolean has(String parameter) {
+        return http.queryParameters().containsKey(parameter);
+    }
+
+    /// The first value; empty if the parameter is absent.
+    String parameter(String name) {
+        return http.parameter(name).orElse("");
+    }
+
+    List<String> parameters(String name) {
+        return http.queryParameters().getOrDefault(name, List.of());
+    }
+
+    /// An unsigned 64-bit number; 0 if the parameter is absent.
+    long unsigned(String name) {
+        return has(name) ? parseUnsigned(name, parameter(name)) : 0;
+    }
+
+    static long parseUnsigned(String name, String text) {
+        try {
+            return Long.parseUnsignedLong(text);
+        } catch (NumberFormatException invalid) {
+            throw HttpError.invalid("invalid " + name + ": use a number from 0 to " + Long.toUnsignedString(-1));
+        }
+    }
+
+    byte[] body() {
+        return http.body();
+    }
+
+    Rights rights() {
+        return http.client().rights();
+    }
+}

@@ -1,0 +1,107 @@
+package dev.rumor.consul;
+
+import dev.rumor.api.NodeApi;
+import dev.rumor.http.ApiRequest;
+import dev.rumor.http.ApiResponse;
+import dev.rumor.http.HttpError;
+import dev.rumor.http.Route;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ScheduledExecutorService;
+
+/// Collects the routes of the Consul API, and applies the rules that they share. Paths follow `/v1`, and the first
+/// route that matches is used.
+public final class ConsulRoutes {
+
+    /// @param allowsLocalCas see [ConsulSettings#LOCAL_CAS]
+    public record Options(String datacenter, boolean allowsLocalCas) {}
+
+    /// Like [dev.rumor.http.RouteHandler].
+    @FunctionalInterface
+    interface Handler {
+        ApiResponse handle(ConsulRequest request);
+    }
+
+    /// Consul's limit for a value and for a transaction.
+    static final int MAX_BODY_BYTES = 512 << 10;
+
+    static final Duration MAX_WAIT = Duration.ofSeconds(5);
+    static final ApiResponse EMPTY = ApiResponse.ok(ConsulDialect.TEXT, "");
+
+    private final NodeApi node;
+    private final Options options;
+    private final List<Route> routes = new ArrayList<>();
+
+    private ConsulRoutes(NodeApi node, Options options) {
+        this.node = node;
+        this.options = options;
+    }
+
+    /// @param loop the HTTP event loop
+    public static List<Route> of(NodeApi node, Options options, ScheduledExecutorService loop) {
+        ConsulRoutes routes = new ConsulRoutes(node, options);
+        BlockingQueries queries = new BlockingQueries(loop);
+        // Keys and events
+
+        // Services and members
+
+        Unsupported.addTo(routes);
+        return List.copyOf(routes.routes);
+    }
+
+    /// A request with a `filter` is refused.
+    void get(String path, Handler handler) {
+        getFiltered(path, withoutFilter(handler));
+    }
+
+    /// The handler must apply the `filter`, or refuse it.
+    void getFiltered(String path, Handler handler) {
+        routes.add(Route.get("/v1" + path, request -> handler.handle(open(path, request))));
+    }
+
+    void put(String path, Handler handler) {
+        write("PUT", path, MAX_BODY_BYTES, handler);
+    }
+
+    void write(String method, String path, int maxBodyBytes, Handler handler) {
+        Handler checked = withoutFilter(handler);
+        routes.add(Route.write(method, "/v1" + path, maxBodyBytes, request -> checked.handle(open(path, request))));
+    }
+
+    private static Handler withoutFilter(Handler handler) {
+        return request -> {
+            if (request.has("filter") && !String.join("", request.parameters("filter")).isEmpty()) {
+                throw HttpError.invalid("this path does not support the parameter 'filter'");
+            }
+            return handler.handle(request);
+        };
+    }
+
+    private ConsulRequest open(String path, ApiRequest http) {
+        ConsulRequest request = new ConsulRequest(path, http, node.open(http.client(), MAX_WAIT));
+        if (!http.queryParameters().isEmpty()) {
+            checkParameters(request);
+        }
+        return request;
+    }
+
+    private void checkParameters(ConsulRequest request) {
+        String datacenter = request.parameter("dc");
+        if (!datacenter.isEmpty() && !datacenter.equalsIgnoreCase(options.datacenter())) {
+            throw HttpError.withStatus(
+                    500, "No path to datacenter: this cluster is '" + options.datacenter() + "' (--datacenter)");
+        }
+        for (String scope : List.of("ns", "partition", "peer", "sameness-group")) {
+            if (!request.parameter(scope).isEmpty()) {
+                throw HttpError.invalid("the parameter '" + scope + "' is not supported: Rumor has no namespaces,"
+                        + " partitions or peered clusters");
+            }
+        }
+        if (request.has("stale") && request.has("consistent")) {
+            throw HttpError.invalid("the parameters 'stale' and 'consistent' exclude each other");
+        } else if (request.parameters("filter").size() > 1) {
+            throw HttpError.invalid("the parameter 'filter' occurs more than once; combine the filters with 'and'");
+        }
+    }
+}

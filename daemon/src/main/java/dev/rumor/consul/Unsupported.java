@@ -1,0 +1,67 @@
+package dev.rumor.consul;
+
+import dev.rumor.http.HttpError;
+import java.util.List;
+
+/// Explains the parts of the Consul API that Rumor does not provide.
+final class Unsupported {
+
+    static final String LOCKS =
+            "sessions and locks need consensus, which Rumor does not have; keep Consul for programs that use them";
+
+    static final String CAS = "cas needs consensus, which Rumor does not have; --consul-local-cas allows a check on"
+            + " this node only, with which writers on two nodes can both succeed";
+
+    private Unsupported() {}
+
+    static HttpError error(String explanation) {
+        return HttpError.withStatus(501, "not implemented: " + explanation);
+    }
+
+    static void addTo(ConsulRoutes routes) {
+        add(routes, LOCKS, "/session");
+        add(routes, "Rumor has its own tokens and rights; use 'rumor token'", "/acl", "/agent/token");
+        add(
+                routes,
+                "Rumor has no service mesh and no configuration entries",
+                "/connect",
+                "/config",
+                "/discovery-chain",
+                "/agent/connect",
+                "/catalog/connect",
+                "/catalog/gateway-services",
+                "/health/connect",
+                "/health/ingress");
+        add(routes, "Rumor has no servers and no Raft; use 'rumor status'", "/operator");
+        add(routes, "Rumor has no Raft snapshots; use 'rumor export' and 'rumor import'", "/snapshot");
+        add(routes, "Rumor has no prepared queries; use /v1/health/service/NAME", "/query");
+        add(routes, "Rumor has no network coordinates", "/coordinate");
+        add(
+                routes,
+                "an instance belongs to the member at which it is registered; use /v1/agent/service/register",
+                "/catalog/register",
+                "/catalog/deregister");
+        add(
+                routes,
+                "use --seeds, 'rumor leave' and 'rumor evict' to change the members",
+                "/agent/join",
+                "/agent/leave",
+                "/agent/force-leave");
+        add(routes, "send SIGHUP to the daemon to reload its files", "/agent/reload");
+        add(routes, "use the log of the daemon, and /metrics on its --http port", "/agent/metrics", "/agent/monitor");
+    }
+
+    private static void add(ConsulRoutes routes, String explanation, String... paths) {
+        ConsulRoutes.Handler refuse = request -> {
+            throw error(explanation);
+        };
+        for (String path : paths) {
+            for (String pattern : List.of(path, path + "/**")) {
+                routes.getFiltered(pattern, refuse);
+                for (String method : List.of("PUT", "POST", "DELETE")) {
+                    routes.write(method, pattern, ConsulRoutes.MAX_BODY_BYTES, refuse);
+                }
+            }
+        }
+    }
+}
