@@ -1,7 +1,9 @@
 package dev.rumor;
 
 import dev.rumor.client.Address;
+import dev.rumor.consul.ConsulSettings;
 import dev.rumor.host.NodeObserver;
+import dev.rumor.http.HttpServer;
 import dev.rumor.http.api.HttpSettings;
 import dev.rumor.net.Sockets;
 import dev.rumor.node.Config;
@@ -40,11 +42,18 @@ final class FrontEnds implements AutoCloseable {
 
     /// After a failure, [#close] releases the ports that are already bound.
     void bind() throws IOException {
+        Optional<HttpServer> httpServer = Optional.empty();
         Optional<Address> httpAddress = config.find(HttpSettings.HTTP);
         if (httpAddress.isPresent()) {
             HttpApi http = new HttpApi(config, httpAddress.get(), log);
             bound.put(Kind.HTTP, new Bound(http.address(), http::open, http::close));
             observer = http.observer();
+            httpServer = Optional.of(http.server());
+        }
+        Optional<Address> consulAddress = config.find(ConsulSettings.HTTP);
+        if (consulAddress.isPresent()) {
+            ConsulApi consul = new ConsulApi(config, consulAddress.get(), httpServer, log);
+            bound.put(Kind.CONSUL, new Bound(consul.address(), consul::open, consul::close));
         }
     }
 

@@ -2,6 +2,7 @@ package dev.rumor;
 
 import dev.rumor.client.Address;
 import dev.rumor.client.text.Quantity;
+import dev.rumor.consul.ConsulSettings;
 import dev.rumor.http.api.HttpSettings;
 import dev.rumor.maelstrom.Workload;
 import dev.rumor.node.Config;
@@ -93,6 +94,7 @@ public final class ProgramSettings {
             NodeSettings.RECORDS,
             NodeSettings.KEYS,
             HttpSettings.GROUP,
+            ConsulSettings.GROUP,
             DNS_GROUP,
             NodeSettings.GOSSIP,
             LOG);
@@ -113,9 +115,13 @@ public final class ProgramSettings {
     /// @throws IllegalArgumentException with a sentence for the user if a value is invalid
     public static Config config(ConfigSources sources) {
         Config config = Config.of(sources);
-        config.find(HttpSettings.HTTP)
+        if (!config.isSecured() && config.find(ConsulSettings.LOOPBACK_RIGHTS).isPresent()) {
+            throw new IllegalArgumentException("--consul-loopback-rights needs --secret-file or --tls-cert:"
+                    + " without security, every client has all rights");
+        }
+        Stream.concat(config.find(HttpSettings.HTTP).stream(), config.find(ConsulSettings.HTTP).stream())
                 .filter(address -> !config.isSecured())
-                .ifPresent(address -> config.checkOpenAddress(
+                .forEach(address -> config.checkOpenAddress(
                         address, "use --secret-file to encrypt all connections, or use --insecure"));
         return config;
     }
