@@ -122,6 +122,10 @@ final class HttpApi implements AutoCloseable {
         return new Address(requestedAddress.host(), server.address().getPort());
     }
 
+    DaemonMetrics metrics() {
+        return metrics;
+    }
+
     @Override
     public void close() {
         server.close();
