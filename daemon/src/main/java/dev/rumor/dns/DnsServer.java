@@ -1,0 +1,147 @@
+package dev.rumor.dns;
+
+import dev.rumor.api.Catalog;
+import dev.rumor.api.NodeApi;
+import dev.rumor.api.Principal;
+import dev.rumor.client.Address;
+import dev.rumor.client.security.Rights;
+import dev.rumor.net.Sockets;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.FixedRecvByteBufAllocator;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.epoll.Epoll;
+import io.netty.channel.epoll.EpollChannelOption;
+import io.netty.channel.epoll.EpollDatagramChannel;
+import io.netty.channel.epoll.EpollIoHandler;
+import io.netty.channel.epoll.EpollServerSocketChannel;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioDatagramChannel;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.handler.timeout.ReadTimeoutException;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+
+/// Serves the catalogue of a node over UDP and TCP, on one port and with one thread.
+public final class DnsServer implements AutoCloseable {
+
+    public static final int MAX_CONNECTIONS = 256;
+
+    private static final boolean EPOLL = Epoll.isAvailable();
+    private static final int BIND_ATTEMPTS = 20;
+    private static final int DATAGRAMS_PER_READ = 16;
+    private static final int SOCKET_BUFFER_BYTES = 1 << 20;
+
+    /// DNS has no credentials, so all its clients are this one.
+    private record Anyone(Rights rights, boolean isOnThisHost, String address) implements Principal {}
+
+    private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(
+            1,
+            new DefaultThreadFactory("rumor-dns", true),
+            EPOLL ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
+    private final DnsCounters counters = new DnsCounters();
+    private final Address address;
+    private volatile Supplier<Optional<Catalog>> catalog = Optional::empty;
+
+    /// Binds the port. Queries get SERVFAIL until [#open].
+    ///
+    /// @throws IOException with a message for the user if the port cannot be bound
+    public DnsServer(Address requested, String datacenter, Logger log) throws IOException {
+        try {
+            DnsResponder responder = new DnsResponder(new Zone(datacenter), () -> catalog.get(), counters);
+            InetSocketAddress bound = bind(requested, responder, log);
+            this.address = new Address(requested.host(), bound.getPort());
+            if (!bound.getAddress().isLoopbackAddress()) {
+                log.warn(
+                        "other hosts can look up all services and members at {}, because DNS has no tokens;"
+                                + " restrict access with a firewall",
+                        address);
+            }
+        } catch (IOException | RuntimeException failed) {
+            close();
+            throw failed;
+        }
+    }
+
+    /// The port that the system chooses for TCP can be in use for UDP. The system then chooses again.
+    private InetSocketAddress bind(Address requested, DnsResponder responder, Logger log) throws IOException {
+        InetSocketAddress resolved = Sockets.resolve(requested);
+        for (int attempt = 1; ; attempt++) {
+            ChannelFuture tcp = new ServerBootstrap()
+                    .group(loop)
+                    .channel(EPOLL ? EpollServerSocketChannel.class : NioServerSocketChannel.class)
+                    .childHandler(new DnsConnections(responder, log))
+                    .bind(resolved)
+                    .awaitUninterruptibly();
+            if (!tcp.isSuccess()) {
+                throw Sockets.listenFailure(requested, tcp.cause());
+            }
+            InetSocketAddress bound = (InetSocketAddress) tcp.channel().localAddress();
+            ChannelFuture udp = udp(new DnsDatagrams(responder, log)).bind(bound).awaitUninterruptibly();
+            if (udp.isSuccess()) {
+                return bound;
+            }
+            tcp.channel().close().awaitUninterruptibly();
+            if (requested.port() != 0 || attempt == BIND_ATTEMPTS) {
+                throw Sockets.listenFailure(requested, udp.cause());
+            }
+        }
+    }
+
+    private Bootstrap udp(DnsDatagrams handler) {
+        // One more byte reveals a query that is too long.
+        int datagram = DnsRequest.MAX_BYTES + 1;
+        Bootstrap bootstrap = new Bootstrap()
+                .group(loop)
+                .handler(handler)
+                .option(ChannelOption.SO_RCVBUF, SOCKET_BUFFER_BYTES)
+                .option(ChannelOption.SO_SNDBUF, SOCKET_BUFFER_BYTES)
+                .option(ChannelOption.RECVBUF_ALLOCATOR, new FixedRecvByteBufAllocator(datagram * DATAGRAMS_PER_READ));
+        // Epoll then receives several datagrams with one system call.
+        return EPOLL
+                ? bootstrap
+                        .channel(EpollDatagramChannel.class)
+                        .option(EpollChannelOption.MAX_DATAGRAM_PAYLOAD_SIZE, datagram)
+                : bootstrap.channel(NioDatagramChannel.class);
+    }
+
+    public void open(NodeApi node) {
+        Rights rights = new Rights("dns", Rights.parseRules(List.of("discover", "*")));
+        serve(node.open(new Anyone(rights, false, "DNS"), Duration.ZERO).services()::current);
+    }
+
+    void serve(Supplier<Optional<Catalog>> source) {
+        catalog = source;
+    }
+
+    /// The address with the actual port.
+    public Address address() {
+        return address;
+    }
+
+    public DnsCounters counters() {
+        return counters;
+    }
+
+    static void logIfUnexpected(Throwable cause, Logger log) {
+        if (!(cause instanceof IOException || cause instanceof ReadTimeoutException)) {
+            log.error("cannot answer a DNS query", cause);
+        }
+    }
+
+    /// The port is free when this method returns.
+    @Override
+    public void close() {
+        loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
+    }
+}

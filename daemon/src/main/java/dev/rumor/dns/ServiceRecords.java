@@ -1,0 +1,91 @@
+package dev.rumor.dns;
+
+import dev.rumor.api.Catalog;
+import dev.rumor.client.CheckStatus;
+import dev.rumor.client.ServiceDefinition;
+import dev.rumor.client.ServiceInstance;
+import io.netty.handler.codec.dns.DnsRecordType;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+
+/// The records of the healthy instances of a service. Each list is computed for its first query. Not thread-safe.
+final class ServiceRecords {
+
+    private record Selection(String tag, DnsRecordType type, String domain) {}
+
+    private static final Set<DnsRecordType> TYPES =
+            Set.of(DnsRecordType.A, DnsRecordType.AAAA, DnsRecordType.ANY, DnsRecordType.CNAME, DnsRecordType.SRV);
+    private static final int MAX_CACHED = 64;
+
+    private final String datacenter;
+
+    /// The empty tag stands for all instances.
+    private final Map<String, List<ServiceInstance>> byTag = new HashMap<>();
+
+    private final Map<Selection, List<ZoneRecord>> cache = new HashMap<>();
+
+    ServiceRecords(Catalog.Service service, String datacenter) {
+        this.datacenter = datacenter;
+        for (ServiceInstance each : service.healthy()) {
+            add("", each);
+            each.definition().tags().forEach(tag -> add(tag.toLowerCase(Locale.ROOT), each));
+        }
+    }
+
+    private void add(String tag, ServiceInstance instance) {
+        byTag.computeIfAbsent(tag, _ -> new ArrayList<>()).add(instance);
+    }
+
+    /// In lower case, including the empty tag if any instance is healthy.
+    Set<String> tags() {
+        return byTag.keySet();
+    }
+
+    List<ZoneRecord> select(String tag, DnsRecordType type, String domain) {
+        if (cache.size() > MAX_CACHED) {
+            cache.clear();
+        }
+        return TYPES.contains(type)
+                ? cache.computeIfAbsent(new Selection(tag, type, domain), this::compute)
+                : List.of();
+    }
+
+    private List<ZoneRecord> compute(Selection selection) {
+        List<ServiceInstance> instances = byTag.getOrDefault(selection.tag(), List.of());
+        if (selection.type().equals(DnsRecordType.SRV)) {
+            String suffix = datacenter + "." + selection.domain();
+            return instances.stream()
+                    .flatMap(each -> ZoneRecord.host(each.address()).map(host -> srv(each, host, suffix)).stream())
+                    .distinct()
+                    .toList();
+        }
+        List<ZoneRecord> hosts = instances.stream()
+                .flatMap(each -> ZoneRecord.host(each.address()).stream())
+                .distinct()
+                .toList();
+        // A name cannot have both a CNAME and addresses.
+        return hosts.stream().allMatch(ZoneRecord::isAlias)
+                ? hosts
+                : hosts.stream()
+                        .filter(each -> !each.isAlias() && each.matches(selection.type()))
+                        .toList();
+    }
+
+    private static ZoneRecord srv(ServiceInstance instance, ZoneRecord host, String suffix) {
+        ServiceDefinition definition = instance.definition();
+        int weight = instance.status() == CheckStatus.WARNING ? definition.warningWeight() : definition.weight();
+        if (host.isAlias()) {
+            return ZoneRecord.srv(weight, instance.port(), host.target(), null);
+        }
+        String node = instance.member().name() + ".node." + suffix;
+        String target = definition.address().isEmpty() && ZoneRecord.isName(node)
+                ? node
+                : HexFormat.of().formatHex(host.data().array()) + ".addr." + suffix;
+        return ZoneRecord.srv(weight, instance.port(), target, host);
+    }
+}

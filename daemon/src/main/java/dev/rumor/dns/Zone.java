@@ -1,0 +1,158 @@
+package dev.rumor.dns;
+
+import dev.rumor.api.Catalog;
+import dev.rumor.client.CatalogMember;
+import io.netty.handler.codec.dns.DnsRecordType;
+import io.netty.handler.codec.dns.DnsResponseCode;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Looks up names of the form `SUBJECT.KIND[.DATACENTER].DOMAIN` in the catalogue. Not thread-safe.
+final class Zone {
+
+    private static final Set<String> DOMAINS = Set.of("rumor", "consul");
+    private static final Set<String> KINDS = Set.of("service", "node", "addr");
+    private static final Pattern HEX_ADDRESS = Pattern.compile("[0-9a-f]{8}|[0-9a-f]{32}");
+    private static final int MAX_ALIASES = 3;
+
+    private record Lookup(Catalog catalog, DnsRecordType type, String domain) {
+
+        ZoneAnswer matching(Stream<ZoneRecord> records) {
+            return ZoneAnswer.of(records.filter(each -> each.isAlias() || each.matches(type)).toList(), domain);
+        }
+    }
+
+    private final String datacenter;
+    private final ReverseZone reverse;
+
+    Zone(String datacenter) {
+        this.datacenter = datacenter;
+        this.reverse = new ReverseZone(datacenter);
+    }
+
+    /// @param name in lower case, with the final dot
+    ZoneAnswer lookUp(Catalog catalog, String name, DnsRecordType type) {
+        return name.endsWith(".arpa.")
+                ? reverse.lookUp(catalog, name, type)
+                : follow(catalog, withoutLastLabel(name), type, 0);
+    }
+
+    /// Chooses one alias, and follows it within the own domains.
+    private ZoneAnswer follow(Catalog catalog, String name, DnsRecordType type, int depth) {
+        String domain = lastLabel(name);
+        if (!DOMAINS.contains(domain) || depth > MAX_ALIASES) {
+            return ZoneAnswer.error(DnsResponseCode.SERVFAIL);
+        }
+        ZoneAnswer answer = inDomain(new Lookup(catalog, type, domain), withoutLastLabel(name));
+        List<ZoneRecord> records = answer.records();
+        if (records.isEmpty() || !records.getFirst().isAlias()) {
+            return answer;
+        }
+        ZoneRecord alias = records.get(ThreadLocalRandom.current().nextInt(records.size()));
+        String target = alias.target().toLowerCase(Locale.ROOT);
+        // A host can have the name "consul" or "rumor".
+        if (alias.matches(type) || DOMAINS.contains(target) || !DOMAINS.contains(lastLabel(target))) {
+            return ZoneAnswer.of(List.of(alias), domain);
+        }
+        ZoneAnswer followed = follow(catalog, target, type, depth + 1);
+        return followed.isAuthoritative() ? followed.after(alias) : followed;
+    }
+
+    private ZoneAnswer inDomain(Lookup lookup, String name) {
+        if (name.isEmpty()) {
+            Optional<ZoneRecord> server = ZoneRecord.pointer(DnsRecordType.NS, "ns." + lookup.domain());
+            return lookup.matching(Stream.concat(Stream.of(ZoneRecord.soa(lookup.domain())), server.stream()));
+        } else if (name.equals("ns")) {
+            return lookup.matching(ZoneRecord.host(lookup.catalog().self().address()).stream());
+        }
+        String local = lastLabel(name).equals(datacenter) ? withoutLastLabel(name) : name;
+        String kind = lastLabel(local);
+        String subject = withoutLastLabel(local);
+        if (local.isEmpty() || KINDS.contains(local)) {
+            return ZoneAnswer.nothing(true, lookup.domain());
+        }
+        return switch (kind) {
+            case "service" -> service(lookup, subject);
+            case "node" -> node(lookup, subject);
+            case "addr" ->
+                HEX_ADDRESS.matcher(subject).matches()
+                        ? lookup.matching(Stream.of(ZoneRecord.address(HexFormat.of().parseHex(subject))))
+                        : ZoneAnswer.nothing(false, lookup.domain());
+            default -> {
+                if (KINDS.contains(lastLabel(subject))) {
+                    yield ZoneAnswer.error(DnsResponseCode.SERVFAIL); // another datacenter
+                }
+                // Consul also accepts _NAME._TAG without "service".
+                yield kind.startsWith("_") ? service(lookup, local) : ZoneAnswer.nothing(false, lookup.domain());
+            }
+        };
+    }
+
+    private static ZoneAnswer node(Lookup lookup, String name) {
+        Optional<CatalogMember> member = lookup.catalog().member(name);
+        if (member.isPresent()) {
+            return lookup.matching(ZoneRecord.host(member.get().address()).stream());
+        }
+        boolean hasChildren = lookup.catalog().members().stream().anyMatch(each -> isBelow(each.name(), name));
+        return ZoneAnswer.nothing(hasChildren, lookup.domain());
+    }
+
+    private record Reading(String service, String tag) {}
+
+    /// Names of services and tags can contain dots. The longest name of an existing service counts.
+    private static List<Reading> readings(String subject) {
+        List<Reading> readings = new ArrayList<>();
+        int separator = subject.startsWith("_") ? subject.indexOf("._") : -1;
+        if (separator > 0) {
+            String tag = subject.substring(separator + 2);
+            readings.add(new Reading(subject.substring(1, separator), tag.equals("tcp") ? "" : tag));
+        }
+        readings.add(new Reading(subject, ""));
+        for (int dot = subject.indexOf('.'); dot > 0; dot = subject.indexOf('.', dot + 1)) {
+            readings.add(new Reading(subject.substring(dot + 1), subject.substring(0, dot)));
+        }
+        return readings;
+    }
+
+    private ZoneAnswer service(Lookup lookup, String subject) {
+        // _TAG is the parent of _NAME._TAG.
+        boolean hasChildren = subject.startsWith("_") && !subject.contains("._");
+        for (Reading reading : readings(subject)) {
+            Optional<Catalog.Service> service = lookup.catalog().service(reading.service());
+            if (service.isPresent()) {
+                ServiceRecords records = service.get().cached(this, each -> new ServiceRecords(each, datacenter));
+                if (records.tags().contains(reading.tag())) {
+                    return ZoneAnswer.of(
+                            records.select(reading.tag(), lookup.type(), lookup.domain()), lookup.domain());
+                }
+                hasChildren |= records.tags().stream().anyMatch(each -> isBelow(each, reading.tag()));
+                break;
+            }
+        }
+        int tag = subject.indexOf("._");
+        String parent = tag < 0 ? subject : subject.substring(0, tag);
+        hasChildren |= lookup.catalog().services().stream()
+                .anyMatch(each -> isBelow(each.name(), parent) && !each.healthy().isEmpty());
+        return ZoneAnswer.nothing(hasChildren, lookup.domain());
+    }
+
+    private static boolean isBelow(String name, String parent) {
+        int start = name.length() - parent.length();
+        return start > 0 && name.charAt(start - 1) == '.' && name.regionMatches(true, start, parent, 0, parent.length());
+    }
+
+    private static String lastLabel(String name) {
+        return name.substring(name.lastIndexOf('.') + 1);
+    }
+
+    private static String withoutLastLabel(String name) {
+        return name.substring(0, Math.max(0, name.lastIndexOf('.')));
+    }
+}
