@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +37,7 @@ record ConsulServers(Path program, String version) {
         bind_addr = "127.0.0.1"
         client_addr = "127.0.0.1"
         advertise_addr = "127.0.0.1"
-        ports { http = %d, server = %d, serf_lan = %d, serf_wan = -1, dns = -1, https = -1, grpc = -1%s }
+        ports { http = %d, server = %d, serf_lan = %d, serf_wan = -1, dns = %d, https = -1, grpc = -1%s }
         retry_join = ["127.0.0.1:%d"]
         retry_interval = "200ms"
         disable_update_check = true
@@ -74,7 +75,23 @@ record ConsulServers(Path program, String version) {
 
     /// Returns the servers when they have a leader. The leader is the first, because it answers writes fastest.
     List<KeyServer> start(Processes processes, int count) throws IOException, InterruptedException {
-        List<Integer> ports = freePorts(count * PORTS_PER_SERVER);
+        return start(processes, freePorts(count * PORTS_PER_SERVER), Collections.nCopies(count, -1));
+    }
+
+    Agents startWithDns(Processes processes, int count) throws IOException, InterruptedException {
+        List<Integer> ports = freePorts(count * (PORTS_PER_SERVER + 1));
+        List<Integer> dnsPorts = ports.subList(count * PORTS_PER_SERVER, ports.size());
+        List<KeyServer> servers = start(processes, ports, dnsPorts);
+        List<Address> dns = servers.stream()
+                .map(each -> dnsPorts.get(ports.indexOf(each.address().port()) / PORTS_PER_SERVER))
+                .map(port -> new Address("127.0.0.1", port))
+                .toList();
+        return new Agents(servers, dns, List.of());
+    }
+
+    private List<KeyServer> start(Processes processes, List<Integer> ports, List<Integer> dns)
+            throws IOException, InterruptedException {
+        int count = dns.size();
         List<KeyServer> servers = new ArrayList<>();
         Path directory = Files.createTempDirectory(processes.directory(), "consul");
         List<Process> started = new ArrayList<>();
@@ -83,7 +100,7 @@ record ConsulServers(Path program, String version) {
             String name = "c" + (k + 1);
             Path config = Files.writeString(
                     directory.resolve(name + ".hcl"),
-                    CONFIG.formatted(count, name, own.get(0), own.get(1), own.get(2), newerPorts(), ports.get(2)));
+                    CONFIG.formatted(count, name, own.get(0), own.get(1), own.get(2), dns.get(k), newerPorts(), ports.get(2)));
             Process process = processes.start(
                     command(program),
                     Redirect.DISCARD,
@@ -137,7 +154,7 @@ record ConsulServers(Path program, String version) {
     }
 
     /// Consul does not accept port 0, so the system chooses the ports before the start.
-    private static List<Integer> freePorts(int count) throws IOException {
+    static List<Integer> freePorts(int count) throws IOException {
         List<ServerSocket> sockets = new ArrayList<>();
         try {
             while (sockets.size() < count) {

@@ -29,10 +29,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/// Prints the table of keys over HTTP for docs/performance.md.
+/// Prints the tables of keys over HTTP and of services for docs/performance.md.
 @Command(
         name = "consul",
-        description = "Compare keys over HTTP with Consul and bare Netty. Fails if a target is missed.")
+        description = "Compare keys or services with Consul and bare Netty. Fails if a target is missed.")
 public final class ConsulTrial implements Callable<Integer> {
 
     static final int CLIENTS = 32;
@@ -50,10 +50,19 @@ public final class ConsulTrial implements Callable<Integer> {
         WATCH,
         WATCHER_CHANGE,
         WATCHER_WRITE,
-        LIST;
+        LIST,
+        STEADY,
+        RATES,
+        BLOCKED,
+        WEB_SERVER,
+        OUTAGE;
+
+        boolean isAboutServices() {
+            return compareTo(STEADY) >= 0;
+        }
 
         boolean needsConsul() {
-            return this == IDLE || this == GET || this == PUT || this == WATCH;
+            return this == IDLE || this == GET || this == PUT || this == WATCH || isAboutServices();
         }
 
         @Override
@@ -62,8 +71,14 @@ public final class ConsulTrial implements Callable<Integer> {
         }
     }
 
-    @Option(names = "--rows", split = ",", paramLabel = "NAME", description = "Any of ${COMPLETION-CANDIDATES} (all).")
-    private Set<Part> parts = EnumSet.allOf(Part.class);
+    @Option(names = "--rows", split = ",", paramLabel = "NAME", description = "Any of ${COMPLETION-CANDIDATES}.")
+    private Set<Part> parts = EnumSet.range(Part.IDLE, Part.LIST);
+
+    @Option(names = "--discovery", description = "Measure the rows from steady to outage, instead of idle to list.")
+    private boolean isDiscovery;
+
+    @Option(names = "--services", paramLabel = "N", description = "N services of N instances (${DEFAULT-VALUE}).")
+    private int services = 100;
 
     @Option(names = "--rumor", paramLabel = "FILE", description = "The launcher of Rumor (that of this checkout).")
     private Path launcher = Path.of("rumor");
@@ -100,6 +115,7 @@ public final class ConsulTrial implements Callable<Integer> {
     private ConsulServers consulServers;
     private List<KeyServer> rumor;
     private List<KeyServer> consul;
+    private Agents.Pair agents;
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -133,6 +149,12 @@ public final class ConsulTrial implements Callable<Integer> {
     }
 
     private void checkOptions() {
+        if (isDiscovery && !spec.commandLine().getParseResult().hasMatchedOption("--rows")) {
+            parts = EnumSet.range(Part.STEADY, Part.OUTAGE);
+        }
+        if (services < 1 || services > 200) {
+            throw usage("--services must be 1 to 200");
+        }
         if (roundCount < 1 || watchers < 1 || keys < 1 || !(seconds > 0)) {
             throw usage("--rounds, --seconds, --watchers and --keys must be greater than 0");
         }
@@ -186,7 +208,7 @@ public final class ConsulTrial implements Callable<Integer> {
         } catch (Exception failed) {
             Throwable cause = failed instanceof ExecutionException ? failed.getCause() : failed;
             String reason = cause instanceof IOException ? cause.getMessage() : null;
-            if (!isRunning(rumor) || (part.needsConsul() && !isRunning(consul))) {
+            if (!part.isAboutServices() && (!isRunning(rumor) || (part.needsConsul() && !isRunning(consul)))) {
                 stopServers();
             }
             return List.of(Row.failed(part.toString(), Objects.requireNonNullElse(reason, cause.toString())));
@@ -216,7 +238,26 @@ public final class ConsulTrial implements Callable<Integer> {
             case WATCHER_CHANGE -> new WatcherRows(rumor(), watchers, rounds).change();
             case WATCHER_WRITE -> new WatcherRows(rumor(), watchers, rounds).otherPrefixes(parts.contains(Part.PUT));
             case LIST -> list(rounds);
+            case STEADY -> new CheckRows(agents(), processes, rounds).steady(services);
+            case RATES -> new DiscoveryRows(agents(), rounds).rates(services);
+            case BLOCKED -> new DiscoveryRows(agents(), rounds).blocked(watchers);
+            case WEB_SERVER -> new CheckRows(agents(), processes, rounds).killedWebServer();
+            case OUTAGE -> new OutageRows(processes, Traefik.find(consulProgram)).measure(agents());
         };
+    }
+
+    /// Both clusters with DNS and the full catalogue.
+    private Agents.Pair agents() throws Exception {
+        if (agents == null) {
+            stopServers();
+            Path directory = Files.createTempDirectory(processes.directory(), "agents");
+            Agents.Pair started = new Agents.Pair(
+                    Agents.startRumor(processes, SERVERS, name -> daemonSettings(directory.resolve(name))),
+                    consulServers.startWithDns(processes, SERVERS));
+            DiscoveryRows.fill(started, services);
+            agents = started;
+        }
+        return agents;
     }
 
     private List<KeyServer> rumor() throws IOException, InterruptedException {

@@ -20,8 +20,8 @@ import java.util.List;
 /// The measurements that send the same requests to Rumor and to Consul. Requests go to the first server of each.
 record RequestRows(List<KeyServer> rumor, List<KeyServer> consul, Rounds rounds) {
 
-    private static final String READ_KEY = "read/key";
-    private static final String WATCHED_KEY = "latency/key";
+    static final String READ_KEY = "read/key";
+    static final String WATCHED_KEY = "latency/key";
 
     /// Lets the servers finish the previous write, and lets Consul register the next blocking query.
     private static final Duration PAUSE = Duration.ofMillis(2);
@@ -43,7 +43,7 @@ record RequestRows(List<KeyServer> rumor, List<KeyServer> consul, Rounds rounds)
                 Row.of(name, figures[0], "bare Netty", figures[2], Target.ratioAtLeast(0.6)));
     }
 
-    private static Measurement gets(KeyServer server, String value) {
+    static Measurement gets(KeyServer server, String value) {
         return duration ->
                 HttpLoad.get(server, READ_KEY, value, CLIENTS, duration).perSecond();
     }
@@ -88,11 +88,14 @@ record RequestRows(List<KeyServer> rumor, List<KeyServer> consul, Rounds rounds)
         }
     }
 
-    /// A watcher of Consul repeats a blocking query with the index of the last response.
     private double watchConsul(Duration duration) throws Exception {
-        KeyServer follower = consul.getLast();
+        return blockedLatency(consul.getFirst(), consul.getLast(), duration);
+    }
+
+    /// A watcher of Consul's API repeats a blocking query with the index of the last response.
+    static double blockedLatency(KeyServer origin, KeyServer follower, Duration duration) throws Exception {
         String first = HttpLoad.newValue(VALUE_BYTES);
-        consul.getFirst().put(WATCHED_KEY, first);
+        origin.put(WATCHED_KEY, first);
         follower.awaitValue(WATCHED_KEY, first);
         try (Selector selector = Selector.open();
                 LoadConnection connection = new LoadConnection(follower.address(), selector, follower)) {
@@ -104,11 +107,11 @@ record RequestRows(List<KeyServer> rumor, List<KeyServer> consul, Rounds rounds)
                     connection.send(blockingQuery(follower, answer));
                 } while (!answer.body().equals(value));
             };
-            return medianLatency(consul.getFirst(), watcher, duration);
+            return medianLatency(origin, watcher, duration);
         }
     }
 
-    private static String blockingQuery(KeyServer server, HttpAnswer last) throws IOException {
+    static String blockingQuery(KeyServer server, HttpAnswer last) throws IOException {
         String index = last.header("x-consul-index")
                 .orElseThrow(() -> new IOException(server.name() + " answered a watcher with " + last.summary()));
         return server.request("GET", server.path() + WATCHED_KEY + server.query() + "&index=" + index, "");

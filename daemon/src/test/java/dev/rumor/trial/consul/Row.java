@@ -47,6 +47,12 @@ record Row(String text, boolean isMet) {
         return of(name, cell(rumor), otherName + ": " + cell(other), cell(ratios), target, median);
     }
 
+    /// A behaviour instead of a figure.
+    static Row outcome(String name, String rumor, String consul, String target) {
+        boolean isMet = rumor.equals(target);
+        return new Row(line(name, rumor, "Consul: " + consul, "", target, isMet ? "yes" : "**no**"), isMet);
+    }
+
     static Row failed(String name, String reason) {
         String text = reason.replaceAll("\\s+", " ").replace('`', '\'').replace("|", "\\|");
         return new Row(line(name, "failed: `" + text + "`", "", "", "", "**no**"), false);

@@ -1,3 +1,3 @@
-/// `trial consul`: measures keys over HTTP on Rumor, Consul and bare Netty, and compares the figures with the
+/// `trial consul`: measures keys and services on Rumor, Consul and bare Netty, and compares the figures with the
 /// targets.
 package dev.rumor.trial.consul;
