@@ -122,6 +122,7 @@ final class DaemonCommand implements Callable<Integer> {
                         config.dataDir().map(Path::toString).orElse("none (--ephemeral)"));
     }
 
+    /// Scripts expect the HTTP address at the end of the line.
     private void printReady(DaemonNode daemon, String cluster) {
         Rumor node = daemon.rumor();
         spec.commandLine()
@@ -129,6 +130,8 @@ final class DaemonCommand implements Callable<Integer> {
                 .println("rumor " + node.name() + " ready on " + node.address() + " (cluster "
                         + cluster + ", "
                         + node.dataDir().map(path -> "data in " + path).orElse("ephemeral")
+                        + daemon.dnsAddress().map(dns -> ", DNS on " + dns).orElse("")
+                        + daemon.consulAddress().map(api -> ", Consul API on " + api).orElse("")
                         + daemon.httpAddress().map(http -> ", HTTP on " + http).orElse("") + ")");
     }
 

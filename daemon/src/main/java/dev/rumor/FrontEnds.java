@@ -2,6 +2,7 @@ package dev.rumor;
 
 import dev.rumor.client.Address;
 import dev.rumor.consul.ConsulSettings;
+import dev.rumor.dns.DnsServer;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.http.HttpServer;
 import dev.rumor.http.api.HttpSettings;
@@ -40,12 +41,24 @@ final class FrontEnds implements AutoCloseable {
         this.log = LoggerFactory.getLogger("rumor." + config.name());
     }
 
+    private Optional<DnsServer> bindDns() throws IOException {
+        Optional<Address> address = config.find(ProgramSettings.DNS);
+        if (address.isEmpty()) {
+            return Optional.empty();
+        }
+        DnsServer dns = new DnsServer(address.get(), config.get(ProgramSettings.DATACENTER), log);
+        bound.put(Kind.DNS, new Bound(dns.address(), rumor -> dns.open(rumor.host().api()), dns::close));
+        return Optional.of(dns);
+    }
+
     /// After a failure, [#close] releases the ports that are already bound.
     void bind() throws IOException {
         Optional<HttpServer> httpServer = Optional.empty();
+        Optional<DnsServer> dns = bindDns();
         Optional<Address> httpAddress = config.find(HttpSettings.HTTP);
         if (httpAddress.isPresent()) {
             HttpApi http = new HttpApi(config, httpAddress.get(), log);
+            dns.ifPresent(server -> http.metrics().addDns(server.counters()));
             bound.put(Kind.HTTP, new Bound(http.address(), http::open, http::close));
             observer = http.observer();
             httpServer = Optional.of(http.server());

@@ -47,6 +47,7 @@ class ArchitectureTest {
             "tcp",
             "maelstrom",
             "http",
+            "dns",
             "metrics",
             "monitor",
             "settings",
@@ -87,7 +88,8 @@ class ArchitectureTest {
         settings   | settings client compat.node
         node       | node requests api security settings tcp host wire storage state protocol client
         http       | http api net settings client compat.program
-        monitor    | monitor http metrics host protocol client
+        dns        | dns api net client
+        monitor    | monitor dns http metrics host protocol client
         simulate   | simulate simulation client compat.program
         bench      | bench tcp net client
         client     | client proto
@@ -141,6 +143,7 @@ class ArchitectureTest {
                                         "dev.rumor.net..",
                                         "dev.rumor.security..",
                                         "dev.rumor.http..",
+                                        "dev.rumor.dns..",
                                         "dev.rumor.bench..")
                                 .or(resideInAPackage("dev.rumor.wire").and(framing))
                                 .or(belongToAnyOf(Authenticator.class)))

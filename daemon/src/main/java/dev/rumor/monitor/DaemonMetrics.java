@@ -1,11 +1,14 @@
 package dev.rumor.monitor;
 
+import dev.rumor.dns.DnsCounters;
+import dev.rumor.dns.DnsServer;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.host.QueueLevel.Unit;
 import dev.rumor.http.HttpDropReason;
 import dev.rumor.http.HttpServer;
 import dev.rumor.http.api.Metrics;
 import dev.rumor.metrics.NodeMetrics;
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Duration;
@@ -34,6 +37,19 @@ public final class DaemonMetrics implements Metrics, AutoCloseable {
 
     public NodeObserver observer() {
         return metrics;
+    }
+
+    public void addDns(DnsCounters dns) {
+        DnsCounters.CODES.forEach((name, code) -> FunctionCounter.builder("rumor.dns.responses", dns, each -> each.responses(code))
+                .description("DNS responses by response code.")
+                .tag("code", name)
+                .register(registry));
+        FunctionCounter.builder("rumor.dns.truncated", dns, DnsCounters::truncated)
+                .description("DNS responses over UDP that had no room for all records.")
+                .register(registry);
+        metrics.addQueue("dns", Unit.ENTRIES, dns::connections, DnsServer.MAX_CONNECTIONS);
+        metrics.addDropCounter("dns_malformed", dns::ignored);
+        metrics.addDropCounter("dns_overload", dns::overloads);
     }
 
     @Override
