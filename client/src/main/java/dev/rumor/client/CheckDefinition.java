@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// A health check of an instance or of a member. Other members never see the target, the headers or the body.
+/// A health check of an instance or of a member. Other members cannot read the URL, the headers or the body.
 ///
 /// A definition is immutable. Each `with` method returns a copy, or throws an [IllegalArgumentException] if the
 /// value is outside the [ServiceLimits].

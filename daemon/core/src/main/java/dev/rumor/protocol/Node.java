@@ -158,6 +158,11 @@ public final class Node implements Links.Listener, Routing.Listener {
         }
     }
 
+    /// Changes whenever the member list does. No effect reports that a member has become absent.
+    public long membersVersion() {
+        return membership.version();
+    }
+
     // --- start
 
     private void start(Event.Started started) {

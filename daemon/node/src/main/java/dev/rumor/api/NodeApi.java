@@ -23,5 +23,5 @@ public interface NodeApi {
     int maxPayload();
 
     /// Forbids health checks to connect to a listener of a front end, which may trust connections from this host.
-    default void declareOwnPort(InetSocketAddress bound) {}
+    void declareOwnPort(InetSocketAddress bound);
 }

@@ -84,9 +84,7 @@ public interface Session {
 
     // --- services
 
-    default Services services() {
-        throw new UnsupportedOperationException();
-    }
+    Services services();
 
     // --- the cluster
 

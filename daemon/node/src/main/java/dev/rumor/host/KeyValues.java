@@ -126,6 +126,7 @@ public final class KeyValues {
     private final Set<Runnable> waitingToWrite = new LinkedHashSet<>();
 
     private final KeyWatchers watchers;
+    private final OwnedEntries owned;
     private final Options options;
 
     /// Changes of the map that wait for a save, see [OldSnapshots].
@@ -176,12 +177,17 @@ public final class KeyValues {
                 map::retiredOrigins,
                 () -> replica.isReady() && replica.contact().outOfContactSince() == 0);
         watchers.oldSnapshots().start(replica.memory(), options.limits().maxMemory());
+        this.owned = new OwnedEntries(this, replica, node::status, loop);
         this.saver = new StateSaver(this::save, logs, map, node::nanos);
         this.saveChecks = PeriodicChecks.start(loop, saver::saveIfLogIsIncomplete);
     }
 
     public StateMap map() {
         return replica.map();
+    }
+
+    public OwnedEntries owned() {
+        return owned;
     }
 
     public KeyWatchers watchers() {
@@ -401,6 +407,7 @@ public final class KeyValues {
         public void changed(List<StateEvent> events) {
             watchers.oldSnapshots().changed(events, replica.memory());
             watchers.publish(map().snapshot(), events);
+            owned.changed(events);
         }
 
         @Override
@@ -487,6 +494,7 @@ public final class KeyValues {
         }
         if (isReady != replica.isReady() && closeReason.isEmpty()) {
             publishProgress();
+            owned.readinessChanged(); // observers get the entries before any request finds the node ready
             isReady = replica.isReady();
             wasReady |= isReady;
         }
@@ -654,6 +662,11 @@ public final class KeyValues {
                 }
             });
         });
+    }
+
+    /// Appends a prepared record. The callback succeeds when the map has applied it.
+    void append(StateRecord record, Callback<Acknowledgement> callback) {
+        append(new Write(record, Wait.local(), callback, new CompletableFuture<>()));
     }
 
     private void whenApplied(Waiting next) {

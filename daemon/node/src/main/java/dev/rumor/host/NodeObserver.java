@@ -1,5 +1,6 @@
 package dev.rumor.host;
 
+import dev.rumor.api.Catalog;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.message.Message;
@@ -7,6 +8,8 @@ import dev.rumor.storage.DurableStore;
 import dev.rumor.wire.Reply;
 import dev.rumor.wire.Request;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /// Observes the events and effects of a node, and the frames that it sends and receives. Runs on the node's
 /// event loop, or on that of the clients for their frames, and must not block.
@@ -22,6 +25,11 @@ public interface NodeObserver extends DurableStore.StoreObserver {
 
     /// The node was started. Called once, on the thread that started it. [#observe] can be called earlier.
     default void started(RunningNode node) {}
+
+    /// Precedes [#started].
+    ///
+    /// @param catalog empty while the node is not ready; any thread can call it
+    default void catalogOpened(Supplier<Optional<Catalog>> catalog) {}
 
     void observe(Event event, List<Effect> effects);
 
@@ -57,6 +65,12 @@ public interface NodeObserver extends DurableStore.StoreObserver {
             public void started(RunningNode node) {
                 first.started(node);
                 other.started(node);
+            }
+
+            @Override
+            public void catalogOpened(Supplier<Optional<Catalog>> catalog) {
+                first.catalogOpened(catalog);
+                other.catalogOpened(catalog);
             }
 
             @Override

@@ -26,6 +26,11 @@ public interface ProtocolNode {
         return Optional.empty();
     }
 
+    /// See [Node#membersVersion].
+    default long membersVersion() {
+        return 0;
+    }
+
     /// The number of active members, including this node.
     int activeMembers();
 
@@ -64,6 +69,11 @@ public interface ProtocolNode {
             @Override
             public Optional<KnownMembers> knownMembers() {
                 return Optional.of(node.knownMembers());
+            }
+
+            @Override
+            public long membersVersion() {
+                return node.membersVersion();
             }
 
             @Override

@@ -9,13 +9,13 @@ import org.slf4j.LoggerFactory;
 
 /// Runs tasks one at a time and in their order. It has a virtual thread only while there are tasks.
 @NullMarked
-final class SerialExecutor implements Executor {
+public final class SerialExecutor implements Executor {
 
     private final String name;
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final AtomicInteger unfinished = new AtomicInteger();
 
-    SerialExecutor(String name) {
+    public SerialExecutor(String name) {
         this.name = name;
     }
 

@@ -1,5 +1,6 @@
 package dev.rumor.metrics;
 
+import dev.rumor.api.Catalog;
 import dev.rumor.host.DropReason;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.host.QueueLevel.Unit;
@@ -19,8 +20,10 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /// The metrics of one node. Pass a new instance to `Rumor.start`, and bind it to a Micrometer registry:
 ///
@@ -42,6 +45,7 @@ public final class NodeMetrics implements NodeObserver, MeterBinder {
     private final DiskMetrics disk = new DiskMetrics(meters);
     private final GossipMetrics gossip = new GossipMetrics(meters);
     private final FrameMetrics frames = new FrameMetrics(meters);
+    private final ServiceMetrics services = new ServiceMetrics(meters);
     private final StatusMetrics status;
 
     /// Pending requests to leave the cluster or to evict a member. Their refusals do not count as refused
@@ -88,6 +92,11 @@ public final class NodeMetrics implements NodeObserver, MeterBinder {
     public Duration loopSilence() {
         StatusPoller current = poller;
         return current == null ? Duration.ZERO : current.silence();
+    }
+
+    @Override
+    public void catalogOpened(Supplier<Optional<Catalog>> catalog) {
+        services.setCatalog(catalog);
     }
 
     @Override

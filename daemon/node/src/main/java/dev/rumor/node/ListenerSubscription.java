@@ -15,8 +15,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/// Calls a listener for each event: each record that the node receives, or each change of a key. There is one call
-/// at a time, on a virtual thread, so the listener may block.
+/// Calls a listener for each event: each record that the node receives, or each change of a key or a service.
+/// There is one call at a time, on a virtual thread, so the listener may block.
 ///
 /// Records that the listener has not received yet remain in the log of the node. If the log is almost full, the
 /// node deletes them, and the listener receives a gap. Of the changes of a key, a slow listener receives only the
@@ -38,18 +38,18 @@ public final class ListenerSubscription implements AutoCloseable {
     /// The number of batches that the listener has not handled completely: at most two.
     private final AtomicInteger unfinished = new AtomicInteger();
 
-    private final Batches<?> reader;
+    private final Runnable closeReader;
     private final Executor callbacks;
     private volatile boolean closed;
 
-    private ListenerSubscription(Batches<?> reader, Executor callbacks) {
+    private ListenerSubscription(Runnable closeReader, Executor callbacks) {
         this.callbacks = callbacks;
-        this.reader = reader;
+        this.closeReader = closeReader;
     }
 
     static ListenerSubscription ofRecords(
             Batches<RecordBatch> reader, Executor callbacks, Consumer<ReadEvent> listener) {
-        ListenerSubscription subscription = new ListenerSubscription(reader, callbacks);
+        ListenerSubscription subscription = new ListenerSubscription(reader::close, callbacks);
         subscription.follow(reader, batch -> batch.events().forEach(subscription.untilClosed(listener)));
         return subscription;
     }
@@ -60,7 +60,7 @@ public final class ListenerSubscription implements AutoCloseable {
             Executor callbacks,
             Consumer<RecordView> listener,
             Consumer<RecordRange> gaps) {
-        ListenerSubscription subscription = new ListenerSubscription(reader, callbacks);
+        ListenerSubscription subscription = new ListenerSubscription(reader::close, callbacks);
         subscription.follow(reader, batch -> {
             RecordViews.of(batch).forEachView(subscription.untilClosed(listener));
             batch.gap().ifPresent(gaps);
@@ -69,9 +69,15 @@ public final class ListenerSubscription implements AutoCloseable {
     }
 
     static ListenerSubscription ofKeys(Batches<KeyBatch> watcher, Executor callbacks, Consumer<KeyEvent> listener) {
-        ListenerSubscription subscription = new ListenerSubscription(watcher, callbacks);
+        ListenerSubscription subscription = new ListenerSubscription(watcher::close, callbacks);
         subscription.requestBatch(callback -> watcher.next(batch ->
                 callback.accept(() -> batch.events().forEach(subscription.untilClosed(listener)), batch.isLast())));
+        return subscription;
+    }
+
+    static ListenerSubscription ofService(ServiceWatch watch, Executor callbacks) {
+        ListenerSubscription subscription = new ListenerSubscription(watch::close, callbacks);
+        subscription.received(new Batch(watch, () -> {}));
         return subscription;
     }
 
@@ -131,6 +137,6 @@ public final class ListenerSubscription implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        reader.close();
+        closeReader.run();
     }
 }

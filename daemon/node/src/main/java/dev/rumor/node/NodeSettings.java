@@ -1,14 +1,17 @@
 package dev.rumor.node;
 
 import dev.rumor.client.Address;
+import dev.rumor.client.ServiceLimits;
 import dev.rumor.protocol.Settings.WhenFull;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.version.ClusterVersion;
+import dev.rumor.services.IpNetwork;
 import dev.rumor.settings.Setting;
 import dev.rumor.settings.SettingGroup;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 /// The settings of a node. To add a setting, declare it here and read it from [Config].
 public final class NodeSettings {
@@ -98,6 +101,22 @@ public final class NodeSettings {
             1_024,
             "Maximum number of connections of commands and Java clients. "
                     + "At the limit, a new one replaces an idle one."));
+
+    public static final Setting<Map<String, String>> TAG = NETWORK.add(Setting.<Map<String, String>>of(
+                    "tag",
+                    "NAME=VALUE[,...]",
+                    "",
+                    text -> ServiceLimits.memberTags(Setting.split(text).toList()),
+                    "Tags of this member, such as zone=a. All members can see them.")
+            .withDefault(""));
+
+    public static final Setting<List<IpNetwork>> CHECK_NETWORKS = NETWORK.add(Setting.<List<IpNetwork>>of(
+                    "check-networks",
+                    "CIDR[,CIDR...]",
+                    "",
+                    text -> Setting.split(text).map(IpNetwork::parse).toList(),
+                    "Networks to which health checks may connect, in addition to the addresses of this host.")
+            .withDefault(""));
 
     // --- records
 

@@ -8,6 +8,9 @@ import dev.rumor.api.NodeException;
 import dev.rumor.api.Session;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.Address;
+import dev.rumor.client.CatalogMember;
+import dev.rumor.client.CheckDefinition;
+import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Health;
 import dev.rumor.client.KeyChange;
@@ -22,6 +25,8 @@ import dev.rumor.client.RecordId;
 import dev.rumor.client.RecordRange;
 import dev.rumor.client.RecordView;
 import dev.rumor.client.RumorException;
+import dev.rumor.client.ServiceDefinition;
+import dev.rumor.client.ServiceInstance;
 import dev.rumor.client.Status;
 import dev.rumor.client.Versions;
 import dev.rumor.client.Wait;
@@ -285,6 +290,68 @@ public final class Rumor implements AutoCloseable {
                 await(session.watch(requireNonNull(prefix, "prefix"), cursor == null ? "" : cursor, true)),
                 session.callbacks(),
                 listener);
+    }
+
+    // --- services
+
+    /// Adds or replaces an instance of a service on this member. Checks with the same id keep their state.
+    ///
+    /// ```java
+    /// rumor.register(ServiceDefinition.of("web", 8080).withCheck(CheckDefinition.tcp("localhost:8080"))).join();
+    /// ```
+    public CompletableFuture<Void> register(ServiceDefinition service) {
+        return forApplication(session.services().register(requireNonNull(service, "service")));
+    }
+
+    /// Removes an instance of this member with its checks. The result is whether it existed.
+    public CompletableFuture<Boolean> deregister(String id) {
+        return forApplication(session.services().deregister(requireNonNull(id, "id")));
+    }
+
+    /// Adds or replaces a check of the instance [CheckDefinition#serviceId], or of this member.
+    public CompletableFuture<Void> addCheck(CheckDefinition check) {
+        return forApplication(session.services().addCheck(requireNonNull(check, "check")));
+    }
+
+    /// The result is whether the check existed.
+    public CompletableFuture<Boolean> removeCheck(String id) {
+        return forApplication(session.services().removeCheck(requireNonNull(id, "id")));
+    }
+
+    /// Reports the status of a TTL check.
+    public CompletableFuture<Void> updateCheck(String id, CheckStatus status, String output) {
+        requireNonNull(id, "id");
+        return forApplication(
+                session.services().updateCheck(id, requireNonNull(status, "status"), requireNonNull(output, "output")));
+    }
+
+    /// Begins or ends maintenance, during which an instance is critical.
+    ///
+    /// @param id the id of an instance; empty for all instances of this member
+    public CompletableFuture<Void> maintenance(String id, boolean enabled, String reason) {
+        return forApplication(
+                session.services().maintenance(requireNonNull(id, "id"), enabled, requireNonNull(reason, "reason")));
+    }
+
+    /// Returns the instances of a service on all members, including critical ones. This method only reads memory.
+    ///
+    /// @param service empty for all services
+    /// @throws RumorException if the node has never reached its cluster, or has stopped
+    public List<ServiceInstance> instances(String service) {
+        return ServiceWatch.instances(await(session.services().catalog()), requireNonNull(service, "service"));
+    }
+
+    /// Returns the members with their tags and checks, like [#instances].
+    public List<CatalogMember> catalogMembers() {
+        return await(session.services().catalog()).members();
+    }
+
+    /// Passes the [#instances] of a service to the listener when the node is ready, and again after each change. A
+    /// slow listener receives only the newest list.
+    public ListenerSubscription watchService(String service, Consumer<List<ServiceInstance>> listener) {
+        ServiceWatch watch = new ServiceWatch(
+                session.services(), requireNonNull(service, "service"), requireNonNull(listener, "listener"));
+        return ListenerSubscription.ofService(watch, Callbacks::startThread);
     }
 
     // --- the cluster

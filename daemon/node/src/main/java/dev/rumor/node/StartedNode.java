@@ -12,6 +12,7 @@ import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.security.NodeSecurity;
+import dev.rumor.services.ServiceEngine;
 import dev.rumor.storage.DataDirectory;
 import dev.rumor.storage.DurableStore;
 import dev.rumor.storage.MemoryStore;
@@ -72,6 +73,7 @@ final class StartedNode {
         if (config.get(NodeSettings.TRANSIENT)) {
             host.setDetail(Details.TRANSIENT, "true");
         }
+        observer.catalogOpened(session.services()::current);
         observer.started(new RunningNode(
                 config.name(),
                 config.get(NodeSettings.CLUSTER),
@@ -133,7 +135,7 @@ final class StartedNode {
         NodeSecurity security = config.isSecured() ? NodeSecurity.open(config.security()) : null;
         NodeSignatures signatures =
                 security == null ? null : new NodeSignatures(security, config.get(NodeSettings.CLUSTER));
-        return TcpHost.start(new TcpHost.Options(
+        TcpHost.Options options = new TcpHost.Options(
                 config.name(),
                 config.get(NodeSettings.CLUSTER),
                 config.get(NodeSettings.LISTEN),
@@ -144,7 +146,11 @@ final class StartedNode {
                 config.keys(),
                 observer,
                 store,
-                bound -> ProtocolNode.of(adjust.apply(config.settings(bound)), randomGenerator(), signatures)));
+                bound -> ProtocolNode.of(adjust.apply(config.settings(bound)), randomGenerator(), signatures));
+        return TcpHost.start(
+                options,
+                new ServiceEngine.Options(
+                        config.dataDir(), config.get(NodeSettings.TAG), config.get(NodeSettings.CHECK_NETWORKS)));
     }
 
     private static RandomGenerator randomGenerator() {

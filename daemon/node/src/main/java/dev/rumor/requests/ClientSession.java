@@ -3,6 +3,7 @@ package dev.rumor.requests;
 import dev.rumor.api.Batches;
 import dev.rumor.api.EncodedBroadcast;
 import dev.rumor.api.Principal;
+import dev.rumor.api.Services;
 import dev.rumor.api.Session;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.KeyChange;
@@ -120,6 +121,11 @@ sealed class ClientSession implements Session permits ApplicationSession {
     @Override
     public CompletableFuture<Receipts> receipts(RecordId id) {
         return query(answer -> records.receipts(id, answer, keys), maxWait);
+    }
+
+    @Override
+    public Services services() {
+        return new ServiceRequests(parts, this, keys.client());
     }
 
     @Override

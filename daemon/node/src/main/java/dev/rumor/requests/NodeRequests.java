@@ -10,6 +10,8 @@ import dev.rumor.host.KeyValues;
 import dev.rumor.host.RequestHandler;
 import dev.rumor.host.Subscriptions;
 import dev.rumor.security.NodeSecurity;
+import dev.rumor.services.ServiceEngine;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +26,7 @@ public record NodeRequests(
         RequestHandler handler,
         Subscriptions subscriptions,
         KeyValues keys,
+        ServiceEngine services,
         @Nullable NodeSecurity security,
         int maxPayload,
         CommitLag commitLag,
@@ -38,6 +41,11 @@ public record NodeRequests(
     @Override
     public Optional<Duration> outOfContact() {
         return keys.outOfContact();
+    }
+
+    @Override
+    public void declareOwnPort(InetSocketAddress bound) {
+        services.local().declareOwnPort(bound);
     }
 
     public EmbeddedSession openEmbedded() {

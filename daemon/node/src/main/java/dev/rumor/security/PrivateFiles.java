@@ -10,12 +10,12 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 
 /// Writes files that only the user of the node can read.
-final class PrivateFiles {
+public final class PrivateFiles {
 
     /// Renames a complete temporary file, so that a crash leaves no partial file behind.
     ///
     /// @throws IOException with a sentence for the user
-    static void write(Path file, String text) throws IOException {
+    public static void write(Path file, String text) throws IOException {
         Path temporary = file.resolveSibling(file.getFileName() + ".new");
         try {
             Files.deleteIfExists(temporary);

@@ -39,7 +39,7 @@ final class LifetimeRules {
         Origin writer = entry.version().id().origin();
         return switch (presences.getOrDefault(writer, WriterState.REACHABLE)) {
             case REACHABLE -> entry.withHidden(false);
-            case UNREACHABLE -> entry.withHidden(true);
+            case UNREACHABLE -> entry.withHidden(!SystemKeys.isOwned(entry.key()));
             case REMOVED, COMPLETE -> entry.toTombstone();
         };
     }

@@ -88,7 +88,8 @@ public final class LocalWrites {
     }
 
     private String findProblem(Draft draft, Attributes ofRecord) {
-        if (draft.value() != null && draft.value().length > limits.maxValueBytes()) {
+        boolean isLimited = draft.value() != null && !SystemKeys.isOwned(draft.key());
+        if (isLimited && draft.value().length > limits.maxValueBytes()) {
             return "the value of '" + draft.key() + "' has " + draft.value().length + " bytes, the limit is "
                     + limits.maxValueBytes();
         }

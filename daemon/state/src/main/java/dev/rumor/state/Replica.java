@@ -485,6 +485,12 @@ public final class Replica {
         return result;
     }
 
+    /// Returns why these changes exceed the capacity of a member, or an empty string. [#prepare] does not test this
+    /// for [SystemKeys].
+    public String findProblemOfCapacity(List<Draft> drafts) {
+        return writes.limits().findProblemOfCapacity(drafts);
+    }
+
     /// See [MemoryShortage#isRelievedBy].
     public boolean freesSpace(StateRecord record) {
         return shortage.isRelievedBy(record);

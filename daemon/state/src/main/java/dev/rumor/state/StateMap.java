@@ -304,6 +304,9 @@ public final class StateMap {
 
         /// Applies another write of this key.
         void write(KeyEntry written) {
+            if (SystemKeys.hasWrongWriter(written)) {
+                return;
+            }
             latestTimestamp = Math.max(latestTimestamp, written.version().timestamp());
             KeyEntry known = changed.get(written.key());
             if (isLate(known, written)) {
@@ -329,6 +332,9 @@ public final class StateMap {
 
         /// Applies an entry of another map.
         void copy(KeyEntry copied) {
+            if (SystemKeys.hasWrongWriter(copied)) {
+                return;
+            }
             KeyEntry before = changed.get(copied.key());
             write(isDeletedBeforeLateWrite(before, copied) ? copied.toTombstone() : copied);
             KeyEntry after = changed.get(copied.key());

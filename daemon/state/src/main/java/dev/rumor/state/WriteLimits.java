@@ -1,6 +1,7 @@
 package dev.rumor.state;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
@@ -81,6 +82,17 @@ final class WriteLimits {
             return "the limit of " + limits.maxBytes() + " bytes for all keys and values is reached; " + SOLUTION;
         }
         return findProblemOfMemory(growth.memory(), ofUnknownKeys, entries.memory() + total.memory());
+    }
+
+    /// For [SystemKeys] that clients can add in any number.
+    String findProblemOfCapacity(List<Draft> drafts) {
+        long growth = 0;
+        for (Draft draft : drafts) {
+            KeyEntry entry = map.find(draft.key());
+            growth += KeyEntry.memory(draft.key(), draft.value(), draft.attributes());
+            growth -= entry == null ? 0 : entry.memory();
+        }
+        return findProblemOfMemory(growth, 0, map.entries().memory() + reserved.memory() + growth);
     }
 
     private String findProblemOfMemory(long growth, long ofUnknownKeys, long memory) {

@@ -1,0 +1,129 @@
+package dev.rumor.requests;
+
+import dev.rumor.api.Catalog;
+import dev.rumor.api.NodeException;
+import dev.rumor.api.Principal;
+import dev.rumor.api.Services;
+import dev.rumor.api.Session;
+import dev.rumor.client.CheckDefinition;
+import dev.rumor.client.CheckStatus;
+import dev.rumor.client.ErrorCode;
+import dev.rumor.client.ServiceDefinition;
+import dev.rumor.client.ServiceLimits;
+import dev.rumor.client.security.Rights;
+import dev.rumor.services.LocalServices;
+import dev.rumor.services.PublishedCatalog;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/// The requests of one client for services. They wait until the node is ready.
+record ServiceRequests(NodeRequests parts, Session session, Principal client) implements Services {
+
+    private LocalServices own() {
+        return parts.services().local();
+    }
+
+    private PublishedCatalog published() {
+        return parts.services().catalog();
+    }
+
+    @Override
+    public CompletableFuture<Void> register(ServiceDefinition service) {
+        return whenReady(() -> own().register(client.rights(), service));
+    }
+
+    @Override
+    public CompletableFuture<Boolean> deregister(String id) {
+        return whenReady(() -> own().deregister(client.rights(), id));
+    }
+
+    @Override
+    public CompletableFuture<Void> addCheck(CheckDefinition check) {
+        return whenReady(() -> own().addCheck(client.rights(), check));
+    }
+
+    @Override
+    public CompletableFuture<Boolean> removeCheck(String id) {
+        return whenReady(() -> own().removeCheck(client.rights(), id));
+    }
+
+    @Override
+    public CompletableFuture<Void> updateCheck(String id, CheckStatus status, String output) {
+        return whenReady(() -> own().updateCheck(client.rights(), id, status, output));
+    }
+
+    @Override
+    public CompletableFuture<Void> maintenance(String id, boolean isEnabled, String reason) {
+        return whenReady(() ->
+                own().maintenance(client.rights(), id, isEnabled, Checks.parse(() -> ServiceLimits.notes(reason))));
+    }
+
+    @Override
+    public CompletableFuture<Void> replaceFromFiles(List<ServiceDefinition> services, List<CheckDefinition> checks) {
+        return new Answer<Void>(parts.node()).run(answer -> {
+            Checks.allow(client.rights().denial(Rights.Action.ADMIN, ""));
+            pass(own().replaceFromFiles(List.copyOf(services), List.copyOf(checks)), answer);
+        });
+    }
+
+    @Override
+    public CompletableFuture<Local> local() {
+        return whenReady(() -> own().list(client.rights()));
+    }
+
+    @Override
+    public CompletableFuture<Catalog> catalog() {
+        return current()
+                .map(CompletableFuture::completedFuture)
+                .orElseGet(() -> whenReady(() -> published().awaitFirst(client)));
+    }
+
+    @Override
+    public CompletableFuture<Catalog> discover(String service) {
+        Optional<String> denial = client.rights().discoverDenial(service);
+        return denial.isEmpty()
+                ? catalog()
+                : CompletableFuture.failedFuture(new NodeException(ErrorCode.DENIED, denial.get()));
+    }
+
+    @Override
+    public Optional<Catalog> current() {
+        return session.isReady() ? published().current(client.rights()) : Optional.empty();
+    }
+
+    @Override
+    public CompletableFuture<Catalog> awaitChange(Catalog since) {
+        return published().awaitChange(client, since);
+    }
+
+    @Override
+    public CompletableFuture<Catalog> awaitChange(Catalog since, String service) {
+        return published().awaitChange(client, since, service);
+    }
+
+    private <T> CompletableFuture<T> whenReady(Supplier<CompletableFuture<T>> request) {
+        Answer<T> answer = new Answer<>(parts.node());
+        CompletableFuture<Boolean> ready = session.ready();
+        answer.whenComplete((result, failure) -> ready.cancel(false));
+        ready.whenComplete((done, failure) -> {
+            if (failure == null) {
+                answer.run(same -> pass(request.get(), answer));
+            } else {
+                answer.failed(NodeException.of(failure));
+            }
+        });
+        return answer;
+    }
+
+    private static <T> void pass(CompletableFuture<T> result, Answer<T> answer) {
+        result.whenComplete((value, failure) -> {
+            if (failure == null) {
+                answer.complete(value);
+            } else {
+                answer.failed(NodeException.of(failure));
+            }
+        });
+    }
+}

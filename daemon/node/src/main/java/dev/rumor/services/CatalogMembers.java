@@ -1,0 +1,129 @@
+package dev.rumor.services;
+
+import dev.rumor.client.Address;
+import dev.rumor.client.CatalogMember;
+import dev.rumor.protocol.Status;
+import dev.rumor.protocol.Status.MemberStatus;
+import dev.rumor.protocol.cluster.Member;
+import dev.rumor.wire.Registration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/// Combines the member list with the tags and checks of the members.
+final class CatalogMembers {
+
+    private record Stored(Registration registration, Instant written) {}
+
+    /// For a moment, a name can have a former and a new origin. The greatest one counts.
+    private static final Comparator<MemberStatus> PREFERENCE = Comparator.comparing(
+                    MemberStatus::reachability, Comparator.reverseOrder())
+            .thenComparingLong(each -> each.member().joinedMillis());
+
+    private final String self;
+    private final Map<String, String> ownTags;
+    private final Map<String, Stored> entries = new HashMap<>();
+    private final Map<String, CatalogMember> members = new TreeMap<>();
+    private final Set<String> outdated = new HashSet<>();
+    private Map<String, MemberStatus> listed = Map.of();
+
+    /// @param ownTags shown even while the cluster version does not allow to publish them
+    CatalogMembers(String self, Map<String, String> ownTags) {
+        this.self = self;
+        this.ownTags = ownTags;
+    }
+
+    void setList(List<MemberStatus> list) {
+        Map<String, MemberStatus> next = new HashMap<>();
+        list.forEach(each -> next.merge(each.member().name(), each, BinaryOperator.maxBy(PREFERENCE)));
+        listed.forEach((name, before) -> {
+            if (name.equals(self)) {
+                next.putIfAbsent(self, before); // a node that leaves or rejoins still answers
+            } else if (!next.containsKey(name)) {
+                outdated.add(name);
+            }
+        });
+        next.forEach((name, after) -> {
+            MemberStatus before = listed.get(name);
+            if (before == null || before.member() != after.member() || isAbsent(before) != isAbsent(after)) {
+                outdated.add(name);
+            }
+        });
+        listed = next;
+    }
+
+    void setEntry(String name, Optional<Registration> entry, Instant written) {
+        entry.ifPresentOrElse(each -> entries.put(name, new Stored(each, written)), () -> entries.remove(name));
+        outdated.add(name);
+    }
+
+    /// Applies the changes, and returns the names of the members that differ now.
+    List<String> refresh() {
+        List<String> changed = new ArrayList<>();
+        for (String name : outdated) {
+            MemberStatus status = listed.get(name);
+            CatalogMember after = status == null ? null : describe(status);
+            if (after == null && members.remove(name) != null) {
+                changed.add(name);
+            } else if (after != null && !after.equals(members.get(name))) {
+                members.put(name, after);
+                changed.add(name);
+            }
+        }
+        outdated.clear();
+        return changed;
+    }
+
+    @Nullable CatalogMember get(String name) {
+        return members.get(name);
+    }
+
+    /// Empty while the member list lacks this node.
+    Optional<CatalogView.Members> snapshot() {
+        List<CatalogMember> all = List.copyOf(members.values());
+        Map<String, CatalogMember> byName = new HashMap<>(members);
+        all.forEach(each -> byName.putIfAbsent(CatalogView.key(each.name()), each));
+        long absent = all.stream().filter(CatalogMember::isAbsent).count();
+        return Optional.ofNullable(members.get(self))
+                .map(own -> new CatalogView.Members(own, all, byName, 2 * absent >= all.size()));
+    }
+
+    private static boolean isAbsent(MemberStatus status) {
+        return status.reachability() == Status.Reachability.ABSENT;
+    }
+
+    private CatalogMember describe(MemberStatus status) {
+        Member member = status.member();
+        Stored entry = entries.getOrDefault(
+                member.name(), new Stored(Registration.PLAIN_MEMBER, Instant.ofEpochMilli(member.joinedMillis())));
+        Address address = address(member);
+        return new CatalogMember(
+                member.name(),
+                member.origin().toString(),
+                address.host(),
+                address.port(),
+                member.release(),
+                member.name().equals(self) ? ownTags : entry.registration().memberTags(),
+                isAbsent(status),
+                entry.registration().states(),
+                entry.written());
+    }
+
+    /// The name of a member is usually that of its host.
+    private static Address address(Member member) {
+        try {
+            return Address.parse(member.addresses().stream().findFirst().orElse(""));
+        } catch (IllegalArgumentException none) {
+            return new Address(member.name(), Address.DEFAULT_PORT);
+        }
+    }
+}

@@ -1,0 +1,79 @@
+package dev.rumor.services;
+
+import dev.rumor.api.Catalog;
+import dev.rumor.client.ServiceInstance;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+
+/// The instances of one service at one moment.
+final class CatalogService implements Catalog.Service {
+
+    private static final int MAX_CACHED = 16;
+
+    private final List<ServiceInstance> instances;
+    private final List<ServiceInstance> healthy;
+    private final List<String> tags;
+    private final Instant written;
+    private final Map<Object, Object> cache = new ConcurrentHashMap<>();
+
+    CatalogService(List<ServiceInstance> instances) {
+        this.instances = instances;
+        this.healthy = instances.stream().filter(ServiceInstance::isHealthy).toList();
+        Set<String> allTags = new HashSet<>();
+        Instant newest = Instant.EPOCH;
+        for (ServiceInstance instance : instances) {
+            allTags.addAll(instance.definition().tags());
+            newest = newer(newest, newer(instance.written(), instance.member().written()));
+        }
+        this.tags = allTags.stream().sorted().toList();
+        this.written = newest;
+    }
+
+    static Instant newer(Instant one, Instant other) {
+        return one.isAfter(other) ? one : other;
+    }
+
+    @Override
+    public String name() {
+        return instances.getFirst().name();
+    }
+
+    @Override
+    public List<ServiceInstance> instances() {
+        return instances;
+    }
+
+    @Override
+    public List<ServiceInstance> healthy() {
+        return healthy;
+    }
+
+    @Override
+    public List<String> tags() {
+        return tags;
+    }
+
+    @Override
+    public Instant written() {
+        return written;
+    }
+
+    @Override
+    @SuppressWarnings("unchecked") // equal keys have values of the same type
+    public <T> T cached(Object key, Function<Catalog.Service, T> compute) {
+        Object known = cache.get(key);
+        if (known != null) {
+            return (T) known;
+        }
+        T value = compute.apply(this); // can call this method again, which computeIfAbsent forbids
+        if (cache.size() < MAX_CACHED) {
+            cache.putIfAbsent(key, value);
+        }
+        return value;
+    }
+}

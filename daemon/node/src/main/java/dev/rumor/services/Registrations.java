@@ -1,0 +1,101 @@
+package dev.rumor.services;
+
+import dev.rumor.client.CheckStatus;
+import dev.rumor.wire.Registration;
+import dev.rumor.wire.Registration.Check;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// The registrations of this member by id. The member itself has the empty id, and always exists.
+///
+/// A [draft][#draft] collects changes without affecting its base, so a request that fails changes nothing.
+final class Registrations {
+
+    private final @Nullable Registrations base;
+
+    /// In a draft, an empty value hides the registration of the base.
+    private final Map<String, Optional<Registration>> own = new LinkedHashMap<>();
+
+    /// The id of the registration for the id of each check in [#own].
+    private final Map<String, String> owners = new HashMap<>();
+
+    private int instanceCount;
+
+    Registrations() {
+        base = null;
+        own.put("", Optional.of(Registration.PLAIN_MEMBER));
+    }
+
+    private Registrations(Registrations base) {
+        this.base = base;
+        instanceCount = base.instanceCount;
+    }
+
+    Registrations draft() {
+        return new Registrations(this);
+    }
+
+    /// The changes of a draft, by id.
+    Map<String, Optional<Registration>> changes() {
+        return own;
+    }
+
+    Optional<Registration> get(String id) {
+        return base == null || own.containsKey(id) ? own.getOrDefault(id, Optional.empty()) : base.get(id);
+    }
+
+    List<Registration> all() {
+        List<Registration> all = base == null ? new ArrayList<>() : base.all();
+        all.removeIf(each -> own.containsKey(each.id()));
+        own.values().forEach(each -> each.ifPresent(all::add));
+        return all;
+    }
+
+    int instanceCount() {
+        return instanceCount;
+    }
+
+    Optional<Registration> ownerOf(String checkId) {
+        String id = owners.get(checkId);
+        if (id != null) {
+            return get(id);
+        }
+        return base == null ? Optional.empty() : base.ownerOf(checkId).filter(each -> !own.containsKey(each.id()));
+    }
+
+    Optional<Check> check(String id) {
+        return ownerOf(id).flatMap(owner -> owner.check(id));
+    }
+
+    void put(Registration registration) {
+        set(registration.id(), Optional.of(registration));
+    }
+
+    void remove(String id) {
+        set(id, id.isEmpty() ? Optional.of(Registration.PLAIN_MEMBER) : Optional.empty());
+    }
+
+    void set(String id, Optional<Registration> after) {
+        Optional<Registration> before = get(id);
+        instanceCount += (after.isPresent() ? 1 : 0) - (before.isPresent() ? 1 : 0);
+        before.ifPresent(each -> each.checks().forEach(check -> owners.remove(check.id(), id)));
+        after.ifPresent(each -> each.checks().forEach(check -> owners.put(check.id(), id)));
+        if (base == null && after.isEmpty()) {
+            own.remove(id);
+        } else {
+            own.put(id, after);
+        }
+    }
+
+    /// Another output alone changes nothing, so steady checks cause no traffic.
+    void setResult(String checkId, CheckStatus status, String output) {
+        check(checkId)
+                .filter(check -> check.state().status() != status)
+                .ifPresent(check -> put(ownerOf(checkId).orElseThrow().with(check.withResult(status, output))));
+    }
+}

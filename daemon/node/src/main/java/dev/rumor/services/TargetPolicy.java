@@ -1,0 +1,86 @@
+package dev.rumor.services;
+
+import dev.rumor.api.NodeException;
+import dev.rumor.client.CheckDefinition;
+import dev.rumor.client.ErrorCode;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/// Decides to which addresses a check may connect. Any thread can use it.
+final class TargetPolicy {
+
+    private final List<IpNetwork> networks;
+    private final List<InetSocketAddress> ownPorts = new CopyOnWriteArrayList<>();
+
+    /// @param networks allowed in addition to the addresses of this host
+    TargetPolicy(List<IpNetwork> networks) {
+        this.networks = networks;
+    }
+
+    void declareOwnPort(InetSocketAddress bound) {
+        ownPorts.add(bound);
+    }
+
+    /// Refuses a forbidden target early if that needs no name resolution.
+    ///
+    /// @throws NodeException if the target is forbidden
+    void verify(CheckDefinition check) {
+        check.endpoint().ifPresent(target -> withoutResolver(target.getHostString())
+                .ifPresent(addresses -> allowed(addresses, target.getPort())));
+    }
+
+    /// The addresses of a literal or of `localhost`.
+    static Optional<List<InetAddress>> withoutResolver(String host) {
+        return host.equalsIgnoreCase("localhost")
+                ? Optional.of(List.of(InetAddress.ofLiteral("127.0.0.1"), InetAddress.ofLiteral("::1")))
+                : IpNetwork.literal(host).map(List::of);
+    }
+
+    /// Returns the allowed ones among the addresses of a host. The check must connect to exactly these, because a
+    /// second resolution can have another result.
+    ///
+    /// @throws NodeException if there is none, or if one is a port of this daemon
+    List<InetSocketAddress> allowed(List<InetAddress> resolved, int port) {
+        List<InetSocketAddress> allowed = new ArrayList<>();
+        for (InetAddress each : resolved) {
+            // The system would choose the destination for a wildcard address.
+            InetAddress address = each.isAnyLocalAddress() ? InetAddress.getLoopbackAddress() : each;
+            boolean isLocal = isOfThisHost(address);
+            if (isLocal && isOwnPort(address, port)) {
+                throw new NodeException(
+                        ErrorCode.DENIED, "a check must not connect to a port of the daemon itself: " + port);
+            }
+            if (isLocal || networks.stream().anyMatch(network -> network.contains(address))) {
+                allowed.add(new InetSocketAddress(address, port));
+            }
+        }
+        if (allowed.isEmpty()) {
+            throw new NodeException(
+                    ErrorCode.DENIED,
+                    "a check must not connect to " + resolved.getFirst().getHostAddress()
+                            + ", which is not an address of this host; allow its network with --check-networks");
+        }
+        return allowed;
+    }
+
+    private boolean isOwnPort(InetAddress address, int port) {
+        return ownPorts.stream()
+                .filter(own -> own.getPort() == port)
+                .map(InetSocketAddress::getAddress)
+                .anyMatch(bound -> bound == null || bound.isAnyLocalAddress() || bound.equals(address));
+    }
+
+    private static boolean isOfThisHost(InetAddress address) {
+        try {
+            return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;
+        } catch (SocketException e) {
+            throw new NodeException(ErrorCode.NOT_READY, "cannot list the addresses of this host: " + e.getMessage());
+        }
+    }
+}

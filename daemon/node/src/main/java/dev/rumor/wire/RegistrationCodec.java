@@ -1,0 +1,150 @@
+package dev.rumor.wire;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import dev.rumor.client.CheckDefinition;
+import dev.rumor.client.CheckState;
+import dev.rumor.client.CheckStatus;
+import dev.rumor.client.ServiceDefinition;
+import dev.rumor.client.ServiceLimits;
+import dev.rumor.proto.entries.v1.CheckEntry;
+import dev.rumor.proto.entries.v1.PrivateCheck;
+import dev.rumor.proto.entries.v1.RegistrationEntry;
+import dev.rumor.wire.Registration.Check;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.NullMarked;
+
+/// Converts a [Registration] to the value of its system entry, and back.
+@NullMarked
+public final class RegistrationCodec {
+
+    private RegistrationCodec() {}
+
+    /// @param encrypt hides the definitions of checks from other members
+    public static byte[] encode(Registration registration, UnaryOperator<byte[]> encrypt) {
+        RegistrationEntry.Builder entry = RegistrationEntry.newBuilder().setFromFile(registration.isFromFile());
+        ServiceDefinition service = registration.service();
+        if (service != null) {
+            entry.setName(service.name())
+                    .setId(service.id())
+                    .setAddress(service.address())
+                    .setPort(service.port())
+                    .addAllTags(service.tags())
+                    .putAllMeta(service.meta())
+                    .setWeight(service.weight())
+                    .setWarningWeight(service.warningWeight())
+                    .setTagOverride(service.tagOverride());
+        }
+        registration.memberTags().forEach((name, value) -> entry.addTags(name + "=" + value));
+        registration.checks().forEach(check -> entry.addChecks(encode(check, encrypt)));
+        return entry.build().toByteArray();
+    }
+
+    private static CheckEntry encode(Check check, UnaryOperator<byte[]> encrypt) {
+        CheckState state = check.state();
+        CheckDefinition definition = check.definition();
+        return CheckEntry.newBuilder()
+                .setId(state.id())
+                .setName(state.name())
+                .setKind(state.kind())
+                .setStatus(state.status().label())
+                .setNotes(state.notes())
+                .setOutput(state.output())
+                .setSeparate(check.isSeparate())
+                .setFromFile(check.isFromFile())
+                .setEncryptedDefinition(
+                        definition == null ? ByteString.EMPTY : ByteString.copyFrom(encrypt.apply(encode(definition))))
+                .build();
+    }
+
+    private static byte[] encode(CheckDefinition check) {
+        PrivateCheck.Builder fields = PrivateCheck.newBuilder()
+                .setTarget(check.target())
+                .setTtlMs(check.ttl().toMillis())
+                .setIntervalMs(check.interval().toMillis())
+                .setTimeoutMs(check.timeout().toMillis())
+                .setDeregisterAfterMs(check.deregisterAfter().toMillis())
+                .setInitialStatus(check.initialStatus().label())
+                .setMethod(check.method())
+                .setBody(check.body())
+                .setSkipVerify(check.skipVerify());
+        check.headers().forEach((name, values) -> values.forEach(value -> fields.addHeaders(name + ":" + value)));
+        return fields.build().toByteArray();
+    }
+
+    /// @param decrypt returns nothing if this node lacks the key
+    /// @throws IllegalArgumentException if the value is malformed or exceeds a limit
+    public static Registration decode(byte[] value, Function<byte[], Optional<byte[]>> decrypt) {
+        try {
+            RegistrationEntry entry = RegistrationEntry.parseFrom(value);
+            List<Check> checks = new ArrayList<>();
+            for (CheckEntry check : entry.getChecksList()) {
+                CheckState state = state(check, entry.getId());
+                Optional<byte[]> plain = decrypt.apply(check.getEncryptedDefinition().toByteArray());
+                CheckDefinition definition =
+                        plain.isEmpty() ? null : definition(PrivateCheck.parseFrom(plain.get()), state);
+                checks.add(new Check(state, definition, check.getSeparate(), check.getFromFile()));
+            }
+            return entry.getName().isEmpty()
+                    ? new Registration(null, false, ServiceLimits.memberTags(entry.getTagsList()), checks)
+                    : new Registration(service(entry), entry.getFromFile(), Map.of(), checks);
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalArgumentException("the entry is not valid protobuf", e);
+        }
+    }
+
+    private static ServiceDefinition service(RegistrationEntry entry) {
+        return ServiceDefinition.of(entry.getName(), entry.getPort())
+                .withId(entry.getId())
+                .withAddress(entry.getAddress())
+                .withTags(entry.getTagsList())
+                .withMeta(entry.getMetaMap())
+                .withWeight(entry.getWeight())
+                .withWarningWeight(entry.getWarningWeight())
+                .withTagOverride(entry.getTagOverride());
+    }
+
+    private static CheckState state(CheckEntry check, String serviceId) {
+        return new CheckState(
+                check.getId(),
+                check.getName(),
+                check.getKind(),
+                CheckStatus.parse(check.getStatus()),
+                check.getNotes(),
+                check.getOutput(),
+                serviceId);
+    }
+
+    private static CheckDefinition definition(PrivateCheck fields, CheckState state) {
+        Map<String, List<String>> headers = new TreeMap<>();
+        for (String header : fields.getHeadersList()) {
+            String[] parts = header.split(":", 2);
+            headers.computeIfAbsent(parts[0], name -> new ArrayList<>()).add(parts[1]);
+        }
+        CheckDefinition check = switch (CheckDefinition.Kind.valueOf(state.kind().toUpperCase(Locale.ROOT))) {
+            case HTTP -> CheckDefinition.http(fields.getTarget());
+            case TCP -> CheckDefinition.tcp(fields.getTarget());
+            case TTL -> CheckDefinition.ttl(Duration.ofMillis(fields.getTtlMs()));
+        };
+        return check.withId(state.id())
+                .withName(state.name())
+                .withServiceId(state.serviceId())
+                .withNotes(state.notes())
+                .withInterval(Duration.ofMillis(fields.getIntervalMs()))
+                .withTimeout(Duration.ofMillis(fields.getTimeoutMs()))
+                .withDeregisterAfter(Duration.ofMillis(fields.getDeregisterAfterMs()))
+                .withInitialStatus(CheckStatus.parse(fields.getInitialStatus()))
+                .withMethod(fields.getMethod())
+                .withHeaders(headers)
+                .withBody(fields.getBody())
+                .withSkipVerify(fields.getSkipVerify());
+    }
+}

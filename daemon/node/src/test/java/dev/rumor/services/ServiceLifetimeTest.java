@@ -1,0 +1,154 @@
+package dev.rumor.services;
+
+import static dev.rumor.client.CheckStatus.CRITICAL;
+import static dev.rumor.client.CheckStatus.PASSING;
+import static dev.rumor.client.CheckStatus.WARNING;
+import static dev.rumor.services.ServiceClusterTest.assertFails;
+import static dev.rumor.services.ServiceClusterTest.awaitStatuses;
+import static dev.rumor.services.ServiceClusterTest.services;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.rumor.api.Catalog;
+import dev.rumor.api.NodeException;
+import dev.rumor.api.Services;
+import dev.rumor.client.CheckDefinition;
+import dev.rumor.client.ErrorCode;
+import dev.rumor.client.ServiceDefinition;
+import dev.rumor.client.ServiceInstance;
+import dev.rumor.client.ServiceLimits;
+import dev.rumor.node.Rumor;
+import dev.rumor.node.TestNodes;
+import dev.rumor.state.StateMap;
+import dev.rumor.state.SystemKeys;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ServiceLifetimeTest {
+
+    private static final CheckDefinition TTL = CheckDefinition.ttl(Duration.ofHours(1)).withId("alive");
+    private static final ServiceDefinition WEB = ServiceDefinition.of("web", 80).withCheck(TTL.withBody("password"));
+
+    private final TestNodes nodes = new TestNodes();
+
+    @TempDir
+    private Path directory;
+
+    @AfterEach
+    void close() {
+        nodes.close();
+    }
+
+    private Rumor startOnDisk(Map<String, String> settings) throws IOException {
+        Map<String, String> all = new HashMap<>(settings);
+        all.putAll(Map.of("ephemeral", "false", "data-dir", directory.toString()));
+        return nodes.start("durable", all);
+    }
+
+    @Test
+    void anInstanceReturnsWithARemovedMemberAndEndsWhenItLeaves() throws IOException {
+        Rumor other = nodes.start("other");
+        Map<String, String> seeds = Map.of("seeds", TestNodes.address(other));
+        Rumor node = startOnDisk(seeds);
+        await().until(() -> node.versions().cluster().equals("0.3"));
+        node.register(WEB).join();
+        node.updateCheck("alive", WARNING, "").join();
+        awaitStatuses(other, "web", WARNING);
+        StateMap map = other.host().api().keys().map();
+        assertThat(map.listSystem(SystemKeys.OWNED).getFirst().value())
+                .asString(StandardCharsets.ISO_8859_1)
+                .contains("web")
+                .doesNotContain("password");
+
+        node.close();
+        other.host().api().openEmbedded().evict("durable", true, "", false).join();
+        await().until(() -> map.listSystem(SystemKeys.OWNED).isEmpty());
+        Rumor returned = startOnDisk(seeds);
+        awaitStatuses(other, "web", WARNING);
+        returned.updateCheck("alive", PASSING, "").join();
+        awaitStatuses(other, "web", PASSING);
+
+        returned.host().api().openEmbedded().leave(Duration.ofMinutes(1)).join();
+        awaitStatuses(other, "web");
+    }
+
+    @Test
+    void aRestartKeepsStatesAndKnowsWhichInstancesCameFromFiles() throws IOException {
+        Rumor node = startOnDisk(Map.of());
+        node.register(ServiceDefinition.of("api", 1)).join();
+        services(node, "admin")
+                .replaceFromFiles(List.of(WEB, ServiceDefinition.of("old", 1)), List.of(TTL.withId("disk")))
+                .join();
+        node.updateCheck("alive", PASSING, "").join();
+        node.close();
+
+        Rumor restarted = startOnDisk(Map.of());
+        services(restarted, "admin").replaceFromFiles(List.of(WEB), List.of()).join();
+        awaitStatuses(restarted, "web", PASSING);
+        assertThat(restarted.instances("")).map(ServiceInstance::name).containsExactly("api", "web");
+        restarted.close();
+
+        Files.writeString(directory.resolve("checks.key"), "damaged");
+        assertThatThrownBy(() -> startOnDisk(Map.of())).hasMessageContaining("checks.key is damaged");
+        Files.delete(directory.resolve("checks.key"));
+        awaitStatuses(startOnDisk(Map.of()), "web", CRITICAL);
+    }
+
+    @Test
+    void tagsAndFilesWaitForTheClusterVersion() throws IOException {
+        Rumor node = nodes.start("tagged", Map.of("tag", "zone=a"));
+        Services services = services(node, "admin");
+        assertThat(services.catalog().join().self().tags()).containsEntry("zone", "a");
+        services.replaceFromFiles(List.of(), List.of()).join();
+        assertThat(node.status().records()).isZero();
+
+        Rumor held = startOnDisk(Map.of("seeds", TestNodes.address(node), "max-cluster-version", "0.2"));
+        await().until(() -> node.catalogMembers().size() == 2);
+        assertFails(services.register(WEB), ErrorCode.NEEDS_UPGRADE, "upgrade durable");
+        services.replaceFromFiles(List.of(WEB), List.of()).join();
+        assertThat(node.instances("")).isEmpty();
+        held.close();
+
+        Rumor upgraded = startOnDisk(Map.of("seeds", TestNodes.address(node)));
+        awaitStatuses(upgraded, "web", CRITICAL);
+        await().until(() -> upgraded.catalogMembers().getLast().tags().containsKey("zone"));
+    }
+
+    @Test
+    void aFullMapRefusesNewInstancesButAcceptsStates() throws IOException {
+        Rumor node = nodes.start("small", Map.of("key-capacity", "4KiB"));
+        node.register(WEB).join();
+        node.set("filler", new byte[3000]).join();
+
+        assertFails(services(node, "admin").register(ServiceDefinition.of("more", 1)), ErrorCode.QUOTA, "capacity");
+        node.updateCheck("alive", PASSING, "x".repeat(5000)).join();
+        assertThat(node.instances("web").getFirst().checks().getFirst().output()).hasSize(ServiceLimits.MAX_VALUE);
+    }
+
+    @Test
+    void aNodeWithoutItsClusterHasNoCatalogue() throws IOException {
+        try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            Rumor node = nodes.start("new", Map.of("seeds", "127.0.0.1:" + silent.getLocalPort()));
+            Services services = services(node, "admin");
+            services.replaceFromFiles(List.of(WEB), List.of()).join();
+            CompletableFuture<Catalog> catalog = services.catalog();
+
+            assertThat(services.current()).isEmpty();
+            node.close();
+            assertThatThrownBy(catalog::join).hasCauseInstanceOf(NodeException.class);
+        }
+    }
+}
