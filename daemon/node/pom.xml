@@ -39,6 +39,11 @@
       <artifactId>netty-handler</artifactId>
     </dependency>
     <dependency>
+      <!-- For health checks. -->
+      <groupId>io.netty</groupId>
+      <artifactId>netty-codec-http</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-transport-classes-epoll</artifactId>
     </dependency>

@@ -19,6 +19,7 @@ import dev.rumor.host.QueueLevel;
 import dev.rumor.host.QueueLevel.Unit;
 import dev.rumor.host.RequestHandler;
 import dev.rumor.host.Subscriptions;
+import dev.rumor.net.CheckProbe;
 import dev.rumor.net.Loops;
 import dev.rumor.net.RateLimitedLog;
 import dev.rumor.protocol.Effect;
@@ -31,6 +32,7 @@ import dev.rumor.protocol.message.Message;
 import dev.rumor.requests.NodeLoop;
 import dev.rumor.requests.NodeRequests;
 import dev.rumor.security.NodeSecurity;
+import dev.rumor.services.ServiceEngine;
 import dev.rumor.storage.Store;
 import dev.rumor.wire.Backpressure;
 import dev.rumor.wire.RunCodec;
@@ -175,7 +177,13 @@ public final class TcpHost implements NodeLoop {
     ///
     /// @throws IOException with a sentence for the user if the host cannot listen on the address
     public static TcpHost start(Options options) throws IOException {
-        TcpHost host = new TcpHost(options, EventLoops.acquire());
+        return start(options, ServiceEngine.Options.DEFAULT);
+    }
+
+    /// Like [#start(Options)], with settings for services.
+    public static TcpHost start(Options options, ServiceEngine.Options services) throws IOException {
+        EventLoops loops = EventLoops.acquire();
+        TcpHost host = new TcpHost(options, loops);
         try {
             host.address = host.listener.bind(options.listen(), host::acceptPeer, host.clients::accepted);
             host.saveLocalToken();
@@ -183,15 +191,18 @@ public final class TcpHost implements NodeLoop {
             Event.Started started = host.store.open(System.currentTimeMillis());
             host.keys = new KeyValues(
                     options.keys(), host.store, host.subscriptions, host.requests, host.loop, host.keyNode());
+            CheckProbe probe = new CheckProbe(loops.forClients(), loops.transport.clientChannel());
             host.api = new NodeRequests(
                     host,
                     host.requests,
                     host.subscriptions,
                     host.keys,
+                    new ServiceEngine(options.name(), services, host.keys.owned(), probe, host.log),
                     options.security(),
                     options.maxPayload(),
                     new CommitLag(System::nanoTime),
                     host.log);
+            host.api.declareOwnPort(host.address);
             host.post(() -> host.startNode(started));
             return host;
         } catch (IOException | RuntimeException failed) {
@@ -388,6 +399,7 @@ public final class TcpHost implements NodeLoop {
                 perform(effect, event);
                 keys.effectPerformed(effect);
             }
+            keys.owned().eventHandled(event, effects, node.membersVersion());
             if (versionsMayHaveChanged) {
                 versionsMayHaveChanged = false;
                 versions = ApiMapper.versions(stateNow());
@@ -690,6 +702,7 @@ public final class TcpHost implements NodeLoop {
     private void closeRequests(RumorException reason) {
         requests.close(reason.getMessage());
         keys.close(reason.getMessage());
+        api.services().close(reason.getMessage());
         subscriptions.close();
     }
 
