@@ -4,6 +4,7 @@ import ch.qos.logback.classic.Level;
 import dev.rumor.client.Address;
 import dev.rumor.client.cli.ExitCode;
 import dev.rumor.client.cli.Stdio;
+import dev.rumor.consul.ConsulSettings;
 import dev.rumor.host.KeyMemory;
 import dev.rumor.http.api.HttpSettings;
 import dev.rumor.node.Config;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -38,6 +40,8 @@ import picocli.CommandLine.Spec;
             "The nodes have the names n1, n2 and so on. When all of them are connected, the command prints a line with "
                     + "their addresses. The records are stored in a temporary directory, which is deleted at the end, "
                     + "or in DIR/n1, DIR/n2 and so on with --data-dir DIR.",
+            "",
+            "--dns and --consul-http set the ports of the first node. The other nodes use the ports after them.",
             "",
             "With --send-interval, random nodes broadcast version 1, 2, 3 and so on with the topic 'version'. The "
                     + "command prints a line when all nodes have stored a version, with the time that this took. It "
@@ -62,6 +66,8 @@ final class ClusterCommand implements Callable<Integer> {
             NodeSettings.FANOUT, "NUM_NODES_TO_SEND",
             ProgramSettings.SEND_INTERVAL, "SEND_INTERVAL");
 
+    private static final List<Setting<Address>> OPTIONAL_PORTS = List.of(ProgramSettings.DNS, ConsulSettings.HTTP);
+
     private final Stdio stdio;
     private final Map<String, String> environment;
 
@@ -80,6 +86,10 @@ final class ClusterCommand implements Callable<Integer> {
                         ProgramSettings.NODES,
                         ProgramSettings.BASE_PORT,
                         ProgramSettings.SEND_INTERVAL,
+                        ProgramSettings.DNS,
+                        ConsulSettings.HTTP,
+                        ConsulSettings.LOCAL_CAS,
+                        ProgramSettings.DATACENTER,
                         NodeSettings.GOSSIP_INTERVAL,
                         NodeSettings.FANOUT,
                         NodeSettings.DELIVERY_BUDGET,
@@ -101,7 +111,7 @@ final class ClusterCommand implements Callable<Integer> {
         try (TemporaryDirectory temporary = new TemporaryDirectory()) {
             return run(plan(temporary), temporary);
         } catch (UncheckedIOException failed) {
-            return fail(failed);
+            return fail(failed.getMessage());
         }
     }
 
@@ -130,13 +140,19 @@ final class ClusterCommand implements Callable<Integer> {
             return ExitCode.DONE.number();
         } catch (IOException | IllegalStateException failed) {
             new NodeLifecycle(started, versions::close, temporary::close).close();
-            return fail(failed);
+            return fail(failed.getMessage() + (failed instanceof BindException ? portAdvice(plan) : ""));
         }
     }
 
-    private int fail(Exception failure) {
-        String solution = failure instanceof BindException ? "; choose other ports with --base-port" : "";
-        stdio.printError(failure.getMessage() + solution);
+    private static String portAdvice(Plan plan) {
+        return OPTIONAL_PORTS.stream()
+                .filter(each -> plan.configs.getFirst().find(each).isPresent())
+                .map(each -> " or " + each.option())
+                .collect(Collectors.joining("", "; choose other ports with --base-port", ""));
+    }
+
+    private int fail(String problem) {
+        stdio.printError(problem);
         return ExitCode.FAILED.number();
     }
 
@@ -168,6 +184,7 @@ final class ClusterCommand implements Callable<Integer> {
                     NodeSettings.NAME, name,
                     NodeSettings.LISTEN, "127.0.0.1:" + port,
                     HttpSettings.HTTP, "127.0.0.1:" + httpPort));
+            overrides.putAll(optionalPorts(sources, k, count));
             data.ifPresent(path ->
                     overrides.put(NodeSettings.DATA_DIR, path.resolve(name).toString()));
             if (sources.find(NodeSettings.KEY_CAPACITY).isEmpty()
@@ -179,6 +196,20 @@ final class ClusterCommand implements Callable<Integer> {
             configs.add(ProgramSettings.config(sources(overrides)));
         }
         return configs;
+    }
+
+    private static Map<Setting<?>, String> optionalPorts(ConfigSources sources, int node, int count) {
+        Map<Setting<?>, String> addresses = new HashMap<>();
+        int max = MAX_PORT - count + 1;
+        for (Setting<Address> setting : OPTIONAL_PORTS) {
+            sources.find(setting).filter(first -> first.port() != 0).ifPresent(first -> {
+                if (first.port() > max) {
+                    throw sources.outOfRange(setting, "a port from 0 to " + max);
+                }
+                addresses.put(setting, new Address(first.host(), first.port() + node).toString());
+            });
+        }
+        return addresses;
     }
 
     /// @param overrides the settings of one node, which have priority over those of the user
@@ -199,12 +230,17 @@ final class ClusterCommand implements Callable<Integer> {
     private void printReady(List<DaemonNode> nodes, String storage) {
         String addresses =
                 join(nodes.stream().map(each -> each.rumor().address().toString()));
-        String ports = join(
-                nodes.stream().flatMap(each -> each.httpAddress().stream()).map(each -> String.valueOf(each.port())));
+        String ports = ports("DNS", nodes, DaemonNode::dnsAddress)
+                + ports("Consul API", nodes, DaemonNode::consulAddress)
+                + ports("HTTP", nodes, DaemonNode::httpAddress);
         spec.commandLine()
                 .getOut()
-                .println("rumor cluster of " + nodes.size() + " ready on " + addresses + " (" + storage
-                        + ", HTTP on ports " + ports + ")");
+                .println("rumor cluster of " + nodes.size() + " ready on " + addresses + " (" + storage + ports + ")");
+    }
+
+    private static String ports(String name, List<DaemonNode> nodes, Function<DaemonNode, Optional<Address>> address) {
+        String ports = join(nodes.stream().map(address).flatMap(Optional::stream).map(each -> String.valueOf(each.port())));
+        return ports.isEmpty() ? "" : ", " + name + " on ports " + ports;
     }
 
     private static String join(Stream<String> words) {

@@ -48,6 +48,7 @@ class ArchitectureTest {
             "maelstrom",
             "http",
             "dns",
+            "consul",
             "metrics",
             "monitor",
             "settings",
@@ -89,6 +90,7 @@ class ArchitectureTest {
         node       | node requests api security settings tcp host wire storage state protocol client
         http       | http api net settings client compat.program
         dns        | dns api net client
+        consul     | consul http api net settings client
         monitor    | monitor dns http metrics host protocol client
         simulate   | simulate simulation client compat.program
         bench      | bench tcp net client
@@ -144,6 +146,7 @@ class ArchitectureTest {
                                         "dev.rumor.security..",
                                         "dev.rumor.http..",
                                         "dev.rumor.dns..",
+                                        "dev.rumor.consul..",
                                         "dev.rumor.bench..")
                                 .or(resideInAPackage("dev.rumor.wire").and(framing))
                                 .or(belongToAnyOf(Authenticator.class)))
