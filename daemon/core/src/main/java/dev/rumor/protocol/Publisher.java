@@ -89,7 +89,7 @@ final class Publisher {
             return new Rejection(Kind.NOT_READY, "this node is starting and does not accept records yet");
         }
         for (byte[] each : draft.records()) {
-            if (each.length > settings.maxPayload() + MAX_RECORD_OVERHEAD) {
+            if (!draft.isInternal() && each.length > settings.maxPayload() + MAX_RECORD_OVERHEAD) {
                 return new Rejection(
                         Kind.TOO_LARGE,
                         "the record has " + each.length + " bytes, but the limit is "

@@ -157,7 +157,8 @@ public final class Run {
     /// @param clusterVersion the oldest version that can apply these records
     /// @param freesSpace whether a full log accepts these records, because it cannot be trimmed without them. The
     ///     host limits their number
-    public record Draft(List<byte[]> records, ClusterVersion clusterVersion, boolean freesSpace) {
+    /// @param isInternal whether the host has created these records, so that the limit for payloads does not apply
+    public record Draft(List<byte[]> records, ClusterVersion clusterVersion, boolean freesSpace, boolean isInternal) {
         public Draft {
             if (records.isEmpty()) {
                 throw new IllegalArgumentException("a draft needs at least one record");
@@ -165,7 +166,7 @@ public final class Run {
         }
 
         public Draft(List<byte[]> records, ClusterVersion clusterVersion) {
-            this(records, clusterVersion, false);
+            this(records, clusterVersion, false, false);
         }
 
         public Draft(List<byte[]> records) {
@@ -173,7 +174,7 @@ public final class Run {
         }
 
         public Draft withFreesSpace(boolean frees) {
-            return new Draft(records, clusterVersion, frees);
+            return new Draft(records, clusterVersion, frees, isInternal);
         }
 
         public int count() {
