@@ -19,6 +19,13 @@ public record Health(
         Map<String, Duration> absentFor,
         Keys keys) {
 
+    /// Whether at least half of the members are absent, see [ServiceInstance#isPresumedHealthy].
+    ///
+    /// @param members see [Status#members]
+    public boolean isIsolated(int members) {
+        return !absentFor.isEmpty() && 2 * absentFor.size() >= members;
+    }
+
     /// The keys of the node, and their limits.
     ///
     /// @param count the number of keys, without deleted ones

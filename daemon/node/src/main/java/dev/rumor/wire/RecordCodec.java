@@ -10,6 +10,7 @@ import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.LoggedRecord;
 import dev.rumor.state.StateRecord;
+import dev.rumor.state.SystemKeys;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,7 +82,9 @@ public final class RecordCodec {
                 .build());
         // Release 0.2 skips a larger payload.
         ClusterVersion forSize = payload.length > Settings.MAX_PAYLOAD ? ClusterVersion.V0_3 : ClusterVersion.V0_2;
-        return new Run.Draft(List.of(encoded), record.clusterVersion().max(forSize));
+        boolean isInternal = !record.changes().isEmpty()
+                && SystemKeys.isOwned(record.changes().getFirst().key());
+        return new Run.Draft(List.of(encoded), record.clusterVersion().max(forSize), false, isInternal);
     }
 
     private static byte[] encode(Record record) {
