@@ -42,6 +42,7 @@ class ArchitectureTest {
             "host",
             "api",
             "requests",
+            "services",
             "net",
             "security",
             "tcp",
@@ -79,15 +80,16 @@ class ArchitectureTest {
         wire       | wire api state protocol proto client
         storage    | storage wire state protocol
         security   | security api client
-        tcp        | tcp requests api net security host wire storage protocol client
+        tcp        | tcp services requests api net security host wire storage protocol client
         host       | host api net wire storage state protocol client
         api        | api protocol.log client
-        requests   | requests api security host wire state protocol client
+        requests   | requests services api security host wire state protocol client
+        services   | services api net security host wire protocol client
         net        | net client
         maelstrom  | maelstrom host wire storage state protocol client
         metrics    | metrics host wire protocol client compat.node
         settings   | settings client compat.node
-        node       | node requests api security settings tcp host wire storage state protocol client
+        node       | node services requests api security settings tcp host wire storage state protocol client
         http       | http api net settings client compat.program
         dns        | dns api net client
         consul     | consul http api net settings client
