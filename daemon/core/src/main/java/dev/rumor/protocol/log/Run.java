@@ -165,8 +165,12 @@ public final class Run {
             }
         }
 
+        public Draft(List<byte[]> records, ClusterVersion clusterVersion, boolean freesSpace) {
+            this(records, clusterVersion, freesSpace, false);
+        }
+
         public Draft(List<byte[]> records, ClusterVersion clusterVersion) {
-            this(records, clusterVersion, false, false);
+            this(records, clusterVersion, false);
         }
 
         public Draft(List<byte[]> records) {
