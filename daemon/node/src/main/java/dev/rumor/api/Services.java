@@ -18,7 +18,18 @@ public interface Services {
 
     /// Adds or replaces an instance. Checks with the same id keep their state. Maintenance and the checks from
     /// [#addCheck] remain.
-    CompletableFuture<Void> register(ServiceDefinition service);
+    default CompletableFuture<Void> register(ServiceDefinition service) {
+        return register(service, OtherChecks.KEEP_SEPARATE);
+    }
+
+    /// The treatment of the existing checks of an instance that its new definition lacks, including maintenance.
+    enum OtherChecks {
+        KEEP,
+        KEEP_SEPARATE,
+        REMOVE
+    }
+
+    CompletableFuture<Void> register(ServiceDefinition service, OtherChecks others);
 
     /// Removes an instance with its checks, and returns whether it existed.
     CompletableFuture<Boolean> deregister(String id);

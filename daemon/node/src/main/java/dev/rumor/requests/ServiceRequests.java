@@ -30,8 +30,8 @@ record ServiceRequests(NodeRequests parts, Session session, Principal client) im
     }
 
     @Override
-    public CompletableFuture<Void> register(ServiceDefinition service) {
-        return whenReady(() -> own().register(client.rights(), service));
+    public CompletableFuture<Void> register(ServiceDefinition service, OtherChecks others) {
+        return whenReady(() -> own().register(client.rights(), service, others));
     }
 
     @Override

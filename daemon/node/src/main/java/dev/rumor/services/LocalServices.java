@@ -94,8 +94,8 @@ public final class LocalServices {
         listeners.add(listener);
     }
 
-    public CompletableFuture<Void> register(Rights rights, ServiceDefinition service) {
-        return edit(rights, true, editor -> editor.register(service), () -> {});
+    public CompletableFuture<Void> register(Rights rights, ServiceDefinition service, Services.OtherChecks others) {
+        return edit(rights, true, editor -> editor.register(service, others), () -> {});
     }
 
     public CompletableFuture<Boolean> deregister(Rights rights, String id) {

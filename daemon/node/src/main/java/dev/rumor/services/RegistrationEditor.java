@@ -2,6 +2,7 @@ package dev.rumor.services;
 
 import dev.rumor.api.NodeException;
 import dev.rumor.api.Services;
+import dev.rumor.api.Services.OtherChecks;
 import dev.rumor.client.CheckDefinition;
 import dev.rumor.client.CheckState;
 import dev.rumor.client.CheckStatus;
@@ -23,14 +24,15 @@ record RegistrationEditor(Registrations draft, Rights rights, TargetPolicy polic
     private static final String MEMBER_MAINTENANCE = "_node_maintenance";
     private static final String SERVICE_MAINTENANCE = "_service_maintenance:";
 
-    void register(ServiceDefinition service) {
-        register(service, false, draft.get(service.id()));
+    void register(ServiceDefinition service, OtherChecks others) {
+        register(service, others, false, draft.get(service.id()));
     }
 
     /// @param previous has the states that the checks keep
-    private void register(ServiceDefinition service, boolean isFromFile, Optional<Registration> previous) {
+    private void register(
+            ServiceDefinition service, OtherChecks others, boolean isFromFile, Optional<Registration> previous) {
         List<Check> kept = draft.get(service.id())
-                .map(old -> permitted(old).without(check -> !check.isSeparate()).checks())
+                .map(old -> permitted(old).without(check -> !remains(check, others)).checks())
                 .orElse(List.of());
         draft.put(permitted(new Registration(service.withChecks(List.of()), isFromFile, Map.of(), kept)));
         if (draft.instanceCount() > ServiceLimits.MAX_INSTANCES) {
@@ -46,6 +48,10 @@ record RegistrationEditor(Registrations draft, Rights rights, TargetPolicy polic
             requireOnce(ids.add(id), "check", id);
             putCheck(check.withId(id).withName(name).withServiceId(service.id()), false, isFromFile, previous);
         }
+    }
+
+    private static boolean remains(Check check, OtherChecks others) {
+        return others == OtherChecks.KEEP || others == OtherChecks.KEEP_SEPARATE && check.isSeparate();
     }
 
     boolean deregister(String id) {
@@ -142,7 +148,7 @@ record RegistrationEditor(Registrations draft, Rights rights, TargetPolicy polic
         }
         for (ServiceDefinition service : services) {
             try {
-                register(service, true, previous.get(service.id()));
+                register(service, OtherChecks.KEEP_SEPARATE, true, previous.get(service.id()));
             } catch (NodeException e) {
                 throw new NodeException(e.code(), "the instance '" + service.id() + "': " + e.getMessage());
             }
