@@ -44,6 +44,7 @@
     <protobuf.version>4.37.1</protobuf.version>
     <micrometer.version>1.18.1</micrometer.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
+    <re2j.version>1.8</re2j.version>
     <jgroups.version>5.5.7.Final</jgroups.version>
     <jnats.version>2.26.4</jnats.version>
     <jmh.version>1.37</jmh.version>
@@ -172,6 +173,11 @@
         <groupId>org.hdrhistogram</groupId>
         <artifactId>HdrHistogram</artifactId>
         <version>${hdrhistogram.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.re2j</groupId>
+        <artifactId>re2j</artifactId>
+        <version>${re2j.version}</version>
       </dependency>
       <dependency>
         <groupId>org.jgroups</groupId>
