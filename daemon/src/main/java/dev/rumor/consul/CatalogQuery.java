@@ -1,0 +1,132 @@
+package dev.rumor.consul;
+
+import static dev.rumor.consul.JsonShape.TEXTS;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.rumor.api.Catalog;
+import dev.rumor.client.CatalogMember;
+import dev.rumor.client.CheckStatus;
+import dev.rumor.client.ServiceInstance;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/// Computes the results of `/catalog` and `/health`. Nodes with the same catalogue produce the same bytes, and
+/// therefore the same index.
+record CatalogQuery(Catalog catalog, Selection selection, CatalogShapes shapes) {
+
+    private static final Comparator<ServiceInstance> BY_ID =
+            Comparator.comparing(ServiceInstance::id, String.CASE_INSENSITIVE_ORDER);
+
+    QueryResult health() {
+        boolean onlyPassing = selection.wantsOnlyPassing();
+        Stream<ServiceInstance> rows = instances().filter(each -> !onlyPassing || each.status() == CheckStatus.PASSING);
+        return list(shapes.health, rows.filter(selection::hasTags), serviceWritten());
+    }
+
+    QueryResult service() {
+        return list(shapes.flat, instances().filter(selection::hasTags), serviceWritten());
+    }
+
+    QueryResult checksOfService() {
+        return checks(instances().flatMap(CheckRow::ofInstance), serviceWritten());
+    }
+
+    QueryResult checksOfNode() {
+        return checks(checksOf(catalog.member(selection.name()).stream(), instancesOfNode()), catalog.written());
+    }
+
+    QueryResult checksInState() {
+        String state = selection.name();
+        Stream<CheckRow> rows = checksOf(members(), allInstances())
+                .filter(row -> state.equals("any") || row.state().status().label().equals(state));
+        return checks(rows, catalog.written());
+    }
+
+    QueryResult nodes() {
+        Instant written = catalog.members().stream()
+                .map(CatalogMember::written)
+                .max(Comparator.naturalOrder())
+                .orElse(Instant.EPOCH);
+        return list(shapes.node, members().sorted(selection.byNode(catalog, CatalogMember::name)), written);
+    }
+
+    /// The index also covers the instances, because clients watch this list to learn about any registration.
+    QueryResult services() {
+        Map<String, Set<String>> tags = new HashMap<>();
+        long hash = 0;
+        for (ServiceInstance each : selection.filtered(shapes.flat, allInstances())) {
+            tags.computeIfAbsent(each.name(), _ -> new TreeSet<>()).addAll(each.definition().tags());
+            hash = ConsulIndex.hash(hash, each.member().name() + " " + each.address() + " " + each.definition());
+        }
+        Map<String, List<String>> lists = new HashMap<>();
+        tags.forEach((name, set) -> lists.put(name, List.copyOf(set)));
+        return QueryResult.json(new JsonShape.MapOf<>(TEXTS).encode(lists), ConsulIndex.of(catalog.written(), hash));
+    }
+
+    QueryResult node() {
+        Map<String, ServiceInstance> byId = new HashMap<>();
+        selection.filtered(CatalogShapes.SERVICE, instancesOfNode()).forEach(each -> byId.put(each.id(), each));
+        return nodeWith(new JsonShape.MapOf<>(CatalogShapes.SERVICE), byId, "null");
+    }
+
+    QueryResult nodeServices() {
+        List<ServiceInstance> rows = selection.filtered(CatalogShapes.SERVICE, instancesOfNode().sorted(BY_ID));
+        return nodeWith(new JsonShape.ListOf<>(CatalogShapes.SERVICE), rows, "{\"Node\":null,\"Services\":null}");
+    }
+
+    private <T> QueryResult nodeWith(JsonShape<T> shape, T services, String ifUnknown) {
+        JsonShape<CatalogMember> node = new ObjectShape<CatalogMember>()
+                .output("Node", shapes.node, member -> member)
+                .output("Services", shape, _ -> services);
+        byte[] body = catalog.member(selection.name()).map(node::encode).orElse(ifUnknown.getBytes(UTF_8));
+        return result(body, catalog.written());
+    }
+
+    private Stream<CatalogMember> members() {
+        return catalog.members().stream().filter(selection::hasNodeMeta);
+    }
+
+    private Stream<ServiceInstance> instances() {
+        Comparator<ServiceInstance> byNode = selection.byNode(catalog, each -> each.member().name());
+        return catalog.instances(selection.name()).stream()
+                .filter(each -> selection.hasNodeMeta(each.member()))
+                .sorted(byNode.thenComparing(BY_ID));
+    }
+
+    private Stream<ServiceInstance> allInstances() {
+        return catalog.services().stream()
+                .flatMap(service -> service.instances().stream())
+                .filter(each -> selection.hasNodeMeta(each.member()));
+    }
+
+    private Stream<ServiceInstance> instancesOfNode() {
+        return catalog.member(selection.name()).map(catalog::instancesOf).orElse(List.of()).stream();
+    }
+
+    private Instant serviceWritten() {
+        return catalog.service(selection.name()).map(Catalog.Service::written).orElse(Instant.EPOCH);
+    }
+
+    private static Stream<CheckRow> checksOf(Stream<CatalogMember> members, Stream<ServiceInstance> instances) {
+        return Stream.concat(members.flatMap(CheckRow::ofMember), instances.flatMap(CheckRow::ofInstance));
+    }
+
+    private QueryResult checks(Stream<CheckRow> rows, Instant written) {
+        Comparator<CheckRow> order = selection.byNode(catalog, CheckRow::node).thenComparing(CheckRow.ORDER);
+        return list(CatalogShapes.CHECK, rows.sorted(order), written);
+    }
+
+    private <T> QueryResult list(JsonShape<T> shape, Stream<T> rows, Instant written) {
+        return result(new JsonShape.ListOf<>(shape).encode(selection.filtered(shape, rows)), written);
+    }
+
+    private static QueryResult result(byte[] body, Instant written) {
+        return QueryResult.json(body, ConsulIndex.of(written, ConsulIndex.hash(0, body)));
+    }
+}

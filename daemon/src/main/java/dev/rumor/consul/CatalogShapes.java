@@ -1,0 +1,148 @@
+package dev.rumor.consul;
+
+import static dev.rumor.consul.JsonShape.BOOLEAN;
+import static dev.rumor.consul.JsonShape.NUMBER;
+import static dev.rumor.consul.JsonShape.TEXT;
+import static dev.rumor.consul.JsonShape.TEXTS;
+import static dev.rumor.consul.JsonShape.TEXT_MAP;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.rumor.client.CatalogMember;
+import dev.rumor.client.ServiceDefinition;
+import dev.rumor.client.ServiceInstance;
+import io.netty.util.NetUtil;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Function;
+
+/// Consul's JSON objects for nodes, services and checks.
+final class CatalogShapes {
+
+    private static final JsonShape<ServiceDefinition> WEIGHTS = new ObjectShape<ServiceDefinition>()
+            .field("Passing", NUMBER, ServiceDefinition::weight)
+            .field("Warning", NUMBER, ServiceDefinition::warningWeight);
+
+    private static final JsonShape<Map<String, ServiceDefinition>> ADDRESSES =
+            new JsonShape.MapOf<>(new ObjectShape<ServiceDefinition>()
+                    .text("Address", ServiceDefinition::address)
+                    .field("Port", NUMBER, ServiceDefinition::port));
+
+    /// Rumor has no service mesh, but clients use `Kind`, `Proxy` and `Connect` to exclude its proxies.
+    private static final JsonShape<ServiceInstance> PROXY = new ObjectShape<ServiceInstance>()
+            .constant("MeshGateway", "{}")
+            .constant("Expose", "{}")
+            .selector("DestinationServiceName", TEXT, _ -> "")
+            .selector("DestinationServiceID", TEXT, _ -> "");
+
+    private static final JsonShape<ServiceInstance> CONNECT =
+            new ObjectShape<ServiceInstance>().selector("Native", BOOLEAN, _ -> false);
+
+    static final JsonShape<CheckRow> CHECK = indexed(new ObjectShape<CheckRow>(), CheckRow::written)
+            .text("Node", CheckRow::node)
+            .text("CheckID", row -> row.state().id())
+            .text("Name", row -> row.state().name())
+            .text("Status", row -> row.state().status().label())
+            .text("Notes", CheckRow::notes)
+            .text("Output", row -> row.state().output())
+            .text("ServiceID", row -> row.state().serviceId())
+            .text("ServiceName", CheckRow::serviceName)
+            .field("ServiceTags", TEXTS, CheckRow::serviceTags)
+            .text("Type", row -> row.state().kind())
+            .constant("Definition", "{}");
+
+    static final JsonShape<ServiceInstance> SERVICE = instanceFields(new ObjectShape<>(), "")
+            .text("Service", ServiceInstance::name)
+            .nullIfEmpty("Meta", instance -> instance.definition().meta());
+
+    static final JsonShape<ServiceDefinition> AGENT_SERVICE = agentService();
+
+    final JsonShape<CatalogMember> node;
+
+    /// An element of `/health/service`.
+    final JsonShape<ServiceInstance> health;
+
+    /// An element of `/catalog/service`.
+    final JsonShape<ServiceInstance> flat;
+
+    CatalogShapes(String datacenter) {
+        node = indexed(nodeFields(datacenter, "Meta", (CatalogMember member) -> member), CatalogMember::written);
+        health = new ObjectShape<ServiceInstance>()
+                .field("Node", node, ServiceInstance::member)
+                .field("Service", SERVICE, instance -> instance)
+                .field("Checks", new JsonShape.ListOf<>(CHECK), CheckRow::affecting);
+        flat = instanceFields(nodeFields(datacenter, "NodeMeta", ServiceInstance::member), "Service")
+                .text("ServiceKind", _ -> "")
+                .text("ServiceName", ServiceInstance::name)
+                .field("ServiceMeta", TEXT_MAP, instance -> instance.definition().meta());
+    }
+
+    static ObjectShape<ServiceDefinition> agentService() {
+        return definitionFields(new ObjectShape<ServiceDefinition>(), "", service -> service)
+                .text("Service", ServiceDefinition::name)
+                .field("Meta", TEXT_MAP, ServiceDefinition::meta);
+    }
+
+    /// Like the id of a Consul node, it lasts as long as the data directory.
+    static String nodeId(CatalogMember member) {
+        return UUID.nameUUIDFromBytes(member.origin().getBytes(UTF_8)).toString();
+    }
+
+    static Map<String, String> nodeMeta(CatalogMember member) {
+        Map<String, String> meta = new HashMap<>(member.tags());
+        meta.putIfAbsent("consul-network-segment", "");
+        return meta;
+    }
+
+    private static <T> ObjectShape<T> nodeFields(String datacenter, String meta, Function<T, CatalogMember> member) {
+        return new ObjectShape<T>()
+                .text("ID", member.andThen(CatalogShapes::nodeId))
+                .text("Node", member.andThen(CatalogMember::name))
+                .text("Address", member.andThen(CatalogMember::address))
+                .text("Datacenter", _ -> datacenter)
+                .field("TaggedAddresses", TEXT_MAP, member.andThen(CatalogShapes::nodeAddresses))
+                .field(meta, TEXT_MAP, member.andThen(CatalogShapes::nodeMeta));
+    }
+
+    private static ObjectShape<ServiceInstance> instanceFields(ObjectShape<ServiceInstance> shape, String prefix) {
+        return indexed(definitionFields(shape, prefix, ServiceInstance::definition), ServiceInstance::written)
+                .field(prefix + "Proxy", PROXY, instance -> instance)
+                .field(prefix + "Connect", CONNECT, instance -> instance);
+    }
+
+    private static <T> ObjectShape<T> definitionFields(
+            ObjectShape<T> shape, String prefix, Function<T, ServiceDefinition> service) {
+        return shape.text(prefix + "ID", service.andThen(ServiceDefinition::id))
+                .selector(prefix + "Kind", TEXT, _ -> "")
+                .field(prefix + "Tags", TEXTS, service.andThen(ServiceDefinition::tags))
+                .text(prefix + "Address", service.andThen(ServiceDefinition::address))
+                .optional(prefix + "TaggedAddresses", ADDRESSES, service.andThen(each -> tagged(each.address(), each)))
+                .field(prefix + "Port", NUMBER, service.andThen(ServiceDefinition::port))
+                .field(prefix + "Weights", WEIGHTS, service)
+                .field(prefix + "EnableTagOverride", BOOLEAN, service.andThen(ServiceDefinition::tagOverride));
+    }
+
+    private static <T> ObjectShape<T> indexed(ObjectShape<T> shape, Function<T, Instant> written) {
+        Function<T, Number> index = written.andThen(CatalogShapes::index);
+        return shape.output("CreateIndex", NUMBER, index).output("ModifyIndex", NUMBER, index);
+    }
+
+    private static long index(Instant written) {
+        return ConsulIndex.of(written, written.getNano() / 1000);
+    }
+
+    private static Map<String, String> nodeAddresses(CatalogMember member) {
+        Map<String, String> addresses = new HashMap<>(tagged(member.address(), member.address()));
+        addresses.put("lan", member.address());
+        addresses.put("wan", member.address());
+        return addresses;
+    }
+
+    private static <V> Map<String, V> tagged(String address, V value) {
+        if (NetUtil.isValidIpV4Address(address)) {
+            return Map.of("lan_ipv4", value, "wan_ipv4", value);
+        }
+        return address.contains(":") ? Map.of("lan_ipv6", value, "wan_ipv6", value) : Map.of();
+    }
+}

@@ -1,0 +1,185 @@
+package dev.rumor.consul;
+
+import com.fasterxml.jackson.core.JsonLocation;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/// A JSON object that is read as Consul reads it: names ignore case and underscores, and a missing field or `null`
+/// has the zero value of its type.
+///
+/// Each method throws an [IllegalArgumentException] with a sentence for the user. It never repeats a value, which
+/// can be a secret.
+public final class JsonFields {
+
+    private static final int MAX_DEPTH = 16;
+    private static final int MAX_QUOTED = 64;
+
+    private final Map<String, Object> values = new LinkedHashMap<>();
+    private final Map<String, String> spellings = new HashMap<>();
+    private final Set<String> used = new TreeSet<>();
+
+    private JsonFields() {}
+
+    public static JsonFields parse(byte[] bytes) {
+        try (JsonParser parser = JsonShape.FACTORY.createParser(bytes)) {
+            if (parser.nextToken() == JsonToken.START_OBJECT) {
+                JsonFields fields = readObject(parser, 0);
+                if (parser.nextToken() == null) {
+                    return fields;
+                }
+            }
+            throw new IllegalArgumentException("expected exactly one JSON object");
+        } catch (IOException e) {
+            JsonLocation at = e instanceof JsonProcessingException invalid ? invalid.getLocation() : null;
+            String place = at == null ? "" : " in line " + at.getLineNr() + ", column " + at.getColumnNr();
+            throw new IllegalArgumentException("invalid JSON" + place, e);
+        }
+    }
+
+    private static JsonFields readObject(JsonParser parser, int depth) throws IOException {
+        JsonFields fields = new JsonFields();
+        for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+            if (parser.nextToken() != JsonToken.VALUE_NULL) {
+                fields.values.put(name, read(parser, depth + 1));
+                fields.spellings.put(normal(name), name);
+            }
+        }
+        return fields;
+    }
+
+    private static Object read(JsonParser parser, int depth) throws IOException {
+        if (depth > MAX_DEPTH) {
+            throw new IllegalArgumentException("the JSON has more than " + MAX_DEPTH + " levels of nesting");
+        }
+        return switch (parser.currentToken()) {
+            case START_OBJECT -> readObject(parser, depth);
+            case START_ARRAY -> {
+                List<Object> elements = new ArrayList<>();
+                while (parser.nextToken() != JsonToken.END_ARRAY) {
+                    if (!parser.hasToken(JsonToken.VALUE_NULL)) {
+                        elements.add(read(parser, depth + 1));
+                    }
+                }
+                yield elements;
+            }
+            case VALUE_NUMBER_INT -> parser.getBigIntegerValue();
+            case VALUE_NUMBER_FLOAT -> parser.getDoubleValue();
+            case VALUE_TRUE, VALUE_FALSE -> parser.getBooleanValue();
+            default -> parser.getText();
+        };
+    }
+
+    public boolean has(String name) {
+        return spellings.containsKey(normal(name));
+    }
+
+    public String text(String name) {
+        return as(String.class, take(name, ""), name, "a string");
+    }
+
+    public boolean flag(String name) {
+        return as(Boolean.class, take(name, false), name, "true or false");
+    }
+
+    public int integer(String name) {
+        if (take(name, BigInteger.ZERO) instanceof BigInteger number && number.bitLength() < Integer.SIZE) {
+            return number.intValue();
+        }
+        throw invalid(name, "must be an integer of at most 32 bits");
+    }
+
+    /// A string with a unit, or a number of nanoseconds.
+    public Duration duration(String name) {
+        if (take(name, "") instanceof Number nanos) {
+            return Duration.ofNanos((long) nanos.doubleValue());
+        }
+        return text(name).isEmpty()
+                ? Duration.ZERO
+                : GoDuration.parse(text(name)).orElseThrow(() -> invalid(name, "must be a duration such as 10s"));
+    }
+
+    public JsonFields object(String name) {
+        return as(JsonFields.class, take(name, new JsonFields()), name, "an object");
+    }
+
+    public List<JsonFields> objects(String name) {
+        return asList(JsonFields.class, take(name, List.of()), name, "an array of objects");
+    }
+
+    public List<String> texts(String name) {
+        return asList(String.class, take(name, List.of()), name, "an array of strings");
+    }
+
+    public Map<String, String> textMap(String name) {
+        return map(name, value -> as(String.class, value, name, "an object of strings"));
+    }
+
+    public Map<String, List<String>> textsMap(String name) {
+        return map(name, value -> asList(String.class, value, name, "an object of arrays of strings"));
+    }
+
+    public boolean isZero() {
+        return values.values().stream().allMatch(JsonFields::isZero);
+    }
+
+    /// Refuses the fields that were not read. Zero values are allowed, because libraries send all fields they know.
+    public void refuseOthers(String explanation, String... ignored) {
+        Stream.of(ignored).map(JsonFields::normal).forEach(used::add);
+        values.forEach((name, value) -> {
+            if (!used.contains(normal(name)) && !isZero(value)) {
+                throw invalid(name.substring(0, Math.min(name.length(), MAX_QUOTED)), "is not supported: " + explanation);
+            }
+        });
+    }
+
+    private static boolean isZero(Object value) {
+        return value instanceof JsonFields fields
+                ? fields.isZero()
+                : List.<Object>of("", false, BigInteger.ZERO, List.of()).contains(value);
+    }
+
+    private <V> Map<String, V> map(String name, Function<Object, V> convert) {
+        Map<String, V> map = new HashMap<>();
+        object(name).values.forEach((key, value) -> map.put(key, convert.apply(value)));
+        return map;
+    }
+
+    private Object take(String name, Object zero) {
+        used.add(normal(name));
+        return values.getOrDefault(spellings.getOrDefault(normal(name), name), zero);
+    }
+
+    private static <T> List<T> asList(Class<T> type, Object value, String name, String description) {
+        List<?> elements = as(List.class, value, name, description);
+        return elements.stream().map(each -> as(type, each, name, description)).toList();
+    }
+
+    private static <T> T as(Class<T> type, Object value, String name, String description) {
+        if (!type.isInstance(value)) {
+            throw invalid(name, "must be " + description);
+        }
+        return type.cast(value);
+    }
+
+    private static String normal(String name) {
+        return name.replace("_", "").toLowerCase(Locale.ROOT);
+    }
+
+    private static IllegalArgumentException invalid(String name, String problem) {
+        return new IllegalArgumentException("the field '" + name + "' " + problem);
+    }
+}

@@ -1,0 +1,88 @@
+package dev.rumor.consul;
+
+import static dev.rumor.consul.JsonShape.NUMBER;
+import static dev.rumor.consul.JsonShape.TEXT;
+import static dev.rumor.consul.JsonShape.TEXTS;
+import static dev.rumor.consul.JsonShape.TEXT_MAP;
+
+import dev.rumor.api.Catalog;
+import dev.rumor.client.Address;
+import dev.rumor.client.CatalogMember;
+import dev.rumor.http.ApiResponse;
+import dev.rumor.http.Worker;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/// Describes the members as Consul agents: `/agent/self`, `/agent/members` and `/status`.
+final class MemberRoutes {
+
+    /// Clients choose their requests by this version. The tag `rumor` has the real one.
+    private static final String CONSUL_VERSION = "1.7.3";
+
+    private static final int ALIVE = 1;
+    private static final int FAILED = 4;
+
+    private MemberRoutes() {}
+
+    static void addTo(ConsulRoutes routes, String datacenter) {
+        JsonShape<CatalogMember> member = member(datacenter);
+        add(routes, "/agent/self", self(datacenter, member), Catalog::self);
+        add(routes, "/agent/members", new JsonShape.ListOf<>(member), Catalog::members);
+        // Every node accepts writes, so each one is the leader for its clients.
+        add(routes, "/status/leader", TEXT, MemberRoutes::ownAddress);
+        add(routes, "/status/peers", TEXTS, catalog -> List.of(ownAddress(catalog)));
+    }
+
+    private static <T> void add(ConsulRoutes routes, String path, JsonShape<T> shape, Function<Catalog, T> part) {
+        routes.get(path, request -> ApiResponse.after(
+                request.session().services().catalog(),
+                catalog -> Worker.RESPONSES.respond(() -> shape.response(part.apply(catalog)))));
+    }
+
+    private static String ownAddress(Catalog catalog) {
+        return new Address(catalog.self().address(), catalog.self().port()).toString();
+    }
+
+    private static JsonShape<CatalogMember> member(String datacenter) {
+        return new ObjectShape<CatalogMember>()
+                .text("Name", CatalogMember::name)
+                .text("Addr", CatalogMember::address)
+                .field("Port", NUMBER, CatalogMember::port)
+                .field("Tags", TEXT_MAP, member -> tags(member, datacenter))
+                .field("Status", NUMBER, member -> member.isAbsent() ? FAILED : ALIVE)
+                .constant("ProtocolMin", "1")
+                .constant("ProtocolMax", "5")
+                .constant("ProtocolCur", "2")
+                .constant("DelegateMin", "2")
+                .constant("DelegateMax", "5")
+                .constant("DelegateCur", "4");
+    }
+
+    private static Map<String, String> tags(CatalogMember member, String datacenter) {
+        return Map.of(
+                "role", "node",
+                "dc", datacenter,
+                "id", CatalogShapes.nodeId(member),
+                "build", CONSUL_VERSION + ":rumor",
+                "rumor", member.version(),
+                "segment", "",
+                "vsn", "2");
+    }
+
+    private static JsonShape<CatalogMember> self(String datacenter, JsonShape<CatalogMember> member) {
+        JsonShape<CatalogMember> config = new ObjectShape<CatalogMember>()
+                .text("Datacenter", _ -> datacenter)
+                .text("NodeName", CatalogMember::name)
+                .text("NodeID", CatalogShapes::nodeId)
+                .text("Revision", self -> "rumor-" + self.version())
+                .constant("Server", "false")
+                .text("Version", _ -> CONSUL_VERSION);
+        return new ObjectShape<CatalogMember>()
+                .field("Config", config, self -> self)
+                .constant("DebugConfig", "{}")
+                .field("Member", member, self -> self)
+                .field("Stats", new JsonShape.MapOf<>(TEXT_MAP), self -> Map.of("rumor", Map.of("version", self.version())))
+                .field("Meta", TEXT_MAP, CatalogShapes::nodeMeta);
+    }
+}
