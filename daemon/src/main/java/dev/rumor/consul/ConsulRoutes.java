@@ -45,6 +45,10 @@ public final class ConsulRoutes {
         // Keys and events
 
         // Services and members
+        CatalogRoutes.addTo(routes, queries, options.datacenter());
+        AgentWrites.addTo(routes);
+        AgentReads.addTo(routes);
+        MemberRoutes.addTo(routes, options.datacenter());
 
         Unsupported.addTo(routes);
         return List.copyOf(routes.routes);
