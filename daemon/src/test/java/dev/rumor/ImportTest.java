@@ -12,6 +12,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +65,25 @@ class ImportTest {
         return IntStream.range(0, count)
                 .mapToObj(k -> "{\"key\":\"" + key + k + "\",\"value\":\"" + value + "\"}\n")
                 .collect(Collectors.joining());
+    }
+
+    @Test
+    void flagsSurviveImportAndExport() throws IOException {
+        start(Map.of());
+        String consul = "[{\"key\":\"a\",\"flags\":18446744073709551615,\"value\":\"b24=\"}]";
+        String flags = "\"consul_flags\":\"18446744073709551615\"";
+        run(0, "import", consul);
+        String backup = print("export");
+        assertThat(backup).contains(flags, "\"value\":\"on\"");
+        assertThat(run(0, "import", backup).err()).contains("1 unchanged");
+        Path file = Files.writeString(directory.resolve("backup"), backup);
+        for (String restore : List.of("import ", "set --batch ")) {
+            print("set a on");
+            assertThat(print("export")).doesNotContain("flags");
+            print(restore + file);
+            assertThat(print("export")).contains(flags, "\"value\":\"on\"");
+        }
+        assertThat(run(1, "import", consul.replace("615", "616")).err()).contains("must have flags from 0 to");
     }
 
     @Test

@@ -7,6 +7,7 @@ import dev.rumor.proto.client.v2.ClientRequest;
 import dev.rumor.proto.client.v2.WatchRequest;
 import java.util.Collections;
 import java.util.Iterator;
+import java.util.List;
 import java.util.NoSuchElementException;
 
 /// Receives keys and their changes from one daemon. It has its own connection, so that a slow reader does not
@@ -16,7 +17,7 @@ final class KeyReader implements Iterator<KeyEvent>, AutoCloseable {
     private final Connection connection;
     private final boolean follows;
     private Iterator<KeyEvent> events = Collections.emptyIterator();
-    private boolean ended;
+    private KeyBatch batch = new KeyBatch(List.of(), false);
 
     private KeyReader(Connection connection, boolean follows) {
         this.connection = connection;
@@ -35,7 +36,7 @@ final class KeyReader implements Iterator<KeyEvent>, AutoCloseable {
 
     @Override
     public boolean hasNext() {
-        while (!events.hasNext() && !ended) {
+        while (!events.hasNext() && !batch.isLast()) {
             receive();
         }
         return events.hasNext();
@@ -43,10 +44,14 @@ final class KeyReader implements Iterator<KeyEvent>, AutoCloseable {
 
     /// Waits for the next reply.
     void receive() {
-        KeyBatch batch = connection.next(
+        batch = connection.next(
                 ClientReply.AnsweredCase.WATCH, follows, reply -> ProtobufMapper.fromProtobuf(reply.getWatch()));
         events = batch.events().iterator();
-        ended = batch.isLast();
+    }
+
+    /// @param value that of the last event
+    AttributedValue withAttributes(KeyValue value) {
+        return new AttributedValue(value, batch.attributesOf(value));
     }
 
     /// Whether [#next] returns without waiting for the daemon.

@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Spliterator;
 import java.util.Spliterators;
@@ -306,9 +307,24 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     /// @throws RumorException with [RumorException.Kind#CONDITION_FAILED] if a key does not have the expected
     /// value
     public Acknowledgement write(List<KeyChange> changes, Wait wait) {
+        return write(changes, Map.of(), wait);
+    }
+
+    /// Like [#write(List, Wait)], and stores attributes with the values.
+    ///
+    /// @param attributes by key; other keys get none
+    /// @throws RumorException with [ErrorCode#NEEDS_UPGRADE] if there are attributes, and a member runs release 0.2
+    public Acknowledgement write(List<KeyChange> changes, Map<String, KeyAttributes> attributes, Wait wait) {
+        Arguments.required(attributes, "attributes");
         Arguments.allRequired(changes, "changes");
         Arguments.required(wait, "wait");
-        ClientRequest.Builder request = ClientRequest.newBuilder().setWrite(ProtobufMapper.toProtobuf(changes, wait));
+        if (!attributes.values().stream().allMatch(KeyAttributes::isEmpty)
+                && versions().daemon().startsWith("0.2.")) {
+            throw RumorException.of(
+                    ErrorCode.NEEDS_UPGRADE, address + " runs Rumor 0.2, which cannot store flags; upgrade the daemon");
+        }
+        ClientRequest.Builder request =
+                ClientRequest.newBuilder().setWrite(ProtobufMapper.toProtobuf(changes, attributes, wait));
         return ProtobufMapper.fromProtobuf(
                 request(request, wait.within(), AnsweredCase.WRITE).getWrite().getWritten(), wait);
     }
@@ -358,10 +374,15 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     /// If the connection is lost, the method throws an exception, and the action has received only the first
     /// values.
     public void forEachKey(String prefix, Consumer<? super KeyValue> action) {
+        forEachKeyWithAttributes(prefix, each -> action.accept(each.value()));
+    }
+
+    /// Like [#forEachKey], with the attributes of each value.
+    public void forEachKeyWithAttributes(String prefix, Consumer<? super AttributedValue> action) {
         try (KeyReader reader = KeyReader.start(Connection.open(address, options), prefix, "", false)) {
             while (reader.hasNext()) {
                 if (reader.next() instanceof KeyEvent.Changed changed) {
-                    action.accept(changed.value());
+                    action.accept(reader.withAttributes(changed.value()));
                 }
             }
         }

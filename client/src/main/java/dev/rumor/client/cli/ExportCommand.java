@@ -1,8 +1,11 @@
 package dev.rumor.client.cli;
 
-import dev.rumor.client.KeyValue;
+import dev.rumor.client.AttributedValue;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.text.JsonFormat;
+import dev.rumor.client.text.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -15,7 +18,8 @@ public final class ExportCommand implements Callable<Integer> {
         "Print all keys, or those with a prefix, as lines of JSON, for example for a backup.",
         "",
         "The command import reads this format. Each object has the keys key, value (or value_base64 if it is not valid "
-                + "UTF-8), id, node and time, and expires or while_up if the value has a lifetime.",
+                + "UTF-8), id, node and time, expires or while_up if the value has a lifetime, and consul_flags if "
+                + "it has flags.",
         ""
     };
 
@@ -52,8 +56,13 @@ public final class ExportCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "PREFIX and --prefix cannot be combined");
         }
         try (RumorClient client = node.connect()) {
-            for (KeyValue value : client.list(prefixOption == null ? prefix : prefixOption)) {
-                stdio.out().println(JsonFormat.value(value));
+            List<AttributedValue> values = new ArrayList<>(); // a lost connection must not leave half a backup
+            client.forEachKeyWithAttributes(prefixOption == null ? prefix : prefixOption, values::add);
+            for (AttributedValue each : values) {
+                JsonObject json = JsonFormat.value(each.value());
+                long flags = each.attributes().flags();
+                // A string, because jq and JavaScript round numbers of 64 bits.
+                stdio.out().println(flags == 0 ? json : json.put(KeyLine.FLAGS, Long.toUnsignedString(flags)));
             }
         }
         stdio.out().flush();

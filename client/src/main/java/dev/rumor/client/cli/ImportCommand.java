@@ -128,7 +128,7 @@ public final class ImportCommand implements Callable<Integer> {
         }
         try {
             String prefix = prune ? source.prefix() : plan.commonPrefix();
-            client.forEachKey(prefix, current -> plan.compare(current, prune, isOutdated));
+            client.forEachKeyWithAttributes(prefix, current -> plan.compare(current, prune, isOutdated));
         } catch (RumorException e) {
             if (isRequired) {
                 throw e;

@@ -1,5 +1,6 @@
 package dev.rumor.client.cli;
 
+import dev.rumor.client.AttributedValue;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.RumorException;
@@ -51,7 +52,8 @@ final class ImportPlan {
     /// Call this once for each value of the node.
     ///
     /// @param isOutdated whether other nodes may have a newer value, which the import must replace
-    void compare(KeyValue current, boolean prunes, boolean isOutdated) {
+    void compare(AttributedValue stored, boolean prunes, boolean isOutdated) {
+        KeyValue current = stored.value();
         InputKey wanted = writes.get(current.key());
         // A value with a lifetime belongs to a running program, for example the address of a service.
         boolean isPermanent = current.expires().isEmpty() && !current.whileUp();
@@ -63,6 +65,7 @@ final class ImportPlan {
             pruned.add(InputKey.delete(current.key()));
         } else if (isPermanent
                 && !isOutdated
+                && wanted.attributes().equals(stored.attributes())
                 && wanted.change().equals(KeyChange.set(current.key(), current.value()))) {
             writes.remove(current.key());
             unchanged++;

@@ -2,10 +2,17 @@ package dev.rumor.client.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.rumor.client.Acknowledgement;
+import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
+import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
+import dev.rumor.client.Wait;
 import dev.rumor.client.text.Quantity;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -15,13 +22,13 @@ import org.jspecify.annotations.Nullable;
 /// @param writer the node that wrote the value, if the input names it
 /// @param readNanos the lifetime of the change counts from this [System#nanoTime]
 @NullMarked
-record InputKey(KeyChange change, int line, @Nullable String writer, long readNanos) {
+record InputKey(KeyChange change, KeyAttributes attributes, int line, @Nullable String writer, long readNanos) {
 
     private static final int MAX_KEY_BYTES = 512;
     private static final int MAX_SHOWN_CHARACTERS = 200;
 
     static InputKey set(String key, byte[] value, int line) {
-        return new InputKey(KeyChange.set(key, value), line, null, 0);
+        return new InputKey(KeyChange.set(key, value), KeyAttributes.NONE, line, null, 0);
     }
 
     static InputKey set(String key, String text, int line) {
@@ -32,7 +39,7 @@ record InputKey(KeyChange change, int line, @Nullable String writer, long readNa
     }
 
     static InputKey delete(String key) {
-        return new InputKey(KeyChange.delete(key), 0, null, 0);
+        return new InputKey(KeyChange.delete(key), KeyAttributes.NONE, 0, null, 0);
     }
 
     static RumorException error(int line, String problem) {
@@ -67,7 +74,22 @@ record InputKey(KeyChange change, int line, @Nullable String writer, long readNa
 
     InputKey withKey(String key) {
         KeyChange renamed = new KeyChange(key, change.value(), change.ttl(), change.whileUp(), change.expected());
-        return new InputKey(renamed, line, writer, readNanos);
+        return new InputKey(renamed, attributes, line, writer, readNanos);
+    }
+
+    InputKey withFlags(String number) {
+        try {
+            return new InputKey(change, attributes.withFlags(Long.parseUnsignedLong(number)), line, writer, readNanos);
+        } catch (NumberFormatException malformed) {
+            throw invalid("must have flags from 0 to " + Long.toUnsignedString(-1));
+        }
+    }
+
+    /// Writes the keys in one record.
+    static Acknowledgement write(RumorClient client, List<InputKey> keys, Wait wait) {
+        Map<String, KeyAttributes> attributes = new HashMap<>();
+        keys.forEach(each -> attributes.put(each.key(), each.attributes()));
+        return client.write(keys.stream().map(InputKey::withRemainingLifetime).toList(), attributes, wait);
     }
 
     /// A long import must not extend a lifetime. At least a millisecond remains, because zero means "no limit".

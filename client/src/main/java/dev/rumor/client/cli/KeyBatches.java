@@ -86,8 +86,7 @@ final class KeyBatches {
     /// @return nothing if the batch was too large
     private Optional<Acknowledgement> tryWrite(List<InputKey> batch, Wait wait) {
         try {
-            return Optional.of(client.write(
-                    batch.stream().map(InputKey::withRemainingLifetime).toList(), wait));
+            return Optional.of(InputKey.write(client, batch, wait));
         } catch (RumorException e) {
             if (e.code() != ErrorCode.TOO_LARGE || batch.size() == 1) {
                 throw e;

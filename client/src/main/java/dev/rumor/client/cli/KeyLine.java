@@ -30,9 +30,12 @@ final class KeyLine {
 
     private static final JsonFactory JSON = new JsonFactory();
 
+    /// The name `flags` identifies an export of Consul, whose values are Base64.
+    static final String FLAGS = "consul_flags";
+
     /// Must contain every field that `export` prints. A write gets a new `id` and `time`, so these two are not used.
     private static final List<String> FIELDS =
-            List.of("key", "value", "value_base64", "deleted", "expires", "while_up", "id", "node", "time");
+            List.of("key", "value", "value_base64", "deleted", "expires", "while_up", FLAGS, "id", "node", "time");
 
     /// @param text the content of a string, or else the JSON text as it was written
     private record Field(JsonToken type, String text) {}
@@ -106,6 +109,10 @@ final class KeyLine {
     @Nullable
     String writer() {
         return name("node").orElse(null);
+    }
+
+    String flags() {
+        return name(FLAGS).orElse("0");
     }
 
     /// Returns nothing if the value has expired.

@@ -1,6 +1,6 @@
 package dev.rumor.client.cli;
 
-import dev.rumor.client.KeyChange;
+import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.text.Utf8;
@@ -21,9 +21,9 @@ final class KeyLines {
     private KeyLines() {}
 
     /// @throws RumorException with a sentence for the user if the file is invalid
-    static List<KeyChange> readAll(File file) throws IOException {
+    static List<InputKey> readAll(File file) throws IOException {
         try (InputStream input = open(file)) {
-            return read(input).stream().map(InputKey::change).toList();
+            return read(input);
         }
     }
 
@@ -75,6 +75,8 @@ final class KeyLines {
         }
         KeyLine parsed = KeyLine.parse(text);
         String writer = parsed.writer();
-        return parsed.change().map(change -> new InputKey(change, line, writer, System.nanoTime()));
+        return parsed.change()
+                .map(change -> new InputKey(change, KeyAttributes.NONE, line, writer, System.nanoTime()))
+                .map(key -> key.withFlags(parsed.flags()));
     }
 }

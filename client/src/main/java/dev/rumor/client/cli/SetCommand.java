@@ -108,9 +108,10 @@ public final class SetCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         checkUsage();
         Wait wait = waitOptions.toWait(spec);
-        List<KeyChange> changes = batch == null ? List.of(change()) : KeyLines.readAll(batch);
+        List<KeyChange> single = batch == null ? List.of(change()) : List.of();
+        List<InputKey> lines = batch == null ? List.of() : KeyLines.readAll(batch);
         try (RumorClient client = node.connect()) {
-            Acknowledgement result = client.write(changes, wait);
+            Acknowledgement result = batch == null ? client.write(single, wait) : InputKey.write(client, lines, wait);
             stdio.out().println(json ? JsonFormat.acknowledgement(result, 0, !wait.isLocal()) : result.first());
             stdio.out().flush();
             return MissingReceipts.report(result, wait, stdio);

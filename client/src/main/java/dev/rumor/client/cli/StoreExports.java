@@ -24,7 +24,6 @@ final class StoreExports {
         List<InputKey> keys = new ArrayList<>();
         Set<String> scopes = new HashSet<>();
         int folders = 0;
-        int flagged = 0;
         for (DocumentNode entry :
                 documents.stream().flatMap(StoreExports::items).toList()) {
             String key = text(entry, "key").orElseThrow(() -> missing(entry, "key"));
@@ -37,18 +36,15 @@ final class StoreExports {
                 throw InputKey.error(entry.line(), "a second namespace begins: import each one with its own --prefix");
             }
             byte[] value = base64(entry, "value");
-            if (key.endsWith("/") && value.length == 0) {
+            if (key.endsWith("/") && value.length == 0 && !isSet(entry, "flags")) {
                 folders++;
             } else {
-                keys.add(InputKey.set(key, value, entry.line()));
-                flagged += isSet(entry, "flags") ? 1 : 0;
+                keys.add(InputKey.set(key, value, entry.line())
+                        .withFlags(text(entry, "flags").orElse("0")));
             }
         }
         if (folders > 0) {
             notes.accept("skipped " + InputKey.count(folders) + " that Consul uses for folders");
-        }
-        if (flagged > 0) {
-            notes.accept("the flags of " + InputKey.count(flagged) + " are not imported");
         }
         return keys;
     }

@@ -3,6 +3,7 @@ package dev.rumor.client.protocol;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.ErrorCode;
+import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
@@ -33,7 +34,9 @@ import dev.rumor.proto.client.v2.WriteRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// Converts the public value types to the messages of client.proto, and back.
@@ -173,6 +176,10 @@ public final class ProtobufMapper {
     // --- Keys
 
     public static WriteRequest toProtobuf(List<KeyChange> changes, Wait wait) {
+        return toProtobuf(changes, Map.of(), wait);
+    }
+
+    public static WriteRequest toProtobuf(List<KeyChange> changes, Map<String, KeyAttributes> attributes, Wait wait) {
         BroadcastRequest waiting = toProtobuf(wait).build();
         WriteRequest.Builder request = WriteRequest.newBuilder();
         if (waiting.hasWait()) {
@@ -181,6 +188,7 @@ public final class ProtobufMapper {
         for (KeyChange change : changes) {
             dev.rumor.proto.client.v2.KeyChange.Builder each = request.addChangesBuilder()
                     .setKey(change.key())
+                    .setFlags(attributes.getOrDefault(change.key(), KeyAttributes.NONE).flags())
                     .setTtlMs(change.ttl().toMillis())
                     .setWhileUp(change.whileUp());
             if (change.value() != null) {
@@ -232,7 +240,9 @@ public final class ProtobufMapper {
         WatchReply.Builder reply = WatchReply.newBuilder().setEnd(batch.isLast());
         for (KeyEvent event : batch.events()) {
             if (event instanceof KeyEvent.Changed changed) {
-                reply.addEventsBuilder().setValue(toProtobuf(changed.value()));
+                reply.addEventsBuilder()
+                        .setValue(toProtobuf(changed.value()))
+                        .setFlags(batch.attributesOf(changed.value()).flags());
             } else if (event instanceof KeyEvent.Conflict conflict) {
                 reply.addEventsBuilder().setValue(toProtobuf(conflict.winner())).setLost(toProtobuf(conflict.lost()));
             } else if (event instanceof KeyEvent.Reset) {
@@ -246,11 +256,15 @@ public final class ProtobufMapper {
 
     public static KeyBatch fromProtobuf(WatchReply reply) {
         List<KeyEvent> events = new ArrayList<>();
+        Map<KeyValue, KeyAttributes> attributes = new HashMap<>();
         if (reply.getReset()) {
             events.add(new KeyEvent.Reset());
         }
         for (dev.rumor.proto.client.v2.KeyEvent event : reply.getEventsList()) {
             KeyValue value = fromProtobuf(event.getValue());
+            if (event.getFlags() != 0) {
+                attributes.put(value, KeyAttributes.NONE.withFlags(event.getFlags()));
+            }
             events.add(
                     event.hasLost()
                             ? new KeyEvent.Conflict(fromProtobuf(event.getLost()), value)
@@ -259,7 +273,7 @@ public final class ProtobufMapper {
         if (!reply.getCursor().isEmpty()) {
             events.add(new KeyEvent.Live(reply.getCursor()));
         }
-        return new KeyBatch(events, reply.getEnd());
+        return new KeyBatch(events, reply.getEnd(), attributes);
     }
 
     // --- Members

@@ -151,7 +151,8 @@ public record Rights(String name, List<Rule> rules) {
     public KeyBatch filter(KeyBatch batch) {
         return allows(Action.GET, "")
                 ? batch
-                : new KeyBatch(batch.events().stream().filter(this::maySee).toList(), batch.isLast());
+                : new KeyBatch(
+                        batch.events().stream().filter(this::maySee).toList(), batch.isLast(), batch.attributes());
     }
 
     private boolean maySee(KeyEvent event) {

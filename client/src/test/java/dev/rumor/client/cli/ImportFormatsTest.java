@@ -72,7 +72,7 @@ class ImportFormatsTest {
     void consulValuesAreDecoded(String name) throws IOException {
         Result result = importResource(name);
         assertThat(written(result)).containsExactly(STORED);
-        assertThat(result.err()).contains("1 key that Consul uses for folders", "the flags of 1 key");
+        assertThat(result.err()).contains("1 key that Consul uses for folders").doesNotContain("flags");
     }
 
     @Test

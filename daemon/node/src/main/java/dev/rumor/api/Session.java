@@ -2,6 +2,7 @@ package dev.rumor.api;
 
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.Health;
+import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.Member;
@@ -17,6 +18,7 @@ import dev.rumor.client.protocol.RecordBatch;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -46,6 +48,9 @@ public interface Session {
     /// needs it, on any thread.
     CompletableFuture<Iterator<KeyValue>> list(String prefix);
 
+    /// Returns all keys of this moment with their attributes, like [#get]. The view checks the rights.
+    CompletableFuture<KeyView> view();
+
     /// Returns the latest writes of a key whose records still exist, the newest first.
     ///
     /// @param after see [#get]
@@ -63,7 +68,12 @@ public interface Session {
     record Written(Acknowledgement acknowledgement, boolean existed) {}
 
     /// Writes keys. All changes become visible at the same time.
-    CompletableFuture<Written> write(List<KeyChange> changes, Wait wait);
+    default CompletableFuture<Written> write(List<KeyChange> changes, Wait wait) {
+        return write(changes, Map.of(), wait);
+    }
+
+    /// @param attributes by key. Unless they are empty, they need the cluster version 0.3
+    CompletableFuture<Written> write(List<KeyChange> changes, Map<String, KeyAttributes> attributes, Wait wait);
 
     // --- records
 

@@ -1,12 +1,15 @@
 package dev.rumor.host;
 
 import dev.rumor.api.NodeException;
+import dev.rumor.client.AttributedValue;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Health;
+import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
 import dev.rumor.protocol.log.Run;
+import dev.rumor.state.Attributes;
 import dev.rumor.state.Change;
 import dev.rumor.state.Draft;
 import dev.rumor.state.KeyEntry;
@@ -16,6 +19,7 @@ import dev.rumor.state.Preparation;
 import dev.rumor.state.StateEvent;
 import dev.rumor.state.StateRecordId;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -23,15 +27,23 @@ import java.util.concurrent.TimeUnit;
 public final class KeyMapper {
 
     /// @param nowMillis milliseconds since 1970
-    static Draft draft(KeyChange change, long nowMillis) {
+    static Draft draft(KeyChange change, Map<String, KeyAttributes> attributes, long nowMillis) {
         // An embedded node accepts any duration, but a record can contain only a time that is not negative.
         long millis = Math.clamp(TimeUnit.MILLISECONDS.convert(change.ttl()), -nowMillis, Lifetime.NEVER - nowMillis);
         long expires = change.ttl().isZero() ? Lifetime.NEVER : nowMillis + millis;
+        long flags = attributes.getOrDefault(change.key(), KeyAttributes.NONE).flags();
         return new Draft(
                 change.key(),
                 change.value(),
                 new Lifetime(change.whileUp(), expires),
-                change.expected().orElse(null));
+                change.expected().orElse(null),
+                flags == 0 || change.value() == null ? Attributes.NONE : Attributes.NONE.withFlags(flags));
+    }
+
+    public static AttributedValue attributed(KeyEntry entry) {
+        Attributes stored = entry.attributes();
+        return new AttributedValue(
+                value(entry), stored.isEmpty() ? KeyAttributes.NONE : KeyAttributes.NONE.withFlags(stored.flags()));
     }
 
     public static KeyValue value(KeyEntry entry) {

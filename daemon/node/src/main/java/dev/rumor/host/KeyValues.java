@@ -4,6 +4,7 @@ import dev.rumor.api.NodeException;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Health;
+import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.Wait;
@@ -605,7 +606,9 @@ public final class KeyValues {
     /// The map must [accept writes][#whenWritable].
     ///
     /// @return a task that stops waiting without calling the callback
-    public Runnable write(List<KeyChange> changes, Wait wait, Callback<Acknowledgement> callback) {
+    public Runnable write(
+            List<KeyChange> changes, Map<String, KeyAttributes> attributes, Wait wait,
+            Callback<Acknowledgement> callback) {
         CompletableFuture<Runnable> cancel = new CompletableFuture<>();
         if (replica.unappliedValueMemory() > MAX_UNAPPLIED_MEMORY) {
             callback.failed(new NodeException(
@@ -623,7 +626,7 @@ public final class KeyValues {
             }
         }
         switch (replica.prepare(
-                changes.stream().map(change -> KeyMapper.draft(change, now)).toList())) {
+                changes.stream().map(change -> KeyMapper.draft(change, attributes, now)).toList())) {
             case Preparation.Ready(StateRecord record) -> append(new Write(record, wait, callback, cancel));
             case Preparation.ConditionFailed failed -> callback.failed(KeyMapper.failure(failed));
             case Preparation.Rejected rejected -> callback.failed(KeyMapper.failure(rejected));

@@ -1,6 +1,8 @@
 package dev.rumor.host;
 
 import dev.rumor.api.NodeException;
+import dev.rumor.client.AttributedValue;
+import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.protocol.KeyBatch;
@@ -11,6 +13,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,7 +51,7 @@ public final class KeyWatcher implements AutoCloseable {
     private Iterator<KeyEntry> snapshot = Collections.emptyIterator();
 
     /// The keys that have changed after the snapshot, with their newest values.
-    private Map<String, KeyValue> changed = new LinkedHashMap<>();
+    private Map<String, AttributedValue> changed = new LinkedHashMap<>();
 
     private final Deque<KeyEvent.Conflict> conflicts = new ArrayDeque<>(0);
     private boolean isStarted;
@@ -119,12 +122,12 @@ public final class KeyWatcher implements AutoCloseable {
         needsSnapshot = false;
     }
 
-    void changed(KeyValue value, Position after) {
+    void changed(AttributedValue value, Position after) {
         if (isStarted && !needsSnapshot) {
-            if (changed.remove(value.key()) == null) { // the new value is the last one
+            if (changed.remove(value.value().key()) == null) { // the new value is the last one
                 watchers.addRemembered(1);
             }
-            changed.put(value.key(), value);
+            changed.put(value.value().key(), value);
             if (changed.size() > (watchers.remembersTooMuch() ? MIN_CHANGED : MAX_CHANGED)) {
                 forgetChanges();
                 needsSnapshot = true;
@@ -217,19 +220,16 @@ public final class KeyWatcher implements AutoCloseable {
             needsReset = false;
             events.add(new KeyEvent.Reset());
         }
+        Map<KeyValue, KeyAttributes> attributes = new HashMap<>();
         long bytes = 0;
         int maxBytes = watchers.maxBatchBytes();
         while (snapshot.hasNext() && bytes < maxBytes) {
-            KeyValue value = KeyMapper.value(snapshot.next());
-            events.add(new KeyEvent.Changed(value));
-            bytes += size(value);
+            bytes += add(KeyMapper.attributed(snapshot.next()), events, attributes);
         }
-        for (Iterator<KeyValue> next = changed.values().iterator(); next.hasNext() && bytes < maxBytes; ) {
-            KeyValue value = next.next();
+        for (Iterator<AttributedValue> next = changed.values().iterator(); next.hasNext() && bytes < maxBytes; ) {
+            bytes += add(next.next(), events, attributes);
             next.remove();
             watchers.addRemembered(-1);
-            events.add(new KeyEvent.Changed(value));
-            bytes += size(value);
         }
         while (!conflicts.isEmpty() && bytes < maxBytes) {
             KeyEvent.Conflict conflict = conflicts.remove();
@@ -245,10 +245,19 @@ public final class KeyWatcher implements AutoCloseable {
             events.add(new KeyEvent.Live(watchers.cursor(position)));
         }
         boolean isLast = isComplete && !follows;
-        send(new KeyBatch(events, isLast));
+        send(new KeyBatch(events, isLast, attributes));
         if (isLast) {
             end();
         }
+    }
+
+    /// Returns the size of the event.
+    private static int add(AttributedValue next, List<KeyEvent> events, Map<KeyValue, KeyAttributes> attributes) {
+        events.add(new KeyEvent.Changed(next.value()));
+        if (!next.attributes().isEmpty()) {
+            attributes.put(next.value(), next.attributes());
+        }
+        return size(next.value());
     }
 
     private static int size(KeyValue value) {

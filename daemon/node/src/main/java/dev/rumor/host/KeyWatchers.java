@@ -1,7 +1,7 @@
 package dev.rumor.host;
 
+import dev.rumor.client.AttributedValue;
 import dev.rumor.client.KeyEvent;
-import dev.rumor.client.KeyValue;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.KeyEntry;
 import dev.rumor.state.Snapshot;
@@ -58,6 +58,7 @@ public final class KeyWatchers {
     private final CursorCodec cursorCodec;
     private final OldSnapshots oldSnapshots = new OldSnapshots();
     private final SerialExecutor executor = new SerialExecutor("rumor-watchers");
+    private final KeyWaiters waiters = new KeyWaiters(this::snapshot, executor);
 
     /// Only the executor changes the index, and holds the lock while it does so.
     private final PrefixIndex<KeyWatcher> index = new PrefixIndex<>();
@@ -98,6 +99,7 @@ public final class KeyWatchers {
     /// @param events all changes since the last call
     synchronized void publish(Snapshot current, List<StateEvent> events) {
         snapshot = current;
+        waiters.changed(events);
         for (StateEvent event : isSuspended ? List.<StateEvent>of() : events) {
             if (event instanceof StateEvent.Changed(KeyEntry _, KeyEntry after) && isWatched(after.key())) {
                 changed.remove(after.key()); // the new entry is the last one
@@ -125,6 +127,7 @@ public final class KeyWatchers {
             isSuspended = suspended;
             needsReset = true;
             publish(current, List.of());
+            waiters.wakeAll();
         }
     }
 
@@ -163,7 +166,12 @@ public final class KeyWatchers {
         return snapshot;
     }
 
+    public KeyWaiters waiters() {
+        return waiters;
+    }
+
     void close() {
+        waiters.close();
         executor.execute(() -> {
             isClosed = true;
             executor.execute(this::endAll); // after the watchers have sent the last changes
@@ -215,7 +223,7 @@ public final class KeyWatchers {
         }
         Position position = new Position(current.cursor());
         entries.forEach((key, entry) -> {
-            KeyValue value = KeyMapper.value(entry);
+            AttributedValue value = KeyMapper.attributed(entry);
             index.forEachMatch(key, watcher -> watcher.changed(value, position));
         });
         for (StateEvent.Conflict each : lost) {

@@ -6,6 +6,7 @@ import dev.rumor.api.EmbeddedSession;
 import dev.rumor.api.NodeException;
 import dev.rumor.api.Principal;
 import dev.rumor.client.Acknowledgement;
+import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.ReadOptions;
@@ -17,6 +18,7 @@ import dev.rumor.host.KeyMapper;
 import dev.rumor.host.LogReader;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -84,13 +86,13 @@ final class ApplicationSession extends ClientSession implements EmbeddedSession 
     }
 
     @Override
-    public CompletableFuture<Written> write(List<KeyChange> changes, Wait wait) {
+    public CompletableFuture<Written> write(List<KeyChange> changes, Map<String, KeyAttributes> attributes, Wait wait) {
         long bytes = 0;
         for (KeyChange change : changes) {
             bytes += CHANGE_BYTES + change.key().length() + (change.value() == null ? 0 : change.value().length);
         }
         // A large value can occupy twice its size, and the window must fill before the node refuses writes.
-        return inWindow(2 * bytes, wait, () -> super.write(changes, wait));
+        return inWindow(2 * bytes, wait, () -> super.write(changes, attributes, wait));
     }
 
     @Override

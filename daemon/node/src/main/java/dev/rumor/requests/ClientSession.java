@@ -2,10 +2,12 @@ package dev.rumor.requests;
 
 import dev.rumor.api.Batches;
 import dev.rumor.api.EncodedBroadcast;
+import dev.rumor.api.KeyView;
 import dev.rumor.api.Principal;
 import dev.rumor.api.Services;
 import dev.rumor.api.Session;
 import dev.rumor.client.Acknowledgement;
+import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.ReadOptions;
@@ -84,6 +86,11 @@ sealed class ClientSession implements Session permits ApplicationSession {
     }
 
     @Override
+    public CompletableFuture<KeyView> view() {
+        return query(keys::view, keyLimit);
+    }
+
+    @Override
     public CompletableFuture<List<KeyValue>> history(String key, String after) {
         return query(answer -> keys.history(key, after, answer), keyLimit);
     }
@@ -94,8 +101,8 @@ sealed class ClientSession implements Session permits ApplicationSession {
     }
 
     @Override
-    public CompletableFuture<Written> write(List<KeyChange> changes, Wait wait) {
-        return start(answer -> keys.write(changes, wait, answer));
+    public CompletableFuture<Written> write(List<KeyChange> changes, Map<String, KeyAttributes> attributes, Wait wait) {
+        return start(answer -> keys.write(changes, attributes, wait, answer));
     }
 
     @Override

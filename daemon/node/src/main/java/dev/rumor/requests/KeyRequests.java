@@ -1,10 +1,12 @@
 package dev.rumor.requests;
 
 import dev.rumor.api.Batches;
+import dev.rumor.api.KeyView;
 import dev.rumor.api.NodeException;
 import dev.rumor.api.Principal;
 import dev.rumor.api.Session.Written;
 import dev.rumor.client.ErrorCode;
+import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.RecordId;
@@ -17,6 +19,7 @@ import dev.rumor.host.Callback;
 import dev.rumor.host.KeyMapper;
 import dev.rumor.host.KeyValues;
 import dev.rumor.host.KeyWatcher;
+import dev.rumor.host.KeyWatchers;
 import dev.rumor.host.RequestHandler;
 import dev.rumor.protocol.log.Origin;
 import java.time.Duration;
@@ -59,6 +62,11 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait) {
             checkRight(key); // the rights can change while the request waits
             answer.succeeded(find(key));
         });
+    }
+
+    void view(Answer<KeyView> answer) {
+        KeyWatchers watchers = keys().watchers();
+        whenReadable("", answer, () -> answer.succeeded(new SnapshotView(watchers.snapshot(), watchers, client)));
     }
 
     void ready(Answer<Boolean> answer) {
@@ -246,7 +254,7 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait) {
 
     // --- writes
 
-    void write(List<KeyChange> changes, Wait wait, Answer<Written> answer) {
+    void write(List<KeyChange> changes, Map<String, KeyAttributes> attributes, Wait wait, Answer<Written> answer) {
         Rights rights = client.rights();
         for (int k = 0; k < changes.size(); k++) {
             Checks.key(changes.get(k).key(), k);
@@ -255,8 +263,8 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait) {
         String first = changes.isEmpty() ? "" : changes.getFirst().key();
         Runnable write = () -> {
             boolean existed = keys().map().get(first) != null || !rights.allows(Rights.Action.GET, first);
-            answer.onCancel(
-                    keys().write(changes, wait, answer.then(stored -> answer.succeeded(new Written(stored, existed)))));
+            answer.onCancel(keys().write(
+                    changes, attributes, wait, answer.then(stored -> answer.succeeded(new Written(stored, existed)))));
         };
         boolean needsCluster = RequestHandler.needsMembers(wait)
                 || changes.stream()

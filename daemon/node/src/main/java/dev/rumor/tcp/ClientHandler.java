@@ -226,7 +226,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
         long id = request.id();
         OrderedReply reply = enqueue(request.size() + (long) request.changes().size() * RECORD_OVERHEAD_BYTES);
         await(
-                session.write(request.changes(), request.waitFor()),
+                session.write(request.changes(), request.attributes(), request.waitFor()),
                 result -> reply.complete(new Reply.Written(id, result.acknowledgement(), request.waitFor())),
                 failure -> reply.complete(failed(id, failure)));
     }

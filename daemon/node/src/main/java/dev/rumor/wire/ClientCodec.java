@@ -5,6 +5,7 @@ import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.UnsafeByteOperations;
 import com.google.protobuf.WireFormat;
 import dev.rumor.client.ErrorCode;
+import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.Wait;
@@ -34,7 +35,9 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// Decodes the requests of clients and encodes the replies.
@@ -147,12 +150,16 @@ public final class ClientCodec {
             return invalid(id, "a write must have 1 to " + MAX_RECORDS + " changes, not 0", 0);
         }
         List<KeyChange> changes = new ArrayList<>(count);
+        Map<String, KeyAttributes> attributes = new HashMap<>();
         try {
             for (dev.rumor.proto.client.v2.KeyChange change : request.getChangesList()) {
                 changes.add(ProtobufMapper.fromProtobuf(change));
+                if (change.getFlags() != 0) {
+                    attributes.put(change.getKey(), KeyAttributes.NONE.withFlags(change.getFlags()));
+                }
             }
             Wait wait = request.hasWait() ? ProtobufMapper.fromProtobuf(request.getWait()) : Wait.local();
-            return new Request.Write(id, changes, wait);
+            return new Request.Write(id, changes, attributes, wait);
         } catch (IllegalArgumentException invalid) {
             return invalid(id, invalid.getMessage(), changes.size());
         }

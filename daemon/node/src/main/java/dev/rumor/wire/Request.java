@@ -1,6 +1,7 @@
 package dev.rumor.wire;
 
 import dev.rumor.api.EncodedBroadcast;
+import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.Wait;
@@ -8,6 +9,7 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Future;
 
@@ -57,7 +59,8 @@ public sealed interface Request {
     record Read(long id, String from, Optional<String> topic, long limit, boolean follows) implements Request {}
 
     /// Write keys.
-    record Write(long id, List<KeyChange> changes, Wait waitFor) implements Request {
+    record Write(long id, List<KeyChange> changes, Map<String, KeyAttributes> attributes, Wait waitFor)
+            implements Request {
 
         /// The size of all keys and values.
         public long size() {

@@ -67,6 +67,18 @@ public final class Snapshot {
 
     // --- reading, on any thread
 
+    /// See [StateMap#get].
+    public KeyEntry get(String key) {
+        KeyEntry entry = entries.get(key);
+        return entry != null && entry.isForClients() ? entry : null;
+    }
+
+    /// Equal for two snapshots in which clients see the same writes.
+    public long visibleHash() {
+        ViewSummary summary = view();
+        return summary.permanentHash() + summary.temporaryHash();
+    }
+
     /// See [StateMap#stream].
     public Stream<KeyEntry> stream(String prefix) {
         return entries.stream(prefix).filter(KeyEntry::isForClients);

@@ -1,0 +1,31 @@
+package dev.rumor.api;
+
+import dev.rumor.client.AttributedValue;
+import java.util.Iterator;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/// The keys of one moment, as one client sees them. Any thread can read a view. It holds old values in memory, so
+/// keep it only for one answer. Unlike a [Session], a view throws a [NodeException].
+public interface KeyView {
+
+    /// Needs the right `get`. An invalid key has no value.
+    Optional<AttributedValue> get(String key);
+
+    /// The values that the client may get, sorted by key.
+    Iterator<AttributedValue> list(String prefix);
+
+    /// All keys with a prefix, for a client that has the right `set` for the whole prefix. The client may lack the
+    /// right `get`, so it must not learn the result.
+    Iterator<String> keysToDelete(String prefix);
+
+    /// Changes with every key, and is equal on nodes that have the same writes.
+    long hash();
+
+    /// Completes when the key differs from this view; rarely also without a change. The future has no deadline and
+    /// does not hold the view: cancel it to stop waiting. It completes on a thread of the node, so its callbacks must
+    /// only pass a task to another thread.
+    ///
+    /// @param isPrefix whether to wait for all keys that begin with this text
+    CompletableFuture<Boolean> awaitChange(String key, boolean isPrefix);
+}
