@@ -43,6 +43,7 @@ public final class ConsulRoutes {
         ConsulRoutes routes = new ConsulRoutes(node, options);
         BlockingQueries queries = new BlockingQueries(loop);
         // Keys and events
+        new KvEndpoint(options.allowsLocalCas()).addTo(routes, queries);
 
         // Services and members
         CatalogRoutes.addTo(routes, queries, options.datacenter());
