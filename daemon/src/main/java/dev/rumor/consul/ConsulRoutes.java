@@ -44,6 +44,7 @@ public final class ConsulRoutes {
         BlockingQueries queries = new BlockingQueries(loop);
         // Keys and events
         new KvEndpoint(options.allowsLocalCas()).addTo(routes, queries);
+        new EventEndpoint(node).addTo(routes, queries);
 
         // Services and members
         CatalogRoutes.addTo(routes, queries, options.datacenter());
