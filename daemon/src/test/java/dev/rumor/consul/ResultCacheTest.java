@@ -1,0 +1,27 @@
+package dev.rumor.consul;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class ResultCacheTest {
+
+    private final ResultCache cache = new ResultCache(25_000);
+
+    private QueryResult get(String key, Object source, int bytes) {
+        return cache.get(key, source, () -> QueryResult.json(new byte[bytes], 1)).join();
+    }
+
+    @Test
+    void aResultIsKeptUntilItsSourceChangesOrItIsTheOldestInAFullCache() {
+        QueryResult first = get("a", "old", 10_000);
+        QueryResult second = get("b", "old", 10_000);
+        assertThat(get("a", "old", 10_000)).isSameAs(first);
+        get("c", "old", 10_000);
+        get("too large", "old", 30_000);
+
+        assertThat(get("a", "old", 10_000)).isSameAs(first);
+        assertThat(get("b", "old", 10_000)).isNotSameAs(second);
+        assertThat(get("a", "new", 10_000)).isNotSameAs(first);
+    }
+}
