@@ -87,7 +87,7 @@ class ArchitectureTest {
         services   | services api net security host wire protocol client
         net        | net client
         maelstrom  | maelstrom host wire storage state protocol client
-        metrics    | metrics host wire protocol client compat.node
+        metrics    | metrics api host wire protocol client compat.node
         settings   | settings client compat.node
         node       | node services requests api security settings tcp host wire storage state protocol client
         http       | http api net settings client compat.program
