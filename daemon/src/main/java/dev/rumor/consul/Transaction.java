@@ -195,8 +195,8 @@ final class Transaction {
             }
             json.writeEndObject();
         });
-        long index = ConsulIndex.of(Instant.EPOCH, view.hash());
-        return new QueryResult(isSuccessful() ? 200 : 409, ApiResponse.JSON, body, index, false).toResponse(0);
+        Map<String, String> headers = Map.of("X-Consul-Knownleader", "true", "X-Consul-Lastcontact", "0");
+        return new ApiResponse.Full(isSuccessful() ? 200 : 409, ApiResponse.JSON, headers, body);
     }
 
     private void writeResults(JsonGenerator json) throws IOException {
