@@ -44,7 +44,7 @@ final class JsonBytes {
             throw new HttpError(
                     ErrorCode.TOO_LARGE,
                     "the response is too large: the limit is " + MAX_BYTES
-                            + " bytes; read a longer prefix, or use 'rumor export'");
+                            + " bytes; read a longer prefix, or use 'rumor export'; for services, use a filter");
         }
     }
 

@@ -14,6 +14,7 @@ import org.jspecify.annotations.NullMarked;
 public enum Worker {
     SCRAPES,
     RESPONSES,
+    FILTERS,
     STREAMS;
 
     /// The event loop encodes data up to this size itself, which takes less than a millisecond.
