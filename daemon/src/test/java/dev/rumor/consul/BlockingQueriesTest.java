@@ -1,0 +1,75 @@
+package dev.rumor.consul;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rumor.api.Principal;
+import dev.rumor.client.security.Rights;
+import dev.rumor.http.ApiRequest;
+import dev.rumor.http.ApiResponse;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.codec.http.EmptyHttpHeaders;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+class BlockingQueriesTest {
+
+    private record Client(Rights rights, boolean isOnThisHost, String address) implements Principal {}
+
+    private final EmbeddedChannel loop = new EmbeddedChannel();
+    private final BlockingQueries queries = new BlockingQueries(loop.eventLoop());
+    private CompletableFuture<Boolean> change = new CompletableFuture<>();
+    private long index = 7;
+    private int reads;
+
+    private CompletableFuture<?> block(Rights rights) {
+        ApiRequest http = new ApiRequest(
+                List.of("a"),
+                Map.of("index", List.of("7")),
+                EmptyHttpHeaders.INSTANCE,
+                new byte[0],
+                new Client(rights, true, ""),
+                new CompletableFuture<>());
+        ApiResponse response = queries.answer(new ConsulRequest("/kv/**", http, null), () -> {
+            reads++;
+            change = new CompletableFuture<>();
+            return CompletableFuture.completedFuture(
+                    new BlockingQueries.Reading(QueryResult.notFound(index), () -> change));
+        });
+        return ((ApiResponse.Pending<?>) response).future();
+    }
+
+    private void changeTo(long newIndex) {
+        index = newIndex;
+        change.complete(true);
+        loop.runPendingTasks();
+    }
+
+    @Test
+    void equalQueriesShareOneReadForEachChange() {
+        List<CompletableFuture<?>> clients = List.of(block(Rights.ALL), block(Rights.ALL), block(Rights.ALL));
+        changeTo(7);
+        assertThat(clients).noneMatch(CompletableFuture::isDone);
+        changeTo(8);
+        assertThat(clients).allMatch(CompletableFuture::isDone);
+        assertThat(reads).isEqualTo(3);
+    }
+
+    @Test
+    void clientsWithOtherRightsShareNothing() {
+        block(Rights.ALL);
+        block(new Rights("other", List.of()));
+        assertThat(reads).isEqualTo(2);
+    }
+
+    @Test
+    void theLastClientReleasesTheWaitAndTheTimers() {
+        CompletableFuture<?> last = block(Rights.ALL);
+        block(Rights.ALL).cancel(false);
+        assertThat(change).isNotDone();
+        last.cancel(false);
+        assertThat(change).isCancelled();
+        assertThat(loop.runScheduledPendingTasks()).isEqualTo(-1);
+    }
+}

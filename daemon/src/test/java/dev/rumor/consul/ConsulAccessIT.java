@@ -1,0 +1,122 @@
+package dev.rumor.consul;
+
+import static dev.rumor.consul.ConsulPort.EVENTUALLY;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rumor.ProgramSettings;
+import dev.rumor.client.security.ClusterSecrets;
+import dev.rumor.client.security.Token;
+import dev.rumor.consul.ConsulPort.Answer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Tokens, rights, and nodes that cannot serve a request.
+class ConsulAccessIT {
+
+    private static final String HEADER = "X-Consul-Token";
+
+    private final Token token = Token.generate("app", Token.Trust.ofKeys(List.of()));
+
+    @TempDir
+    private Path directory;
+
+    private ConsulPort secured(Map<String, String> more) throws IOException {
+        Map<String, String> settings = new HashMap<>(more);
+        String access = "app token " + token.id() + "\napp set app/ get app/";
+        settings.put("secret-file", "" + Files.writeString(directory.resolve("secret"), ClusterSecrets.generate()));
+        settings.put("access-file", "" + Files.writeString(directory.resolve("access"), access));
+        ConsulPort port = ConsulPort.start("n1", settings);
+        EVENTUALLY.until(() -> port.send("GET kv/app/a", HEADER, token.bearer()).status() == 404);
+        return port;
+    }
+
+    @Test
+    void aTokenWorksInAllThreeForms() throws IOException {
+        try (ConsulPort port = secured(Map.of())) {
+            port.ok("PUT kv/app/a 1", HEADER, token.bearer());
+            port.ok("GET kv/app/a?token=" + token.bearer());
+            port.ok("GET kv/app/a?token=", HEADER, "", "Authorization", "Bearer " + token.bearer());
+            assertThat(port.expect(403, "GET kv/app/a").body()).contains("--consul-loopback-rights");
+            // The log gets the same texts.
+            assertThat(port.expect(403, "GET kv/app/a?token=x" + token.bearer()).body()).doesNotContain(token.bearer());
+            assertThat(port.expect(403, "GET kv/b?token=" + token.bearer()).body()).doesNotContain(token.bearer());
+        }
+    }
+
+    @Test
+    void aRequestWithoutATokenHasOnlyTheLoopbackRights() throws IOException {
+        try (ConsulPort port = secured(Map.of("consul-loopback-rights", "get app/open set app/inbox/"))) {
+            port.ok("PUT kv/app/open 1", HEADER, token.bearer());
+            port.ok("PUT kv/app/inbox/a 1");
+            assertThat(port.ok("GET kv/?keys").body()).isEqualTo("[\"app/open\"]");
+            assertThat(port.ok("PUT txn [{'KV':{'Verb':'get-tree'}}]").body()).doesNotContain("inbox");
+            for (String request : List.of(
+                    "GET kv/app/open?token=wrong",
+                    "GET kv/app/inbox/a?index=1",
+                    "PUT kv/app/open 2",
+                    "DELETE kv/app/?recurse",
+                    "PUT txn [{'KV':{'Verb':'get','Key':'app/inbox/a'}}]",
+                    "PUT txn [{'KV':{'Verb':'delete-tree'}}]",
+                    "PUT event/fire/a",
+                    "GET event/list")) {
+                port.expect(403, request);
+            }
+            port.ok("DELETE kv/app/inbox/?recurse");
+            port.expect(404, "GET kv/app/inbox/a", HEADER, token.bearer());
+        }
+    }
+
+    @Test
+    void settingsThatNeedSecurityAreRefusedWithoutIt() {
+        assertThatThrownBy(() -> ProgramSettings.config(Map.of("consul-loopback-rights", "get a")))
+                .hasMessageContaining("--secret-file");
+        assertThatThrownBy(() -> ProgramSettings.config(Map.of("consul-http", "0.0.0.0:0")))
+                .hasMessageContaining("--insecure");
+    }
+
+    @Test
+    void onlyFlagsNeedTheNewClusterVersion() throws IOException {
+        try (ConsulPort port = ConsulPort.start("n1", Map.of("max-cluster-version", "0.2"))) {
+            port.ready().ok("PUT kv/a?flags=0 1");
+            assertThat(port.expect(503, "PUT kv/a?flags=1 2").body()).contains("0.3");
+        }
+    }
+
+    @Test
+    void aNodeThatHasNotSynchronisedNeverReportsAbsence() throws IOException {
+        try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
+                ConsulPort port = ConsulPort.start("n1", Map.of("seeds", "127.0.0.1:" + silent.getLocalPort()))) {
+            List<CompletableFuture<Answer>> answers = Stream.of(
+                            "GET kv/a", "GET kv/?recurse&index=1", "DELETE kv/?recurse", "PUT kv/a 1", "GET event/list")
+                    .map(port::begin)
+                    .toList();
+            assertThat(answers.stream().map(each -> each.join().status())).containsOnly(503);
+        }
+    }
+
+    @Test
+    void aBlockedQueryCountsAsAStreamUntilItsClientDisconnects() throws IOException {
+        try (ConsulPort port = ConsulPort.start("n1", Map.of("http", "127.0.0.1:0", "http-max-streams", "1"))) {
+            String query = "kv/a?index=" + port.ready().send("GET kv/a").index();
+            try (Socket one = port.open(query, "localhost");
+                    Socket other = port.open(query, "localhost")) {
+                EVENTUALLY.until(() -> one.getInputStream().available() + other.getInputStream().available() > 0);
+                assertThat(port.expect(503, "GET " + query).body()).contains("--http-max-streams");
+                port.ok("PUT kv/b 1");
+            }
+            EVENTUALLY.until(() -> port.send("GET " + query + "&wait=1ms").status() == 404);
+        }
+    }
+}
