@@ -5,7 +5,6 @@ import dev.rumor.client.ErrorCode;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.http.ApiResponse;
 import dev.rumor.http.HttpError;
-import dev.rumor.http.Worker;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -35,7 +34,7 @@ record AgentReads(String node, Services.Local local, Selection selection) {
         Services services = request.session().services();
         Selection selection = Selection.of(request);
         return ApiResponse.after(services.catalog(), catalog -> ApiResponse.after(services.local(), local ->
-                Worker.RESPONSES.respond(() -> answer.apply(new AgentReads(catalog.self().name(), local, selection)))));
+                selection.worker().respond(() -> answer.apply(new AgentReads(catalog.self().name(), local, selection)))));
     }
 
     private ApiResponse services() {

@@ -77,6 +77,7 @@ final class CatalogRoutes {
         boolean isShared = scope != Scope.ALL && source != NO_SERVICE;
         Selection selection = Selection.of(request);
         Key key = new Key(request.route(), selection, isShared ? List.of() : request.rights().rules());
-        return cache.get(key, source, () -> compute.apply(new CatalogQuery(catalog, selection, shapes)));
+        return cache.get(
+                key, source, selection.worker(), () -> compute.apply(new CatalogQuery(catalog, selection, shapes)));
     }
 }

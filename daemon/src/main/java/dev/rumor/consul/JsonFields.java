@@ -35,7 +35,7 @@ public final class JsonFields {
     private JsonFields() {}
 
     public static JsonFields parse(byte[] bytes) {
-        try (JsonParser parser = JsonShape.FACTORY.createParser(bytes)) {
+        try (JsonParser parser = JsonBytes.JSON.createParser(bytes)) {
             if (parser.nextToken() == JsonToken.START_OBJECT) {
                 JsonFields fields = readObject(parser, 0);
                 if (parser.nextToken() == null) {

@@ -1,11 +1,8 @@
 package dev.rumor.consul;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.rumor.http.ApiResponse;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -16,8 +13,6 @@ import java.util.function.Predicate;
 /// The JSON form of a type. The same description writes a value and resolves the selectors of a filter, so a
 /// filter is validated without any data.
 interface JsonShape<T> {
-
-    JsonFactory FACTORY = new JsonFactory();
 
     JsonShape<String> TEXT = new Scalar<>(FilterTerm::onText);
     JsonShape<Number> NUMBER = new Scalar<>(FilterTerm::onNumber);
@@ -32,13 +27,7 @@ interface JsonShape<T> {
     Predicate<T> resolve(FilterTerm term, int depth);
 
     default byte[] encode(T value) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (JsonGenerator json = FACTORY.createGenerator(bytes)) {
-            write(json, value);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return bytes.toByteArray();
+        return JsonBytes.of(json -> write(json, value));
     }
 
     default ApiResponse response(T value) {

@@ -42,7 +42,8 @@ final class ResultCache {
     }
 
     /// @param source immutable; the result is computed again when this is another object
-    synchronized CompletableFuture<QueryResult> get(Object key, Object source, Supplier<QueryResult> compute) {
+    synchronized CompletableFuture<QueryResult> get(
+            Object key, Object source, Worker worker, Supplier<QueryResult> compute) {
         Entry known = entries.get(key);
         if (known != null && known.source.refersTo(source)) {
             return known.result.copy();
@@ -52,7 +53,7 @@ final class ResultCache {
         }
         pending++;
         bytes -= known == null ? 0 : known.bytes;
-        Entry entry = new Entry(source, Worker.RESPONSES.run(compute));
+        Entry entry = new Entry(source, worker.run(compute));
         entries.put(key, entry);
         return entry.result.whenComplete((result, _) -> completed(key, entry, result)).copy();
     }

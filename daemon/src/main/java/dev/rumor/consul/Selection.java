@@ -5,6 +5,7 @@ import dev.rumor.client.CatalogMember;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.ServiceInstance;
 import dev.rumor.http.HttpError;
+import dev.rumor.http.Worker;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -29,6 +30,11 @@ record Selection(String name, List<String> tags, List<String> nodeMeta, String p
                 request.has("passing") ? request.parameter("passing") : "false",
                 request.parameter("near"),
                 request.parameter("filter"));
+    }
+
+    /// A slow filter must not delay the clients that have none.
+    Worker worker() {
+        return filter.isEmpty() ? Worker.RESPONSES : Worker.FILTERS;
     }
 
     boolean wantsOnlyPassing() {

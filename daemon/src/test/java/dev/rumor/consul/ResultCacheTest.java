@@ -2,6 +2,7 @@ package dev.rumor.consul;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rumor.http.Worker;
 import org.junit.jupiter.api.Test;
 
 class ResultCacheTest {
@@ -9,7 +10,7 @@ class ResultCacheTest {
     private final ResultCache cache = new ResultCache(25_000);
 
     private QueryResult get(String key, Object source, int bytes) {
-        return cache.get(key, source, () -> QueryResult.json(new byte[bytes], 1)).join();
+        return cache.get(key, source, Worker.RESPONSES, () -> QueryResult.json(new byte[bytes], 1)).join();
     }
 
     @Test
