@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,14 +36,22 @@ public final class JsonFields {
     private JsonFields() {}
 
     public static JsonFields parse(byte[] bytes) {
+        return (JsonFields) parse(bytes, JsonToken.START_OBJECT, "object");
+    }
+
+    static List<JsonFields> parseArray(byte[] bytes) {
+        return asList(JsonFields.class, parse(bytes, JsonToken.START_ARRAY, "array"), "body", "an array of objects");
+    }
+
+    private static Object parse(byte[] bytes, JsonToken start, String kind) {
         try (JsonParser parser = JsonBytes.JSON.createParser(bytes)) {
-            if (parser.nextToken() == JsonToken.START_OBJECT) {
-                JsonFields fields = readObject(parser, 0);
+            if (parser.nextToken() == start) {
+                Object value = read(parser, 0);
                 if (parser.nextToken() == null) {
-                    return fields;
+                    return value;
                 }
             }
-            throw new IllegalArgumentException("expected exactly one JSON object");
+            throw new IllegalArgumentException("expected exactly one JSON " + kind);
         } catch (IOException e) {
             JsonLocation at = e instanceof JsonProcessingException invalid ? invalid.getLocation() : null;
             String place = at == null ? "" : " in line " + at.getLineNr() + ", column " + at.getColumnNr();
@@ -100,6 +109,24 @@ public final class JsonFields {
             return number.intValue();
         }
         throw invalid(name, "must be an integer of at most 32 bits");
+    }
+
+    long unsigned(String name) {
+        if (take(name, BigInteger.ZERO) instanceof BigInteger number
+                && number.signum() >= 0
+                && number.bitLength() <= Long.SIZE) {
+            return number.longValue();
+        }
+        throw invalid(name, "must be an integer from 0 to " + Long.toUnsignedString(-1));
+    }
+
+    /// Go allows line ends and requires padding, without which plain text such as `on` would count as Base64.
+    byte[] bytes(String name) {
+        String text = text(name).replace("\r", "").replace("\n", "");
+        if (text.length() % 4 != 0 || !text.matches("[A-Za-z0-9+/]*+={0,2}")) {
+            throw invalid(name, "must be Base64 with padding");
+        }
+        return Base64.getDecoder().decode(text);
     }
 
     /// A string with a unit, or a number of nanoseconds.
