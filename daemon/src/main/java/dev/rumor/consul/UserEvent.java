@@ -1,7 +1,6 @@
 package dev.rumor.consul;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
 import dev.rumor.api.Catalog;
 import dev.rumor.client.ServiceInstance;
 import dev.rumor.http.HttpError;
@@ -31,9 +30,8 @@ record UserEvent(UUID id, String name, byte[] payload, String nodeFilter, String
 
     /// Empty if another program has broadcast something else with the topic.
     static Optional<UserEvent> decode(byte[] record) {
-        try (JsonParser json = JsonBytes.JSON.createParser(record)) {
-            json.nextToken();
-            FlatFields fields = new FlatFields(json);
+        try {
+            JsonFields fields = JsonFields.parse(record);
             UserEvent event = new UserEvent(
                     UUID.fromString(fields.text("ID")),
                     fields.text("Name"),
@@ -43,7 +41,7 @@ record UserEvent(UUID id, String name, byte[] payload, String nodeFilter, String
                     fields.text("TagFilter"));
             event.check();
             return Optional.of(event);
-        } catch (IOException | IllegalArgumentException | HttpError invalid) {
+        } catch (IllegalArgumentException | HttpError invalid) {
             return Optional.empty();
         }
     }

@@ -209,9 +209,12 @@ class KeysAndEventsIT {
         PUT txn [{'KV':{'Verb':'lock'}}]        | 501 | consensus
         PUT txn [{'Service':{}}]                | 501 | only KV
         PUT txn [{'KV':{'Value':'on'}}]         | 400 | Base64
-        PUT txn [{'KV':{'Key':[[[               | 400 | must be a string
-        PUT txn [{'KV':{'Key':                  | 400 | malformed
-        PUT txn [][]                            | 400 | send an array
+        PUT txn [{'KV':{'Key':[]}}]             | 400 | must be a string
+        PUT txn [{'KV':{'Prefix':'a'}}]         | 400 | 'Prefix' is not supported
+        PUT txn [{'KV':{'Flags':-1}}]           | 400 | from 0 to
+        PUT txn [[[[[[[[[[[[[[[[[[[[            | 400 | nesting
+        PUT txn [{'KV':{'Key':                  | 400 | invalid JSON
+        PUT txn [][]                            | 400 | one JSON array
         PUT event/fire/                         | 400 | name
         PUT event/fire/a?node=(                 | 400 | regular expression
         PUT event/fire/a?tag=x                  | 400 | service
