@@ -62,6 +62,8 @@
     <commonmark.version>0.33.0</commonmark.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <fabric8.version>7.7.0</fabric8.version>
+    <spring-boot.version>4.2.0</spring-boot.version>
+    <spring-cloud-consul.version>5.1.0</spring-cloud-consul.version>
     <japicmp.version>0.27.0</japicmp.version>
     <checkstyle.version>12.3.1</checkstyle.version>
     <palantir.version>2.103.0</palantir.version>
@@ -681,6 +683,7 @@
       <!-- `mvn verify -Pslow` runs the tests that `mvn verify` omits, and no others. See docs/testing.md. -->
       <id>slow</id>
       <modules>
+        <module>compatibility/spring</module>
         <!-- Must be the last module, because it tests the output of the others. -->
         <module>compatibility</module>
       </modules>
