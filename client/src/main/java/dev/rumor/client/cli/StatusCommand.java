@@ -31,7 +31,7 @@ public final class StatusCommand implements Callable<Integer> {
                 + "with origin, begin, stored and committed), members, connected, limits, version, ephemeral, "
                 + "keys (an object with count, max_count, bytes, max_bytes, memory, capacity, limited_by and problem), "
                 + "synchronised, out_of_contact_ms (only while no member is connected), clock_offsets_ms and "
-                + "absent_for_ms (objects by member), "
+                + "absent_for_ms (objects by member), isolated (at least half of the members are absent), "
                 + "cluster_version and held_back_by (members that keep the cluster version from rising). With "
                 + "ID, the keys are id, stored (number of active members that have stored the record), active (number "
                 + "of active members) and missing (names of the others).",
@@ -129,6 +129,9 @@ public final class StatusCommand implements Callable<Integer> {
                                 + " while members lack records)");
         health.ifPresent(each -> {
             addContact(table, each);
+            if (each.isIsolated(status.members())) {
+                table.row("isolated", "at least half of the members are absent: services keep their last instances");
+            }
             addKeys(table, each.keys());
         });
         table.print(stdio.out());

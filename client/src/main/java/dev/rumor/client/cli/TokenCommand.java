@@ -61,7 +61,8 @@ final class TokenCommand implements Callable<Integer> {
                         option(
                                 "--allow",
                                 "RIGHTS",
-                                "Any of: write TOPIC, read TOPIC, set PREFIX, get PREFIX, metrics, admin."),
+                                "Any of: write TOPIC, read TOPIC, set PREFIX, get PREFIX, register SERVICE, "
+                                        + "discover SERVICE, metrics, admin."),
                         TokenCommand::parseRights,
                         value -> rights = value)
                 .option(

@@ -131,7 +131,7 @@ public final class JsonFormat {
                 .put("ephemeral", status.ephemeral())
                 .put("cluster_version", versions.cluster())
                 .put("held_back_by", versions.heldBackBy());
-        health.ifPresent(each -> addHealth(json, each));
+        health.ifPresent(each -> addHealth(json.put("isolated", each.isIsolated(status.members())), each));
         return Release01Client.addFields(json, status);
     }
 

@@ -883,6 +883,9 @@ components:
         synchronised:
           description: Whether this node has ever had the keys of its cluster.
           type: boolean
+        isolated:
+          description: Whether at least half of the members are absent.
+          type: boolean
         out_of_contact_ms:
           description: For how long no member is connected. Absent if one is, or if the node is a cluster of its own.
           $ref: "#/components/schemas/Count"
