@@ -4,6 +4,7 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message.Hello;
 import dev.rumor.protocol.message.Message.TreeLink;
 import dev.rumor.protocol.version.ClusterVersion;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -11,6 +12,9 @@ import java.util.Map;
 /// A connection to another node, or to another member of a host without connections. Components keep their state
 /// for this peer here, so that it disappears together with the connection.
 final class Link {
+
+    /// The host pings an idle peer after 10 seconds, and closes the link after 13 seconds at the earliest.
+    static final long SILENT_NANOS = Duration.ofMillis(12_500).toNanos();
 
     final long id;
     final boolean isDialler;
@@ -21,6 +25,9 @@ final class Link {
 
     /// The public key of the peer; empty without security.
     String key = "";
+
+    /// When the last message has arrived.
+    long receivedAt;
 
     boolean isHelloSent;
 
@@ -85,6 +92,10 @@ final class Link {
         this.id = id;
         this.isDialler = isDialler;
         this.connectedAt = connectedAt;
+    }
+
+    boolean isSilent(long now) {
+        return now - receivedAt >= SILENT_NANOS;
     }
 
     String name() {

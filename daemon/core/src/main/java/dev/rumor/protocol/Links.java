@@ -221,6 +221,7 @@ final class Links {
             return null;
         }
         link.unansweredSince = Context.NEVER;
+        link.receivedAt = context.now();
         switch (message) {
             case Refusal refusal -> refused(link, refusal);
             case Message.Pong pong when link.rival != null && pong.number() == link.rival.id -> rivalRefused(link);

@@ -117,7 +117,7 @@ public final class Node implements Links.Listener, Routing.Listener {
             }
             case Event.Connected connected -> links.connected(connected.link(), connected.isDialler());
             case Event.Authenticated peer -> links.authenticated(peer.link(), peer.key());
-            case Event.Disconnected disconnected -> links.disconnected(disconnected.link());
+            case Event.Disconnected disconnected -> disconnected(disconnected.link());
             case Event.SeedsReached _ -> versions.seedsReached();
             case Event.SendBufferFull full -> links.setFull(full.link(), true);
             case Event.SendBufferDrained drained -> {
@@ -183,6 +183,14 @@ public final class Node implements Links.Listener, Routing.Listener {
     }
 
     // --- links
+
+    private void disconnected(long id) {
+        Link link = links.get(id);
+        links.disconnected(id);
+        if (link != null && link.isSilent(context.now()) && links.to(link.name()) == null) {
+            presence.timedOut(link);
+        }
+    }
 
     @Override
     public void linked(Link link) {

@@ -52,6 +52,9 @@ final class Presence {
     /// How long each member was unreachable while this node was running.
     private final Map<Origin, Long> unreachableNanos = new LinkedHashMap<>();
 
+    /// When this process has last continued after a pause.
+    private long resumedAt = Long.MIN_VALUE;
+
     private long checkedAt;
     private long nextCheck = Context.NEVER;
     private long joinedMillis;
@@ -221,6 +224,7 @@ final class Presence {
             return;
         }
         // A process that was paused does not know whether the others were reachable in the meantime.
+        resumedAt = wasPaused() ? context.now() : resumedAt;
         long elapsed = Math.min(context.now() - checkedAt, 2 * CHECK_NANOS);
         checkedAt = context.now();
         nextCheck = checkedAt + CHECK_NANOS - Math.floorMod(checkedAt, CHECK_NANOS); // together with other checks
@@ -242,6 +246,19 @@ final class Presence {
                 unreachableNanos.put(member.origin(), nanos);
                 check(member, nanos);
             }
+        }
+    }
+
+    private boolean wasPaused() {
+        return context.now() - checkedAt > 2 * CHECK_NANOS;
+    }
+
+    /// A host that loses power closes no connections. When its link ends, it has already been unreachable for
+    /// about [#ABSENT_NANOS].
+    void timedOut(Link link) {
+        Member member = membership.get(link.hello.origin());
+        if (member != null && !membership.isAbsent(member) && !wasPaused() && link.receivedAt >= resumedAt) {
+            membership.publish(new Absence(member.origin(), member.version()));
         }
     }
 

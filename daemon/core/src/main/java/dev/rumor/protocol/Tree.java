@@ -88,7 +88,7 @@ final class Tree implements Routing {
     /// The members that were chosen for a comparison, and when it ends.
     private final Map<String, Long> visits = new LinkedHashMap<>();
 
-    /// The members that could not be reached for a comparison, and their version at that time.
+    /// The members that could not be reached for a comparison or have lost their link, and their version at that time.
     private final Map<Origin, Long> unreachable = new LinkedHashMap<>();
 
     private long nextCheck = Context.NEVER;
@@ -292,6 +292,11 @@ final class Tree implements Routing {
 
     @Override
     public void unlinked(Link link) {
+        // The neighbours of a member notice its end long before a random comparison does.
+        Member member = membership.get(link.hello.origin());
+        if (member != null && (!isUnused(link) || link.isSilent(context.now()))) {
+            unreachable.put(member.origin(), member.version());
+        }
         updateChildren();
         if (link == parent) {
             failed.put(link.name(), context.now() + CONNECT_NANOS);

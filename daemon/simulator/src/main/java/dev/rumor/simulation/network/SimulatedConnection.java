@@ -11,7 +11,8 @@ import java.util.ArrayDeque;
 public final class SimulatedConnection {
 
     private static final long KEEPALIVE_NANOS = Duration.ofSeconds(5).toNanos();
-    private static final int MAX_SILENT_INTERVALS = 3;
+    private static final int MAX_SILENT_INTERVALS = 2;
+    private static final long LAST_PING_NANOS = Duration.ofSeconds(3).toNanos();
 
     /// The sender gets an [Event.SendBufferFull] when its send buffer contains more than this.
     private static final long MAX_BUFFERED_BYTES = 256 << 10;
@@ -186,7 +187,7 @@ public final class SimulatedConnection {
         }
 
         /// Called once per keepalive interval for the receiver. If it got no message in this interval, it sends
-        /// a ping; after [#MAX_SILENT_INTERVALS] such intervals, it closes the connection. An acceptor also
+        /// a ping; after [#MAX_SILENT_INTERVALS] such intervals, the ping is the last one. An acceptor also
         /// closes the connection if the dialler has not identified itself.
         private void checkKeepalive() {
             if (!isReceiverConnected) {
@@ -195,7 +196,15 @@ public final class SimulatedConnection {
             silentIntervals = queue.now() - lastReceivedAt < KEEPALIVE_NANOS ? 0 : silentIntervals + 1;
             boolean isAccepted = to.isAccepted(SimulatedConnection.this);
             boolean isUnidentified = !isAccepted && this == toAcceptor;
-            if (silentIntervals >= MAX_SILENT_INTERVALS || isUnidentified) {
+            if (silentIntervals == MAX_SILENT_INTERVALS) {
+                long last = lastReceivedAt;
+                queue.scheduleAfter(LAST_PING_NANOS, () -> {
+                    if (lastReceivedAt == last) {
+                        close(to);
+                    }
+                });
+            }
+            if (isUnidentified) {
                 close(to);
             } else if (silentIntervals > 0 && isAccepted) {
                 Message ping = new Message.Ping(0);

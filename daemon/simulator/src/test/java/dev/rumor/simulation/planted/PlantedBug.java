@@ -215,7 +215,7 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "&& true) {"),
             new PlantedBug(
                     "a member does not send the values that are not in the log",
-                    6,
+                    42,
                     "state/MapSync.java",
                     "if (own.hash() == theirs.hash()) {",
                     "if (own.hash() == own.hash()) {"),
