@@ -15,7 +15,7 @@ final class PeerConnection {
     enum Silence {
         WAIT(0),
         PING(2),
-        CLOSE(4);
+        LAST_PING(3);
 
         private final int checks;
 
@@ -107,12 +107,17 @@ final class PeerConnection {
     /// that it does not close the connection either.
     Silence checkSilence() {
         // One ping and its answer serve both sides, so the side that has accepted the connection waits longer.
-        int pingChecks = Silence.PING.checks + (target == null ? 1 : 0);
+        boolean pingsEarly = target != null || !channel.config().isAutoRead();
         silentChecks = channel.config().isAutoRead() ? silentChecks + 1 : Silence.PING.checks;
-        if (silentChecks >= Silence.CLOSE.checks) {
-            return Silence.CLOSE;
+        if (isSilent()) {
+            return Silence.LAST_PING;
         }
-        return silentChecks >= pingChecks || !channel.config().isAutoRead() ? Silence.PING : Silence.WAIT;
+        return pingsEarly && silentChecks >= Silence.PING.checks ? Silence.PING : Silence.WAIT;
+    }
+
+    /// Whether no data has arrived since [Silence#LAST_PING].
+    boolean isSilent() {
+        return silentChecks >= Silence.LAST_PING.checks && channel.config().isAutoRead();
     }
 
     String closeReason() {

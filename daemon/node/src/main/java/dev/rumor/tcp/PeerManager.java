@@ -83,13 +83,21 @@ final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
             switch (each.checkSilence()) {
                 case WAIT -> {}
                 case PING -> silent.add(each.number);
-                case CLOSE -> {
-                    each.setCloseReason("it has sent no data for 15 s");
-                    each.channel.close();
+                case LAST_PING -> {
+                    silent.add(each.number);
+                    // The next check would be too late to report a dead host everywhere within 20 seconds.
+                    channels.loop().schedule(() -> closeIfSilent(each), 3, TimeUnit.SECONDS);
                 }
             }
         }
         connections.send(silent, new Message.Ping(0));
+    }
+
+    private static void closeIfSilent(PeerConnection connection) {
+        if (connection.isSilent()) {
+            connection.setCloseReason("it has sent no data for 13 s");
+            connection.channel.close();
+        }
     }
 
     /// Sets the reason that is logged when the connections are closed.

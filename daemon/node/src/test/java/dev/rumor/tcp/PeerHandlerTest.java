@@ -36,9 +36,10 @@ class PeerHandlerTest {
         assertThat(connection.checkSilence())
                 .as("the peer has connected, so it pings first")
                 .isEqualTo(Silence.WAIT);
-        assertThat(connection.checkSilence()).isEqualTo(Silence.PING);
-        assertThat(connection.checkSilence()).isEqualTo(Silence.CLOSE);
+        assertThat(connection.checkSilence()).isEqualTo(Silence.LAST_PING);
+        assertThat(connection.isSilent()).isTrue();
         channel.writeInbound(Unpooled.wrappedBuffer(PeerCodec.encode(new Message.Ping(7))));
+        assertThat(connection.isSilent()).isFalse();
         assertThat(connection.checkSilence()).isEqualTo(Silence.WAIT);
         channel.close();
     }
