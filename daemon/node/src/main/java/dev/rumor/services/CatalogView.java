@@ -13,7 +13,8 @@ import java.util.Optional;
 final class CatalogView implements Catalog {
 
     /// @param byName contains each exact name, and its [#key] unless another member has that name
-    record Members(CatalogMember self, List<CatalogMember> all, Map<String, CatalogMember> byName, boolean isIsolated) {}
+    record Members(
+            CatalogMember self, List<CatalogMember> all, Map<String, CatalogMember> byName, boolean isIsolated) {}
 
     private final long revision;
     private final Members members;

@@ -62,7 +62,8 @@ public final class ServiceEngine {
         builder = new CatalogBuilder(name, options.tags());
         cipher = new CheckCipher(options.dataDir());
         warnings = new RateLimitedLog(log::warn, System::nanoTime);
-        local = new LocalServices(new RegistrationStore(name, entries, cipher, executor), options, probe, executor, log);
+        local =
+                new LocalServices(new RegistrationStore(name, entries, cipher, executor), options, probe, executor, log);
         RateLimitedLog results = new RateLimitedLog(log::info, System::nanoTime);
         local.onCheckChange(check -> results.log(TerminalText.escape("the check '" + check.id() + "' is "
                 + check.status().label() + (check.output().isEmpty() ? "" : ": " + check.output()))));
@@ -141,7 +142,8 @@ public final class ServiceEngine {
 
     private void apply(Value entry) {
         String member = entry.writer().name();
-        Optional<Registration> registration = Optional.ofNullable(entry.value()).flatMap(value -> decode(member, value));
+        Optional<Registration> registration =
+                Optional.ofNullable(entry.value()).flatMap(value -> decode(member, value));
         if (registration.isPresent()) {
             paths.computeIfAbsent(member, none -> new HashSet<>()).add(entry.path());
         } else {

@@ -1,0 +1,48 @@
+package dev.rumor.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ServiceLimitsTest {
+
+    private static final ServiceDefinition WEB = ServiceDefinition.of("web", 80);
+    private static final CheckDefinition HTTP = CheckDefinition.http("http://localhost/?token=secret");
+
+    private static void assertRefused(Runnable change, String message) {
+        assertThatThrownBy(change::run).isInstanceOf(IllegalArgumentException.class).hasMessageContaining(message);
+    }
+
+    @Test
+    void anInvalidValueNamesItsLimit() {
+        assertRefused(() -> ServiceDefinition.of("a b", 1), "1 to 128 of");
+        assertRefused(() -> ServiceDefinition.of("a", 65_536), "between 0 and 65535");
+        assertRefused(() -> WEB.withAddress("host:80"), "without a port");
+        assertRefused(() -> WEB.withTags(Collections.nCopies(129, "a")), "129, but the limit is 128");
+        assertRefused(() -> WEB.withId("\ud800"), "valid Unicode");
+        assertRefused(() -> HTTP.withHeaders(Map.of("A", List.of("1\r\nB: 2"))), "control characters");
+        assertRefused(() -> HTTP.withInterval(Duration.ZERO), "between 100");
+        assertRefused(() -> CheckDefinition.http("localhost:80/up"), "http://HOST");
+        assertRefused(() -> CheckDefinition.tcp("localhost"), "HOST:PORT");
+        assertRefused(() -> ServiceLimits.memberTags(List.of("a=1", "a=2")), "twice");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"http://web_1/a:1, web_1, 80", "HTTPS://u:1@[::1]?a, ::1, 443", "http://:81, localhost, 81"})
+    void aUrlHasAnEndpoint(String url, String host, int port) {
+        assertThat(CheckDefinition.http(url).endpoint()).contains(InetSocketAddress.createUnresolved(host, port));
+    }
+
+    @Test
+    void aDefinitionPrintsNoSecrets() {
+        assertThat(WEB.withCheck(HTTP.withBody("secret")).toString()).contains("web").doesNotContain("secret");
+    }
+}

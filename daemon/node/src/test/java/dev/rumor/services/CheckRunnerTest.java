@@ -1,0 +1,113 @@
+package dev.rumor.services;
+
+import static dev.rumor.client.CheckStatus.CRITICAL;
+import static dev.rumor.client.CheckStatus.PASSING;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rumor.api.Services.OtherChecks;
+import dev.rumor.client.CheckDefinition;
+import dev.rumor.client.CheckState;
+import dev.rumor.client.CheckStatus;
+import dev.rumor.client.ServiceDefinition;
+import dev.rumor.client.security.Rights;
+import dev.rumor.net.CheckProbe.Result;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Uses simulated time, and opens no connections.
+class CheckRunnerTest {
+
+    private static final CheckDefinition TCP = CheckDefinition.tcp(":1").withInterval(Duration.ofSeconds(1));
+
+    private final Map<Runnable, Long> dueSeconds = new LinkedHashMap<>();
+    private final Queue<Consumer<Result>> attempts = new ArrayDeque<>();
+    private final Registrations stored = new Registrations();
+    private final List<CheckState> changes = new ArrayList<>();
+    private final CheckRunner runner = new CheckRunner(this::attempt, this::schedule, () -> {}, changes::add);
+    private long now;
+
+    private Runnable attempt(CheckDefinition check, Consumer<Result> receiver) {
+        attempts.add(receiver);
+        return () -> attempts.remove(receiver);
+    }
+
+    private Runnable schedule(Duration delay, Runnable task) {
+        dueSeconds.put(task, now + delay.toSeconds());
+        return () -> dueSeconds.remove(task);
+    }
+
+    private void advance(int seconds) {
+        now += seconds;
+        for (Runnable task : List.copyOf(dueSeconds.keySet())) {
+            if (dueSeconds.getOrDefault(task, Long.MAX_VALUE) <= now) {
+                dueSeconds.remove(task);
+                task.run();
+            }
+        }
+    }
+
+    private void register(CheckDefinition check) {
+        new RegistrationEditor(stored, Rights.ALL, new TargetPolicy(List.of()))
+                .register(ServiceDefinition.of("web", 1).withCheck(check.withId("c")), OtherChecks.KEEP);
+        runner.stored(List.of(), stored.get("web").orElseThrow().checks());
+    }
+
+    private CheckStatus status() {
+        return runner.latest(stored.check("c").orElseThrow()).status();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"+-+-+, +-+-+", "+-+-+-+-++-+++-, +-+-+--------+-", "+-+-+-++++++++++-+, +-+-+---++++++++-+"})
+    void onlyAFlappingCheckReturnsLate(String results, String statuses) {
+        register(TCP);
+        StringBuilder seen = new StringBuilder();
+        for (char result : results.toCharArray()) {
+            advance(1);
+            attempts.remove().accept(new Result(result == '+' ? PASSING : CRITICAL, ""));
+            seen.append(status() == PASSING ? '+' : '-');
+        }
+        assertThat(seen).hasToString(statuses);
+    }
+
+    @Test
+    void aSteadyCheckWritesNothingAndHasOneAttemptAtATime() {
+        register(TCP.withInitialStatus(PASSING));
+        advance(1);
+        advance(1);
+        assertThat(attempts).hasSize(1);
+        attempts.remove().accept(new Result(PASSING, "another output"));
+
+        Registrations draft = stored.draft();
+        runner.writeResults(draft);
+        assertThat(draft.changes()).isEmpty();
+        runner.close();
+        assertThat(dueSeconds).isEmpty();
+    }
+
+    @Test
+    void aTtlCheckExpiresAndLaterRemovesItsInstance() {
+        register(CheckDefinition.ttl(Duration.ofSeconds(50)).withDeregisterAfter(Duration.ofSeconds(1)));
+        advance(40);
+        runner.reported("c", new Result(PASSING, ""));
+        advance(49);
+        assertThat(status()).isEqualTo(PASSING);
+        advance(1);
+        assertThat(changes).map(CheckState::status).containsExactly(PASSING, CRITICAL);
+
+        advance(59);
+        runner.writeResults(stored);
+        assertThat(stored.get("web")).isPresent();
+        advance(1);
+        runner.writeResults(stored);
+        assertThat(stored.get("web")).isEmpty();
+    }
+}
