@@ -13,7 +13,10 @@ final class BoundedRegex {
     private static final int MAX_INSTRUCTIONS = 1000;
     private static final int MAX_ESTIMATE = 50_000;
 
-    private static final Pattern REPETITION = Pattern.compile("(\\)|\\\\E)?\\{(?:\\d+,)?(\\d+),?}");
+    /// The compiler of RE2/J recurses for each optional repetition in `{MIN,MAX}`.
+    private static final int MAX_OPTIONAL = 256;
+
+    private static final Pattern REPETITION = Pattern.compile("(\\)|\\\\E)?\\{(?:(\\d+),)?(\\d+),?}");
     private static final Pattern IGNORES_CASE = Pattern.compile("\\(\\?[msU]*i");
 
     /// RE2/J loops forever when it folds the case of U+1C80 to U+1C88, also within a range.
@@ -35,6 +38,9 @@ final class BoundedRegex {
         if (estimateInstructions(regex) > MAX_ESTIMATE) {
             throw HttpError.invalid(subject + "has too many counted repetitions; use * or +");
         }
+        if (optionalRepetitions(regex) > MAX_OPTIONAL) {
+            throw HttpError.invalid(subject + "has more than " + MAX_OPTIONAL + " optional repetitions; use * or +");
+        }
         try {
             var compiled = com.google.re2j.Pattern.compile(regex);
             if (compiled.programSize() > MAX_INSTRUCTIONS) {
@@ -46,11 +52,20 @@ final class BoundedRegex {
         }
     }
 
+    private static double optionalRepetitions(String regex) {
+        return REPETITION
+                .matcher(regex)
+                .results()
+                .filter(range -> range.group(2) != null)
+                .mapToDouble(range -> Math.abs(Double.parseDouble(range.group(3)) - Double.parseDouble(range.group(2))))
+                .sum();
+    }
+
     /// Assumes that a repeated group contains everything before it.
     private static double estimateInstructions(String regex) {
         double size = regex.length();
         for (Matcher repetition = REPETITION.matcher(regex); repetition.find(); ) {
-            double count = Math.max(1, Double.parseDouble(repetition.group(2)));
+            double count = Math.max(1, Double.parseDouble(repetition.group(3)));
             size = repetition.group(1) == null ? size + count : size * count;
         }
         return size;

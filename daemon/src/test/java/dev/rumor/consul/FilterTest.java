@@ -41,6 +41,8 @@ class FilterTest {
                 "not Service.Port == 80 or Service.Tags is not empty",
                 "Checks.Status == passing and Checks.Status != passing",
                 "Node.Address matches `^(\\d{1,3}\\.){3}\\d{1,3}$` and Service.ID matches `(?i)EB`",
+                "Service.ID matches `a{0,256}` and Service.ID matches `(?:^){990}`",
+                "Service.ID matches `" + "(".repeat(170) + "a" + ")?".repeat(170) + "`",
                 "Service.Kind != \"connect-proxy\" and Service.Connect.Native == false");
     }
 
@@ -71,7 +73,8 @@ class FilterTest {
             {"Service.ID matches `(`", "malformed"},
             {"Service.ID matches `((a{999}){999}){999}`", "repetitions"},
             {"Service.ID matches `a{999}\\Q\\E{999}\\Q\\E{999}`", "repetitions"},
-            {"Service.ID matches `a{0,1000}`", "1000 instructions"},
+            {"Service.ID matches `a{0,1000}`", "256 optional repetitions"},
+            {"Service.ID matches `a{1000}`", "1000 instructions"},
             {"Service.ID matches `(?i)[a-\\x{2000}]`", "(?i)"}
         });
     }
