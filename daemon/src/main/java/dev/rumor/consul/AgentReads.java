@@ -13,7 +13,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// Lists the instances and checks of this member. Unlike the catalogue, they have the latest output of each check.
-record AgentReads(String node, Services.Local local, Selection selection) {
+record AgentReads(String node, Services.Local local, RowSelection selection) {
 
     static void addTo(ConsulRoutes routes) {
         routes.getFiltered("/agent/services", request -> read(request, AgentReads::services));
@@ -32,7 +32,7 @@ record AgentReads(String node, Services.Local local, Selection selection) {
 
     private static ApiResponse read(ConsulRequest request, Function<AgentReads, ApiResponse> answer) {
         Services services = request.session().services();
-        Selection selection = Selection.of(request);
+        RowSelection selection = RowSelection.of(request);
         return ApiResponse.after(services.catalog(), catalog -> ApiResponse.after(services.local(), local ->
                 selection.worker().respond(() -> answer.apply(new AgentReads(catalog.self().name(), local, selection)))));
     }

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /// Computes the results of `/catalog` and `/health`. Nodes with the same catalogue produce the same bytes, and
 /// therefore the same index.
-record CatalogQuery(Catalog catalog, Selection selection, CatalogShapes shapes) {
+record CatalogQuery(Catalog catalog, RowSelection selection, CatalogShapes shapes) {
 
     private static final Comparator<ServiceInstance> BY_ID =
             Comparator.comparing(ServiceInstance::id, String.CASE_INSENSITIVE_ORDER);

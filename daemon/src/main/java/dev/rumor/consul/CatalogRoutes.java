@@ -20,7 +20,7 @@ final class CatalogRoutes {
         ALL
     }
 
-    private record Key(String path, Selection selection, List<Rights.Rule> rights) {}
+    private record Key(String path, RowSelection selection, List<Rights.Rule> rights) {}
 
     private static final long MAX_CACHE_BYTES = 64 << 20;
     private static final Object NO_SERVICE = new Object();
@@ -75,7 +75,7 @@ final class CatalogRoutes {
             case ALL -> catalog;
         };
         boolean isShared = scope != Scope.ALL && source != NO_SERVICE;
-        Selection selection = Selection.of(request);
+        RowSelection selection = RowSelection.of(request);
         Key key = new Key(request.route(), selection, isShared ? List.of() : request.rights().rules());
         return cache.get(
                 key, source, selection.worker(), () -> compute.apply(new CatalogQuery(catalog, selection, shapes)));

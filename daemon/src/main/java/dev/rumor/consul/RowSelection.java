@@ -18,12 +18,12 @@ import java.util.stream.Stream;
 ///
 /// @param name the end of the path
 /// @param nodeMeta each has the form `NAME:VALUE`
-record Selection(String name, List<String> tags, List<String> nodeMeta, String passing, String near, String filter) {
+record RowSelection(String name, List<String> tags, List<String> nodeMeta, String passing, String near, String filter) {
 
     private static final int MAX_FILTER_SECONDS = 5;
 
-    static Selection of(ConsulRequest request) {
-        return new Selection(
+    static RowSelection of(ConsulRequest request) {
+        return new RowSelection(
                 request.name(),
                 request.parameters("tag"),
                 request.parameters("node-meta"),
