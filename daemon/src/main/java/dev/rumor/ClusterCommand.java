@@ -239,7 +239,8 @@ final class ClusterCommand implements Callable<Integer> {
     }
 
     private static String ports(String name, List<DaemonNode> nodes, Function<DaemonNode, Optional<Address>> address) {
-        String ports = join(nodes.stream().map(address).flatMap(Optional::stream).map(each -> String.valueOf(each.port())));
+        String ports =
+                join(nodes.stream().map(address).flatMap(Optional::stream).map(each -> String.valueOf(each.port())));
         return ports.isEmpty() ? "" : ", " + name + " on ports " + ports;
     }
 

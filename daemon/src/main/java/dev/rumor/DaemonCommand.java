@@ -131,7 +131,9 @@ final class DaemonCommand implements Callable<Integer> {
                         + cluster + ", "
                         + node.dataDir().map(path -> "data in " + path).orElse("ephemeral")
                         + daemon.dnsAddress().map(dns -> ", DNS on " + dns).orElse("")
-                        + daemon.consulAddress().map(api -> ", Consul API on " + api).orElse("")
+                        + daemon.consulAddress()
+                                .map(api -> ", Consul API on " + api)
+                                .orElse("")
                         + daemon.httpAddress().map(http -> ", HTTP on " + http).orElse("") + ")");
     }
 

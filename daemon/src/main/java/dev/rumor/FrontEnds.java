@@ -47,7 +47,9 @@ final class FrontEnds implements AutoCloseable {
             return Optional.empty();
         }
         DnsServer dns = new DnsServer(address.get(), config.get(ProgramSettings.DATACENTER), log);
-        bound.put(Kind.DNS, new Bound(dns.address(), rumor -> dns.open(rumor.host().api()), dns::close));
+        bound.put(
+                Kind.DNS,
+                new Bound(dns.address(), rumor -> dns.open(rumor.host().api()), dns::close));
         return Optional.of(dns);
     }
 

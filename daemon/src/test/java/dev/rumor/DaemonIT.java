@@ -138,7 +138,8 @@ class DaemonIT {
 
     @Test
     void anEphemeralClusterCreatesNoDirectory() throws Exception {
-        Process cluster = start("cluster", "--nodes", "2", "--base-port", "0", "--ephemeral", "--dns=0", "--consul-http=0");
+        Process cluster =
+                start("cluster", "--nodes", "2", "--base-port", "0", "--ephemeral", "--dns=0", "--consul-http=0");
         assertThat(cluster.inputReader().readLine())
                 .containsPattern("\\(ephemeral, DNS on ports \\d+ \\d+, Consul API on ports \\d+ \\d+, HTTP on ports");
         assertThat(temporary).isDirectoryNotContaining("glob:**/rumor-*");

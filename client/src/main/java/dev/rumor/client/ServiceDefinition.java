@@ -147,16 +147,7 @@ public final class ServiceDefinition {
 
     private List<Object> values() {
         return List.of(
-                name(),
-                port(),
-                id(),
-                address(),
-                tags(),
-                meta(),
-                weight(),
-                warningWeight(),
-                tagOverride(),
-                checks());
+                name(), port(), id(), address(), tags(), meta(), weight(), warningWeight(), tagOverride(), checks());
     }
 
     @Override

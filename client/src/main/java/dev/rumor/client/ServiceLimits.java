@@ -130,7 +130,8 @@ public final class ServiceLimits {
         int total = 0;
         for (Map.Entry<String, String> pair : pairs.entrySet()) {
             total += name("a name in the " + subject, pair.getKey()).length();
-            total += text("a value in the " + subject, pair.getValue(), MAX_VALUE).length();
+            total += text("a value in the " + subject, pair.getValue(), MAX_VALUE)
+                    .length();
         }
         atMost("characters in the " + subject, total, MAX_TOTAL);
         return pairs.isEmpty() ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(pairs));
@@ -143,7 +144,8 @@ public final class ServiceLimits {
         for (Map.Entry<String, List<String>> header : headers.entrySet()) {
             require(HEADER.matcher(header.getKey()).matches(), "a header of the check has an invalid name");
             for (String value : header.getValue()) {
-                total += header.getKey().length() + line("a header", value, MAX_TOTAL).length();
+                total += header.getKey().length()
+                        + line("a header", value, MAX_TOTAL).length();
             }
             copy.put(header.getKey(), List.copyOf(header.getValue()));
         }

@@ -18,7 +18,9 @@ class ServiceLimitsTest {
     private static final CheckDefinition HTTP = CheckDefinition.http("http://localhost/?token=secret");
 
     private static void assertRefused(Runnable change, String message) {
-        assertThatThrownBy(change::run).isInstanceOf(IllegalArgumentException.class).hasMessageContaining(message);
+        assertThatThrownBy(change::run)
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining(message);
     }
 
     @Test
@@ -43,6 +45,8 @@ class ServiceLimitsTest {
 
     @Test
     void aDefinitionPrintsNoSecrets() {
-        assertThat(WEB.withCheck(HTTP.withBody("secret")).toString()).contains("web").doesNotContain("secret");
+        assertThat(WEB.withCheck(HTTP.withBody("secret")).toString())
+                .contains("web")
+                .doesNotContain("secret");
     }
 }

@@ -33,8 +33,14 @@ record AgentReads(String node, Services.Local local, RowSelection selection) {
     private static ApiResponse read(ConsulRequest request, Function<AgentReads, ApiResponse> answer) {
         Services services = request.session().services();
         RowSelection selection = RowSelection.of(request);
-        return ApiResponse.after(services.catalog(), catalog -> ApiResponse.after(services.local(), local ->
-                selection.worker().respond(() -> answer.apply(new AgentReads(catalog.self().name(), local, selection)))));
+        return ApiResponse.after(
+                services.catalog(),
+                catalog -> ApiResponse.after(
+                        services.local(),
+                        local -> selection
+                                .worker()
+                                .respond(() -> answer.apply(
+                                        new AgentReads(catalog.self().name(), local, selection)))));
     }
 
     private ApiResponse services() {
@@ -60,7 +66,8 @@ record AgentReads(String node, Services.Local local, RowSelection selection) {
                 .orElseThrow(() -> new HttpError(
                         ErrorCode.NOT_KNOWN, "unknown service ID: /v1/agent/services lists those of this member"));
         String hash = Long.toHexString(ConsulIndex.hash(0, CatalogShapes.AGENT_SERVICE.encode(service)));
-        byte[] body = CatalogShapes.agentService().text("ContentHash", _ -> hash).encode(service);
+        byte[] body =
+                CatalogShapes.agentService().text("ContentHash", _ -> hash).encode(service);
         return new ApiResponse.Full(200, ApiResponse.JSON, Map.of("X-Consul-Contenthash", hash), body);
     }
 

@@ -44,7 +44,8 @@ record CatalogQuery(Catalog catalog, RowSelection selection, CatalogShapes shape
     QueryResult checksInState() {
         String state = selection.name();
         Stream<CheckRow> rows = checksOf(members(), allInstances())
-                .filter(row -> state.equals("any") || row.state().status().label().equals(state));
+                .filter(row ->
+                        state.equals("any") || row.state().status().label().equals(state));
         return checks(rows, catalog.written());
     }
 
@@ -61,7 +62,8 @@ record CatalogQuery(Catalog catalog, RowSelection selection, CatalogShapes shape
         Map<String, Set<String>> tags = new HashMap<>();
         long hash = 0;
         for (ServiceInstance each : selection.filtered(shapes.flat, allInstances())) {
-            tags.computeIfAbsent(each.name(), _ -> new TreeSet<>()).addAll(each.definition().tags());
+            tags.computeIfAbsent(each.name(), _ -> new TreeSet<>())
+                    .addAll(each.definition().tags());
             hash = ConsulIndex.hash(hash, each.member().name() + " " + each.address() + " " + each.definition());
         }
         Map<String, List<String>> lists = new HashMap<>();
@@ -76,7 +78,8 @@ record CatalogQuery(Catalog catalog, RowSelection selection, CatalogShapes shape
     }
 
     QueryResult nodeServices() {
-        List<ServiceInstance> rows = selection.filtered(CatalogShapes.SERVICE, instancesOfNode().sorted(BY_ID));
+        List<ServiceInstance> rows =
+                selection.filtered(CatalogShapes.SERVICE, instancesOfNode().sorted(BY_ID));
         return nodeWith(new JsonShape.ListOf<>(CatalogShapes.SERVICE), rows, "{\"Node\":null,\"Services\":null}");
     }
 
@@ -93,7 +96,8 @@ record CatalogQuery(Catalog catalog, RowSelection selection, CatalogShapes shape
     }
 
     private Stream<ServiceInstance> instances() {
-        Comparator<ServiceInstance> byNode = selection.byNode(catalog, each -> each.member().name());
+        Comparator<ServiceInstance> byNode =
+                selection.byNode(catalog, each -> each.member().name());
         return catalog.instances(selection.name()).stream()
                 .filter(each -> selection.hasNodeMeta(each.member()))
                 .sorted(byNode.thenComparing(BY_ID));

@@ -28,7 +28,8 @@ final class CatalogRoutes {
     private final ConsulRoutes routes;
     private final BlockingQueries queries;
     private final CatalogShapes shapes;
-    private final ResultCache cache = new ResultCache(Math.min(MAX_CACHE_BYTES, Runtime.getRuntime().maxMemory() / 16));
+    private final ResultCache cache =
+            new ResultCache(Math.min(MAX_CACHE_BYTES, Runtime.getRuntime().maxMemory() / 16));
 
     private CatalogRoutes(ConsulRoutes routes, BlockingQueries queries, String datacenter) {
         this.routes = routes;
@@ -56,12 +57,15 @@ final class CatalogRoutes {
                 throw HttpError.invalid("missing name: use /v1" + path.replace("**", "NAME"));
             }
             Services services = request.session().services();
-            return queries.answer(request, () -> services.catalog().thenCompose(catalog ->
-                    result(request, catalog, scope, compute).thenApply(result -> new BlockingQueries.Reading(
-                            result,
-                            () -> scope == Scope.SERVICE
-                                    ? services.awaitChange(catalog, request.name())
-                                    : services.awaitChange(catalog)))));
+            return queries.answer(
+                    request,
+                    () -> services.catalog()
+                            .thenCompose(catalog -> result(request, catalog, scope, compute)
+                                    .thenApply(result -> new BlockingQueries.Reading(
+                                            result,
+                                            () -> scope == Scope.SERVICE
+                                                    ? services.awaitChange(catalog, request.name())
+                                                    : services.awaitChange(catalog)))));
         });
     }
 
@@ -70,13 +74,17 @@ final class CatalogRoutes {
     private CompletableFuture<QueryResult> result(
             ConsulRequest request, Catalog catalog, Scope scope, Function<CatalogQuery, QueryResult> compute) {
         Object source = switch (scope) {
-            case SERVICE -> catalog.service(request.name()).map(Object.class::cast).orElse(NO_SERVICE);
+            case SERVICE ->
+                catalog.service(request.name()).map(Object.class::cast).orElse(NO_SERVICE);
             case MEMBERS -> catalog.members();
             case ALL -> catalog;
         };
         boolean isShared = scope != Scope.ALL && source != NO_SERVICE;
         RowSelection selection = RowSelection.of(request);
-        Key key = new Key(request.route(), selection, isShared ? List.of() : request.rights().rules());
+        Key key = new Key(
+                request.route(),
+                selection,
+                isShared ? List.of() : request.rights().rules());
         return cache.get(
                 key, source, selection.worker(), () -> compute.apply(new CatalogQuery(catalog, selection, shapes)));
     }

@@ -75,7 +75,10 @@ final class CatalogShapes {
         flat = instanceFields(nodeFields(datacenter, "NodeMeta", ServiceInstance::member), "Service")
                 .text("ServiceKind", _ -> "")
                 .text("ServiceName", ServiceInstance::name)
-                .field("ServiceMeta", TEXT_MAP, instance -> instance.definition().meta());
+                .field(
+                        "ServiceMeta",
+                        TEXT_MAP,
+                        instance -> instance.definition().meta());
     }
 
     static ObjectShape<ServiceDefinition> agentService() {

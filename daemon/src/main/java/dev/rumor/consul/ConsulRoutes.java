@@ -77,7 +77,8 @@ public final class ConsulRoutes {
 
     private static Handler withoutFilter(Handler handler) {
         return request -> {
-            if (request.has("filter") && !String.join("", request.parameters("filter")).isEmpty()) {
+            if (request.has("filter")
+                    && !String.join("", request.parameters("filter")).isEmpty()) {
                 throw HttpError.invalid("this path does not support the parameter 'filter'");
             }
             return handler.handle(request);

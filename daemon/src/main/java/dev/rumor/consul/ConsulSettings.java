@@ -24,7 +24,8 @@ public final class ConsulSettings {
             "consul-loopback-rights",
             "RIGHTS",
             "",
-            text -> new Rights("loopback", Rights.parseRules(List.of(text.strip().split("\\s+")))),
+            text -> new Rights(
+                    "loopback", Rights.parseRules(List.of(text.strip().split("\\s+")))),
             "With security: the rights of requests to the Consul API that come from a loopback address without a"
                     + " token, for example 'get config/ discover web'. Every program on this host gets them."));
 

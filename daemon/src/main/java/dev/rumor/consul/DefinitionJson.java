@@ -27,7 +27,8 @@ public final class DefinitionJson {
         JsonFields weights = json.object("Weights");
         // An empty object is enough to request a sidecar.
         if (json.object("Connect").has("SidecarService")) {
-            throw new IllegalArgumentException("the field 'SidecarService' is not supported: Rumor has no service mesh");
+            throw new IllegalArgumentException(
+                    "the field 'SidecarService' is not supported: Rumor has no service mesh");
         }
         json.refuseOthers("a service has Name, ID, Address, Port, Tags, Meta, Weights, Check and Checks", "Token");
         return weights.isZero()
@@ -55,7 +56,10 @@ public final class DefinitionJson {
         String url = json.text("HTTP");
         String address = json.text("TCP");
         Duration ttl = json.duration("TTL");
-        if (Stream.of(url.isEmpty(), address.isEmpty(), ttl.isZero()).filter(isUnset -> !isUnset).count() != 1) {
+        if (Stream.of(url.isEmpty(), address.isEmpty(), ttl.isZero())
+                        .filter(isUnset -> !isUnset)
+                        .count()
+                != 1) {
             throw new IllegalArgumentException("a check needs exactly one of the fields HTTP, TCP and TTL");
         }
         if (!ttl.isZero()) {

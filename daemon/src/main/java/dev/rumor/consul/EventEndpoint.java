@@ -62,8 +62,9 @@ final class EventEndpoint {
     }
 
     private BlockingQueries.Reading select(List<UserEvent> all, String name) {
-        List<UserEvent> events =
-                all.stream().filter(each -> name.isEmpty() || each.name().equals(name)).toList();
+        List<UserEvent> events = all.stream()
+                .filter(each -> name.isEmpty() || each.name().equals(name))
+                .toList();
         byte[] body = JsonBytes.of(json -> {
             json.writeStartArray();
             for (UserEvent each : events) {

@@ -12,9 +12,8 @@ import java.util.regex.Pattern;
 /// Reads literals like Go's package `strconv`, which Consul uses for parameters and filters.
 final class GoSyntax {
 
-    private static final Pattern PART =
-            Pattern.compile("[^\\\\\\n]+|\\\\([abfnrtv\\\\]|[0-3][0-7]{2}|x\\p{XDigit}{2}"
-                    + "|u\\p{XDigit}{4}|U00(?:0\\p{XDigit}|10)\\p{XDigit}{4})");
+    private static final Pattern PART = Pattern.compile("[^\\\\\\n]+|\\\\([abfnrtv\\\\]|[0-3][0-7]{2}|x\\p{XDigit}{2}"
+            + "|u\\p{XDigit}{4}|U00(?:0\\p{XDigit}|10)\\p{XDigit}{4})");
 
     private GoSyntax() {}
 
@@ -27,7 +26,8 @@ final class GoSyntax {
     }
 
     static boolean flag(String parameter, String text) {
-        return bool(text).orElseThrow(() -> HttpError.invalid("the parameter '" + parameter + "' must be true or false"));
+        return bool(text)
+                .orElseThrow(() -> HttpError.invalid("the parameter '" + parameter + "' must be true or false"));
     }
 
     /// Decodes the text between double quotes. Empty if it has a line break or an invalid escape sequence.

@@ -168,7 +168,8 @@ public final class JsonFields {
         Stream.of(ignored).map(JsonFields::normal).forEach(used::add);
         values.forEach((name, value) -> {
             if (!used.contains(normal(name)) && !isZero(value)) {
-                throw invalid(name.substring(0, Math.min(name.length(), MAX_QUOTED)), "is not supported: " + explanation);
+                throw invalid(
+                        name.substring(0, Math.min(name.length(), MAX_QUOTED)), "is not supported: " + explanation);
             }
         });
     }

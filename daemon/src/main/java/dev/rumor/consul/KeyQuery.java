@@ -93,7 +93,8 @@ record KeyQuery(Session session, String key, Form form, String separator) implem
             return new Reading(
                     QueryResult.notFound(ConsulIndex.of(Instant.EPOCH, view.hash())), () -> view.awaitChange("", true));
         }
-        QueryResult result = values.hasNext() || key.isEmpty() ? new Listing().encode(values) : single(Optional.empty());
+        QueryResult result =
+                values.hasNext() || key.isEmpty() ? new Listing().encode(values) : single(Optional.empty());
         return new Reading(result, () -> view.awaitChange(key, true));
     }
 

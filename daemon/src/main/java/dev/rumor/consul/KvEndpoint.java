@@ -92,7 +92,8 @@ final class KvEndpoint {
         while (deleted < keys.size()) {
             List<String> batch = keys.subList(deleted, Math.min(keys.size(), deleted + size));
             try {
-                session.write(batch.stream().map(KeyChange::delete).toList(), Wait.local()).join();
+                session.write(batch.stream().map(KeyChange::delete).toList(), Wait.local())
+                        .join();
                 deleted += batch.size();
             } catch (CompletionException failure) {
                 NodeException cause = NodeException.of(failure);
@@ -107,8 +108,8 @@ final class KvEndpoint {
     }
 
     private ApiResponse compareAndSet(ConsulRequest request, String verb) {
-        KeyOperation operation =
-                new KeyOperation(verb, key(request), request.body(), request.unsigned("flags"), request.unsigned("cas"));
+        KeyOperation operation = new KeyOperation(
+                verb, key(request), request.body(), request.unsigned("flags"), request.unsigned("cas"));
         return transact(request, List.of(operation), transaction -> transaction.isSuccessful() ? TRUE : FALSE);
     }
 
@@ -136,7 +137,8 @@ final class KvEndpoint {
         do {
             Transaction transaction = new Transaction(request.session().view().join(), request.rights(), operations);
             // Encoding can fail, and then nothing may be stored.
-            ApiResponse response = Worker.RESPONSES.run(() -> encoder.apply(transaction)).join();
+            ApiResponse response =
+                    Worker.RESPONSES.run(() -> encoder.apply(transaction)).join();
             try {
                 transaction.commit(request.session()).join();
                 return response;

@@ -35,9 +35,11 @@ final class MemberRoutes {
     }
 
     private static <T> void add(ConsulRoutes routes, String path, JsonShape<T> shape, Function<Catalog, T> part) {
-        routes.get(path, request -> ApiResponse.after(
-                request.session().services().catalog(),
-                catalog -> Worker.RESPONSES.respond(() -> shape.response(part.apply(catalog)))));
+        routes.get(
+                path,
+                request -> ApiResponse.after(
+                        request.session().services().catalog(),
+                        catalog -> Worker.RESPONSES.respond(() -> shape.response(part.apply(catalog)))));
     }
 
     private static String ownAddress(Catalog catalog) {
@@ -61,13 +63,20 @@ final class MemberRoutes {
 
     private static Map<String, String> tags(CatalogMember member, String datacenter) {
         return Map.of(
-                "role", "node",
-                "dc", datacenter,
-                "id", CatalogShapes.nodeId(member),
-                "build", CONSUL_VERSION + ":rumor",
-                "rumor", member.version(),
-                "segment", "",
-                "vsn", "2");
+                "role",
+                "node",
+                "dc",
+                datacenter,
+                "id",
+                CatalogShapes.nodeId(member),
+                "build",
+                CONSUL_VERSION + ":rumor",
+                "rumor",
+                member.version(),
+                "segment",
+                "",
+                "vsn",
+                "2");
     }
 
     private static JsonShape<CatalogMember> self(String datacenter, JsonShape<CatalogMember> member) {
@@ -82,7 +91,10 @@ final class MemberRoutes {
                 .field("Config", config, self -> self)
                 .constant("DebugConfig", "{}")
                 .field("Member", member, self -> self)
-                .field("Stats", new JsonShape.MapOf<>(TEXT_MAP), self -> Map.of("rumor", Map.of("version", self.version())))
+                .field(
+                        "Stats",
+                        new JsonShape.MapOf<>(TEXT_MAP),
+                        self -> Map.of("rumor", Map.of("version", self.version())))
                 .field("Meta", TEXT_MAP, CatalogShapes::nodeMeta);
     }
 }

@@ -30,7 +30,8 @@ final class RecentEvents {
     private record Reader(Rights rights, boolean isOnThisHost, String address) implements Principal {}
 
     private final Session session;
-    private final RateLimitedLog warnings = new RateLimitedLog(LoggerFactory.getLogger("rumor")::warn, System::nanoTime);
+    private final RateLimitedLog warnings =
+            new RateLimitedLog(LoggerFactory.getLogger("rumor")::warn, System::nanoTime);
     private final Set<CompletableFuture<Boolean>> waiting = ConcurrentHashMap.newKeySet();
     private volatile List<UserEvent> events = List.of();
     private volatile @Nullable CompletableFuture<Boolean> loaded;
@@ -110,6 +111,7 @@ final class RecentEvents {
     }
 
     private boolean isForThisMember(UserEvent event) {
-        return !event.hasFilter() || event.recipients().test(session.services().catalog().join());
+        return !event.hasFilter()
+                || event.recipients().test(session.services().catalog().join());
     }
 }

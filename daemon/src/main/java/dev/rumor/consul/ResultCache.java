@@ -55,7 +55,9 @@ final class ResultCache {
         bytes -= known == null ? 0 : known.bytes;
         Entry entry = new Entry(source, worker.run(compute));
         entries.put(key, entry);
-        return entry.result.whenComplete((result, _) -> completed(key, entry, result)).copy();
+        return entry.result
+                .whenComplete((result, _) -> completed(key, entry, result))
+                .copy();
     }
 
     private synchronized void completed(Object key, Entry entry, @Nullable QueryResult result) {

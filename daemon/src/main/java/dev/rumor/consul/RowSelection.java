@@ -49,7 +49,8 @@ record RowSelection(String name, List<String> tags, List<String> nodeMeta, Strin
     }
 
     boolean hasTags(ServiceInstance instance) {
-        return tags.stream().allMatch(tag -> instance.definition().tags().stream().anyMatch(tag::equalsIgnoreCase));
+        return tags.stream()
+                .allMatch(tag -> instance.definition().tags().stream().anyMatch(tag::equalsIgnoreCase));
     }
 
     /// Rumor measures no distances, so `near` only moves that node to the front.

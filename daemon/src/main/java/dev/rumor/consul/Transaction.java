@@ -137,7 +137,8 @@ final class Transaction {
                 JsonBytes.checkSize((long) results.size() * KeyQuery.PAIR_BYTES);
             }
         });
-        writes.forEach((key, value) -> value.filter(any -> key.startsWith(prefix)).ifPresent(results::add));
+        writes.forEach(
+                (key, value) -> value.filter(any -> key.startsWith(prefix)).ifPresent(results::add));
         results.subList(start, results.size()).sort(Comparator.comparing(KeyPair::key));
     }
 
@@ -166,7 +167,8 @@ final class Transaction {
         List<KeyChange> changes = new ArrayList<>();
         Map<String, KeyAttributes> attributes = new HashMap<>();
         writes.forEach((key, value) -> {
-            KeyChange change = value.map(pair -> KeyChange.set(key, pair.value())).orElse(KeyChange.delete(key));
+            KeyChange change =
+                    value.map(pair -> KeyChange.set(key, pair.value())).orElse(KeyChange.delete(key));
             changes.add(checkedKeys.contains(key) ? ifUnchanged(change) : change);
             value.ifPresent(pair -> attributes.put(key, KeyAttributes.NONE.withFlags(pair.flags())));
         });

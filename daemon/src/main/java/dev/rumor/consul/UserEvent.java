@@ -69,7 +69,8 @@ record UserEvent(UUID id, String name, byte[] payload, String nodeFilter, String
         Predicate<ServiceInstance> matches = each -> (service.test(each.name()) || service.test(each.id()))
                 && (tagFilter.isEmpty() || each.definition().tags().stream().anyMatch(tag));
         return catalog -> node.test(catalog.self().name())
-                && (serviceFilter.isEmpty() || catalog.instancesOf(catalog.self()).stream().anyMatch(matches));
+                && (serviceFilter.isEmpty()
+                        || catalog.instancesOf(catalog.self()).stream().anyMatch(matches));
     }
 
     void write(JsonGenerator json) throws IOException {

@@ -9,8 +9,8 @@ import java.util.concurrent.atomic.AtomicLongArray;
 public final class DnsCounters {
 
     /// The response codes that the server uses, by their names in lower case.
-    public static final Map<String, Integer> CODES = Map.of(
-            "noerror", 0, "formerr", 1, "servfail", 2, "nxdomain", 3, "notimp", 4, "refused", 5, "badvers", 16);
+    public static final Map<String, Integer> CODES =
+            Map.of("noerror", 0, "formerr", 1, "servfail", 2, "nxdomain", 3, "notimp", 4, "refused", 5, "badvers", 16);
 
     final AtomicLongArray responses = new AtomicLongArray(Collections.max(CODES.values()) + 1);
     final AtomicLong truncated = new AtomicLong();

@@ -11,7 +11,12 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param name in lower case, with the final dot
 /// @param questionBytes the length of the question in the message
-record DnsRequest(String name, DnsRecordType type, int dnsClass, int questionBytes, @Nullable Edns edns) {
+record DnsRequest(
+        String name,
+        DnsRecordType type,
+        int dnsClass,
+        int questionBytes,
+        @Nullable Edns edns) {
 
     static final int HEADER_BYTES = 12;
     static final int MAX_BYTES = 4096;

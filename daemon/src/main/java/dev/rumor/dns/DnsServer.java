@@ -87,7 +87,8 @@ public final class DnsServer implements AutoCloseable {
                 throw Sockets.listenFailure(requested, tcp.cause());
             }
             InetSocketAddress bound = (InetSocketAddress) tcp.channel().localAddress();
-            ChannelFuture udp = udp(new DnsDatagrams(responder, log)).bind(bound).awaitUninterruptibly();
+            ChannelFuture udp =
+                    udp(new DnsDatagrams(responder, log)).bind(bound).awaitUninterruptibly();
             if (udp.isSuccess()) {
                 return bound;
             }

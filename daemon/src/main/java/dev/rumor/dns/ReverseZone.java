@@ -70,6 +70,7 @@ final class ReverseZone {
 
     private static void add(Map<ZoneRecord, Set<String>> index, String host, String name) {
         ZoneRecord.host(host)
-                .ifPresent(address -> index.computeIfAbsent(address, _ -> new HashSet<>()).add(name));
+                .ifPresent(address ->
+                        index.computeIfAbsent(address, _ -> new HashSet<>()).add(name));
     }
 }

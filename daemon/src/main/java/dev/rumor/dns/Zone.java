@@ -25,7 +25,8 @@ final class Zone {
     private record Lookup(Catalog catalog, DnsRecordType type, String domain) {
 
         ZoneAnswer matching(Stream<ZoneRecord> records) {
-            return ZoneAnswer.of(records.filter(each -> each.isAlias() || each.matches(type)).toList(), domain);
+            return ZoneAnswer.of(
+                    records.filter(each -> each.isAlias() || each.matches(type)).toList(), domain);
         }
     }
 
@@ -83,7 +84,8 @@ final class Zone {
             case "node" -> node(lookup, subject);
             case "addr" ->
                 HEX_ADDRESS.matcher(subject).matches()
-                        ? lookup.matching(Stream.of(ZoneRecord.address(HexFormat.of().parseHex(subject))))
+                        ? lookup.matching(
+                                Stream.of(ZoneRecord.address(HexFormat.of().parseHex(subject))))
                         : ZoneAnswer.nothing(false, lookup.domain());
             default -> {
                 if (KINDS.contains(lastLabel(subject))) {
@@ -139,13 +141,16 @@ final class Zone {
         int tag = subject.indexOf("._");
         String parent = tag < 0 ? subject : subject.substring(0, tag);
         hasChildren |= lookup.catalog().services().stream()
-                .anyMatch(each -> isBelow(each.name(), parent) && !each.healthy().isEmpty());
+                .anyMatch(
+                        each -> isBelow(each.name(), parent) && !each.healthy().isEmpty());
         return ZoneAnswer.nothing(hasChildren, lookup.domain());
     }
 
     private static boolean isBelow(String name, String parent) {
         int start = name.length() - parent.length();
-        return start > 0 && name.charAt(start - 1) == '.' && name.regionMatches(true, start, parent, 0, parent.length());
+        return start > 0
+                && name.charAt(start - 1) == '.'
+                && name.regionMatches(true, start, parent, 0, parent.length());
     }
 
     private static String lastLabel(String name) {

@@ -27,7 +27,8 @@ record ZoneAnswer(DnsResponseCode code, List<ZoneRecord> aliases, List<ZoneRecor
     }
 
     ZoneAnswer after(ZoneRecord alias) {
-        List<ZoneRecord> chain = Stream.concat(Stream.of(alias), aliases.stream()).toList();
+        List<ZoneRecord> chain =
+                Stream.concat(Stream.of(alias), aliases.stream()).toList();
         return new ZoneAnswer(code, chain, records, domain);
     }
 

@@ -14,7 +14,11 @@ import org.jspecify.annotations.Nullable;
 /// @param data is read only by index, so that responses can share it. Unlike an array, it compares by content
 /// @param target the name in the data, or empty
 /// @param glue the address of the target, for the additional section
-record ZoneRecord(DnsRecordType type, ByteBuffer data, String target, @Nullable ZoneRecord glue) {
+record ZoneRecord(
+        DnsRecordType type,
+        ByteBuffer data,
+        String target,
+        @Nullable ZoneRecord glue) {
 
     static final int MAX_LABEL = 63;
     static final int MAX_NAME_BYTES = 255;

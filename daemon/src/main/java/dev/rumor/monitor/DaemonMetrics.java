@@ -40,10 +40,11 @@ public final class DaemonMetrics implements Metrics, AutoCloseable {
     }
 
     public void addDns(DnsCounters dns) {
-        DnsCounters.CODES.forEach((name, code) -> FunctionCounter.builder("rumor.dns.responses", dns, each -> each.responses(code))
-                .description("DNS responses by response code.")
-                .tag("code", name)
-                .register(registry));
+        DnsCounters.CODES.forEach(
+                (name, code) -> FunctionCounter.builder("rumor.dns.responses", dns, each -> each.responses(code))
+                        .description("DNS responses by response code.")
+                        .tag("code", name)
+                        .register(registry));
         FunctionCounter.builder("rumor.dns.truncated", dns, DnsCounters::truncated)
                 .description("DNS responses over UDP that had no room for all records.")
                 .register(registry);

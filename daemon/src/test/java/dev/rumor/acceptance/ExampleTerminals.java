@@ -122,7 +122,15 @@ final class ExampleTerminals implements AutoCloseable {
         }
         String replaced = KEEPS_RUNNING.matcher(command).matches() ? "exec " + actual : actual;
         return Program.start(
-                directory, "env", "-u", "XDG_STATE_HOME", "HOME=" + directory, "RUMOR_JAVA_OPTS=-XX:TieredStopAtLevel=1", "bash", "-c", "exec 2>&1; " + replaced);
+                directory,
+                "env",
+                "-u",
+                "XDG_STATE_HOME",
+                "HOME=" + directory,
+                "RUMOR_JAVA_OPTS=-XX:TieredStopAtLevel=1",
+                "bash",
+                "-c",
+                "exec 2>&1; " + replaced);
     }
 
     private int port(MatchResult match) {

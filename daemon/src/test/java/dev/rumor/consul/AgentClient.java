@@ -65,11 +65,12 @@ record AgentClient(Address address) {
                 .method(method, HttpRequest.BodyPublishers.ofString(body))
                 .timeout(Duration.ofMinutes(1))
                 .build();
-        return HTTP.sendAsync(request, HttpResponse.BodyHandlers.ofString()).thenApply(response -> new Answer(
-                response.statusCode(),
-                response.body(),
-                response.headers().firstValue("X-Consul-Index").orElse(""),
-                response.headers().allValues("Content-Type").contains("application/json")));
+        return HTTP.sendAsync(request, HttpResponse.BodyHandlers.ofString())
+                .thenApply(response -> new Answer(
+                        response.statusCode(),
+                        response.body(),
+                        response.headers().firstValue("X-Consul-Index").orElse(""),
+                        response.headers().allValues("Content-Type").contains("application/json")));
     }
 
     Answer get(String path) {

@@ -28,7 +28,8 @@ final class AgentCluster implements AutoCloseable {
         for (int k = 0; k < SIZE; k++) {
             start(k);
         }
-        await().until(() -> Stream.of(nodes).allMatch(each -> each.rumor().catalogMembers().size() == SIZE));
+        await().until(() ->
+                Stream.of(nodes).allMatch(each -> each.rumor().catalogMembers().size() == SIZE));
     }
 
     void start(int k) throws IOException {

@@ -50,8 +50,10 @@ class ConsulAccessIT {
             port.ok("GET kv/app/a?token=", HEADER, "", "Authorization", "Bearer " + token.bearer());
             assertThat(port.expect(403, "GET kv/app/a").body()).contains("--consul-loopback-rights");
             // The log gets the same texts.
-            assertThat(port.expect(403, "GET kv/app/a?token=x" + token.bearer()).body()).doesNotContain(token.bearer());
-            assertThat(port.expect(403, "GET kv/b?token=" + token.bearer()).body()).doesNotContain(token.bearer());
+            assertThat(port.expect(403, "GET kv/app/a?token=x" + token.bearer()).body())
+                    .doesNotContain(token.bearer());
+            assertThat(port.expect(403, "GET kv/b?token=" + token.bearer()).body())
+                    .doesNotContain(token.bearer());
         }
     }
 
@@ -112,7 +114,9 @@ class ConsulAccessIT {
             String query = "kv/a?index=" + port.ready().send("GET kv/a").index();
             try (Socket one = port.open(query, "localhost");
                     Socket other = port.open(query, "localhost")) {
-                EVENTUALLY.until(() -> one.getInputStream().available() + other.getInputStream().available() > 0);
+                EVENTUALLY.until(() -> one.getInputStream().available()
+                                + other.getInputStream().available()
+                        > 0);
                 assertThat(port.expect(503, "GET " + query).body()).contains("--http-max-streams");
                 port.ok("PUT kv/b 1");
             }

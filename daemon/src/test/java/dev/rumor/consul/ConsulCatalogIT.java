@@ -39,7 +39,9 @@ class ConsulCatalogIT {
 
     private AgentClient start(String name, String... settings) throws IOException {
         Stream<String> own = Stream.of("name=" + name, "tag=zone=" + name, "data-dir=" + directory.resolve(name));
-        nodes.put(name, AgentClient.startDaemon(Stream.concat(own, Stream.of(settings)).toArray(String[]::new)));
+        nodes.put(
+                name,
+                AgentClient.startDaemon(Stream.concat(own, Stream.of(settings)).toArray(String[]::new)));
         return AgentClient.whenReady(nodes.get(name));
     }
 
@@ -131,7 +133,10 @@ class ConsulCatalogIT {
         String writes = "service/register service/deregister/hidden service/maintenance/hidden?enable=1"
                 + " maintenance?enable=1 check/pass/service:hidden check/deregister/service:hidden";
         for (String path : writes.split(" ")) {
-            assertThat(agent.tryPut("agent/" + path, "{'Name':'web','ID':'hidden'}").status()).as(path).isEqualTo(403);
+            assertThat(agent.tryPut("agent/" + path, "{'Name':'web','ID':'hidden'}")
+                            .status())
+                    .as(path)
+                    .isEqualTo(403);
         }
         assertThat(agent.get("health/service/none?filter=Nothing==1").status()).isEqualTo(400);
     }

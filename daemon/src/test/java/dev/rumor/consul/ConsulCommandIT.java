@@ -63,7 +63,9 @@ class ConsulCommandIT {
         awaitLines("kv get -recurse app/", "app/a+b%c:one", "app/db/host:two");
         assertThat(read("kv get -keys app/").lines()).containsExactly("app/a+b%c", "app/db/");
         assertThat(read("kv get -detailed app/a+b%c")).containsPattern("Flags +18446744073709551615");
-        assertThat(cluster.rumor(READER).get("app/db/host").orElseThrow().value()).asString(UTF_8).isEqualTo("two");
+        assertThat(cluster.rumor(READER).get("app/db/host").orElseThrow().value())
+                .asString(UTF_8)
+                .isEqualTo("two");
 
         String exported = read("kv export app/");
         write("kv delete -recurse app/");
@@ -111,7 +113,9 @@ class ConsulCommandIT {
     void aServiceIsRegisteredMaintainedAndDeregistered() {
         write("services register -name=web -id=web1 -port=8080 -tag=blue -meta=env=test");
         await().untilAsserted(() -> assertThat(read("catalog services -tags")).containsPattern("web +blue"));
-        assertThat(read("catalog nodes -service=web")).containsPattern("(?m)^n0 ").hasLineCount(2);
+        assertThat(read("catalog nodes -service=web"))
+                .containsPattern("(?m)^n0 ")
+                .hasLineCount(2);
         assertThat(read("catalog services -node=n0").lines()).contains("web");
         try (ClientProcess watcher = consul(READER, "watch -type=checks -service=web cat")) {
             watcher.awaitOutput("[]");
@@ -137,7 +141,8 @@ class ConsulCommandIT {
             }
             """);
         write("services register db.hcl");
-        await().untilAsserted(() -> assertThat(read("watch -type=checks -state=warning")).contains("service:db"));
+        await().untilAsserted(() ->
+                assertThat(read("watch -type=checks -state=warning")).contains("service:db"));
     }
 
     @Test
@@ -167,6 +172,7 @@ class ConsulCommandIT {
     void locksAndConditionsFailWithAnExplanation() {
         assertThat(consul(WRITER, "lock job touch locked").failure()).contains("501", Unsupported.LOCKS);
         assertThat(directory.resolve("locked")).doesNotExist();
-        assertThat(consul(WRITER, "kv put -cas -modify-index=7 job x").failure()).contains("501", Unsupported.CAS);
+        assertThat(consul(WRITER, "kv put -cas -modify-index=7 job x").failure())
+                .contains("501", Unsupported.CAS);
     }
 }

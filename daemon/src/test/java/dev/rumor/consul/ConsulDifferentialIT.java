@@ -42,21 +42,29 @@ class ConsulDifferentialIT {
         """;
 
     /// Indexes, ids, and the text of an error in a transaction. Only their type is compared.
-    private static final Set<String> INCOMPARABLE = Set.of("CreateIndex", "ModifyIndex", "LTime", "ContentHash", "What");
+    private static final Set<String> INCOMPARABLE =
+            Set.of("CreateIndex", "ModifyIndex", "LTime", "ContentHash", "What");
 
     private record Essence(int status, boolean hasIndex, Object body) {}
 
     @Test
     void rumorAnswersLikeConsul(@TempDir Path directory) throws IOException {
-        List<String> program = List.of("env", "CHECKPOINT_DISABLE=1", ExternalTool.required("consul").name());
+        List<String> program = List.of(
+                "env", "CHECKPOINT_DISABLE=1", ExternalTool.required("consul").name());
         try (Processes processes = new Processes(List.of(), directory);
                 DaemonNode node =
                         AgentClient.startDaemon("name=n1", "ephemeral=true", "tag=zone=a", "consul-local-cas=true")) {
             List<Integer> ports = DaemonProcess.freePorts(3);
             processes.start(
-                    program, ProcessBuilder.Redirect.DISCARD, "agent", "-dev", "-hcl", CONFIG.formatted(ports.toArray()));
+                    program,
+                    ProcessBuilder.Redirect.DISCARD,
+                    "agent",
+                    "-dev",
+                    "-hcl",
+                    CONFIG.formatted(ports.toArray()));
             AgentClient consul = new AgentClient(new Address("127.0.0.1", ports.getFirst()));
-            await().ignoreExceptions().until(() -> consul.get("health/service/consul").body().contains("zone"));
+            await().ignoreExceptions()
+                    .until(() -> consul.get("health/service/consul").body().contains("zone"));
             run(consul, AgentClient.whenReady(node));
         }
     }
@@ -74,11 +82,12 @@ class ConsulDifferentialIT {
             Essence answer = essence(request, actual);
             if (request.method().equals("GET") && !answer.equals(essence(request, expected))) {
                 // Consul copies the status of a check to its catalogue in the background.
-                await().untilAsserted(() -> assertThat(answer)
-                        .as("%s", description)
-                        .isEqualTo(essence(request, send(consul, request))));
+                await().untilAsserted(() ->
+                        assertThat(answer).as("%s", description).isEqualTo(essence(request, send(consul, request))));
             } else {
-                assertThat(answer).as("%s%n%s%n%s", description, actual, expected).isEqualTo(essence(request, expected));
+                assertThat(answer)
+                        .as("%s%n%s%n%s", description, actual, expected)
+                        .isEqualTo(essence(request, expected));
             }
         }
         assertThat(statuses).contains(200, 400, 404, 409, 500);
@@ -87,12 +96,15 @@ class ConsulDifferentialIT {
     private static Answer send(AgentClient server, Request request) {
         String path = request.path();
         if (path.contains(RandomRequests.CURRENT_INDEX)) {
-            path = path.replace(RandomRequests.CURRENT_INDEX, server.get("kv/a").json().at("/0/ModifyIndex").asText("0"));
+            path = path.replace(
+                    RandomRequests.CURRENT_INDEX,
+                    server.get("kv/a").json().at("/0/ModifyIndex").asText("0"));
         }
         Answer answer = server.send(request.method(), path, request.body()).join();
         if (path.startsWith("event/fire") && !path.contains("other")) {
             String id = answer.json().get("ID").asText();
-            await().pollDelay(Duration.ZERO).until(() -> server.get("event/list").body().contains(id));
+            await().pollDelay(Duration.ZERO)
+                    .until(() -> server.get("event/list").body().contains(id));
         }
         return answer;
     }
@@ -102,7 +114,10 @@ class ConsulDifferentialIT {
         int status = answer.body().startsWith("Failed to create boolean expression") ? 400 : answer.status();
         boolean hasIndex = (status == 200 || status == 404) && !answer.index().isEmpty();
         if (!answer.isJson()) {
-            return new Essence(status, hasIndex, status == 200 ? answer.body() : answer.body().isEmpty());
+            return new Essence(
+                    status,
+                    hasIndex,
+                    status == 200 ? answer.body() : answer.body().isEmpty());
         }
         Object body = normalised(answer.json());
         if (request.path().startsWith("catalog/services") && body instanceof Map<?, ?> services) {

@@ -83,7 +83,8 @@ record ConsulPort(DaemonNode node, HttpClient client) implements AutoCloseable {
 
     /// Sends a request on a connection of its own.
     Socket open(String path, String host) throws IOException {
-        Socket socket = new Socket("127.0.0.1", node.consulAddress().orElseThrow().port());
+        Socket socket =
+                new Socket("127.0.0.1", node.consulAddress().orElseThrow().port());
         socket.getOutputStream().write(("GET /v1/" + path + " HTTP/1.1\r\nHost: " + host + "\r\n\r\n").getBytes(UTF_8));
         return socket;
     }

@@ -27,17 +27,18 @@ class DefinitionJsonTest {
              'tls_skip_verify':true,'Method':'POST','Header':{'A':['b']},'Body':'c','CheckID':'up'},
              {'TCP':'localhost:80','Interval':'10s','DeregisterCriticalServiceAfter':'1h30m'}]}""");
 
-        assertThat(service).isEqualTo(ServiceDefinition.of("web", 80)
-                .withMeta(Map.of("a_B", "1", "ab", "2"))
-                .withCheck(CheckDefinition.http("https://localhost/up")
-                        .withId("up")
-                        .withInterval(Duration.ofSeconds(2))
-                        .withTimeout(Duration.ofMillis(1500))
-                        .withSkipVerify(true)
-                        .withMethod("POST")
-                        .withHeaders(Map.of("A", List.of("b")))
-                        .withBody("c"))
-                .withCheck(CheckDefinition.tcp("localhost:80").withDeregisterAfter(Duration.ofMinutes(90))));
+        assertThat(service)
+                .isEqualTo(ServiceDefinition.of("web", 80)
+                        .withMeta(Map.of("a_B", "1", "ab", "2"))
+                        .withCheck(CheckDefinition.http("https://localhost/up")
+                                .withId("up")
+                                .withInterval(Duration.ofSeconds(2))
+                                .withTimeout(Duration.ofMillis(1500))
+                                .withSkipVerify(true)
+                                .withMethod("POST")
+                                .withHeaders(Map.of("A", List.of("b")))
+                                .withBody("c"))
+                        .withCheck(CheckDefinition.tcp("localhost:80").withDeregisterAfter(Duration.ofMinutes(90))));
     }
 
     @ParameterizedTest

@@ -17,7 +17,8 @@ class FilterFuzzTest {
         String text = new String(input, UTF_8);
         try {
             boolean matches = FilterParser.parse(text, FilterTest.SHAPE).test(FilterTest.WEB);
-            assertThat(FilterParser.parse("not (" + text + ")", FilterTest.SHAPE).test(FilterTest.WEB))
+            assertThat(FilterParser.parse("not (" + text + ")", FilterTest.SHAPE)
+                            .test(FilterTest.WEB))
                     .isNotEqualTo(matches);
         } catch (HttpError invalid) {
             assertThat(invalid.getMessage()).startsWith("invalid filter").hasSizeLessThan(250);

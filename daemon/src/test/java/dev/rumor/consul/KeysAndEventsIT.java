@@ -12,7 +12,6 @@ import dev.rumor.node.TestNodes;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Path;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -139,7 +138,8 @@ class KeysAndEventsIT {
         int requests = 0;
         for (int k = 1; k <= 30; k++) {
             String value = k % 3 == 0 ? "" : "v" + k;
-            CompletableFuture<Answer> write = first.begin((value.isEmpty() ? "DELETE" : "PUT") + " kv/balanced " + value);
+            CompletableFuture<Answer> write =
+                    first.begin((value.isEmpty() ? "DELETE" : "PUT") + " kv/balanced " + value);
             while (!seen.body().equals(value)) {
                 Answer next = daemons.get(requests++ % 2).send("GET kv/balanced?raw&index=" + seen.index());
                 assertThat(next.index()).isGreaterThan(seen.index());
@@ -173,10 +173,19 @@ class KeysAndEventsIT {
 
     @Test
     void anEventReachesOnlyTheMembersThatMatchItsFilters() {
-        second.node().rumor().register(ServiceDefinition.of("web", 80).withTags(List.of("blue"))).join();
-        first.node().rumor().broadcast(UserEvent.TOPIC, new byte[] {'x'}, Wait.local()).join();
+        second.node()
+                .rumor()
+                .register(ServiceDefinition.of("web", 80).withTags(List.of("blue")))
+                .join();
+        first.node()
+                .rumor()
+                .broadcast(UserEvent.TOPIC, new byte[] {'x'}, Wait.local())
+                .join();
         List<String> ids = Stream.of("node=1$", "service=we.&tag=blue", "service=web&tag=red", "node=")
-                .map(filter -> first.ok("PUT event/fire/deploy?" + filter).json().get("ID").asText())
+                .map(filter -> first.ok("PUT event/fire/deploy?" + filter)
+                        .json()
+                        .get("ID")
+                        .asText())
                 .toList();
         EVENTUALLY.untilAsserted(() -> {
             assertThat(first.ok("GET event/list?name=deploy").json().findValuesAsText("ID"))
@@ -241,7 +250,8 @@ class KeysAndEventsIT {
         first.expect(403, "PUT kv/page 1", "Origin", "https://example.org");
         first.expect(403, txn("set page"), "Sec-Fetch-Site", "cross-site");
         try (Socket rebound = first.open("kv/?recurse", "example.org")) {
-            assertThat(new String(rebound.getInputStream().readNBytes(12), UTF_8)).endsWith("421");
+            assertThat(new String(rebound.getInputStream().readNBytes(12), UTF_8))
+                    .endsWith("421");
         }
     }
 }

@@ -16,7 +16,8 @@ class KilledWebServerIT {
 
     @Test
     void theInstanceDisappearsFromDnsAndHealthOnEveryNode(@TempDir Path directory) throws IOException {
-        String program = Path.of(System.getProperty("java.home"), "bin", "jwebserver").toString();
+        String program =
+                Path.of(System.getProperty("java.home"), "bin", "jwebserver").toString();
         int port = new WebPort().number();
         try (AgentCluster cluster = new AgentCluster(directory);
                 TextServer survivor = TextServer.start("ok");
@@ -47,7 +48,8 @@ class KilledWebServerIT {
                 assertThat(cluster.agent(k).get("health/service/web?passing").each("/Service/Port"))
                         .map(port -> Integer.valueOf(port))
                         .containsExactlyInAnyOrder(ports);
-                assertThat(DnsTestClient.udp(cluster.node(k).dnsAddress().orElseThrow(), query).answers())
+                assertThat(DnsTestClient.udp(cluster.node(k).dnsAddress().orElseThrow(), query)
+                                .answers())
                         .map(answer -> Integer.valueOf(answer.split(" ")[4]))
                         .containsExactlyInAnyOrder(ports);
             }

@@ -31,11 +31,15 @@ class PrometheusDiscoveryIT {
         try (AgentCluster cluster = new AgentCluster(directory);
                 TextServer first = TextServer.start("orders 1\n");
                 TextServer second = TextServer.start("orders 2\n")) {
-            cluster.rumor(0).register(ServiceDefinition.of("shop", first.port())).join();
+            cluster.rumor(0)
+                    .register(ServiceDefinition.of("shop", first.port()))
+                    .join();
             try (ClientProcess prometheus = start(cluster)) {
                 prometheus.eventually(() -> assertScrapesOnly(first, "z0"));
 
-                cluster.rumor(1).register(ServiceDefinition.of("shop", second.port())).join();
+                cluster.rumor(1)
+                        .register(ServiceDefinition.of("shop", second.port()))
+                        .join();
                 cluster.rumor(0).deregister("shop").join();
                 prometheus.eventually(() -> assertScrapesOnly(second, "z1"));
             }
@@ -71,6 +75,8 @@ class PrometheusDiscoveryIT {
                 .filter(target -> target.path("scrapePool").asText().equals(job))
                 .toList();
         assertThat(targets).allMatch(target -> target.path("health").asText().equals("up"));
-        return targets.stream().map(target -> target.at("/discoveredLabels/" + label).asText()).toList();
+        return targets.stream()
+                .map(target -> target.at("/discoveredLabels/" + label).asText())
+                .toList();
     }
 }

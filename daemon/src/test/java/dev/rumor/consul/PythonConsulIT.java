@@ -20,7 +20,9 @@ class PythonConsulIT {
     @Test
     void keysServicesAndEventsReachAnotherNode(@TempDir Path directory) throws IOException {
         if (!Boolean.parseBoolean(System.getenv("CI"))) {
-            assumeThat(ClientProcess.start(directory, PYTHON, "-c", "import consul").program().exitCode())
+            assumeThat(ClientProcess.start(directory, PYTHON, "-c", "import consul")
+                            .program()
+                            .exitCode())
                     .as("the package python3-consul is not installed")
                     .isZero();
         }

@@ -31,8 +31,9 @@ final class RandomRequests {
     Request next() {
         return switch (random.nextInt(16)) {
             case 0, 1 -> keyWrite();
-            case 2, 3 -> get("kv/" + pick(key(), key(), "")
-                    + pick("", "?raw", "?recurse", "?keys", "?keys&separator=/", "?recurse&raw", "?consistent"));
+            case 2, 3 ->
+                get("kv/" + pick(key(), key(), "")
+                        + pick("", "?raw", "?recurse", "?keys", "?keys&separator=/", "?recurse&raw", "?consistent"));
             case 4 -> put("txn", JsonObject.array(several(1, this::operation)));
             case 5, 6 -> registration();
             case 7, 8 -> agentWrite();
@@ -116,8 +117,9 @@ final class RandomRequests {
             case 7 -> "health/checks/" + name + meta + filter(() -> checkTerm(""));
             case 8 -> "health/node/" + node + "?" + filter(() -> checkTerm(""));
             case 9 -> "health/state/" + pick("any", status()) + meta + filter(() -> checkTerm(""));
-            default -> "health/service/" + name + tags + pick("", "&passing", "&passing=1", "&passing=false")
-                    + filter(() -> pick(serviceTerm("Service."), checkTerm("Checks."), textTerm("Node.Meta.zone")));
+            default ->
+                "health/service/" + name + tags + pick("", "&passing", "&passing=1", "&passing=false")
+                        + filter(() -> pick(serviceTerm("Service."), checkTerm("Checks."), textTerm("Node.Meta.zone")));
         };
     }
 

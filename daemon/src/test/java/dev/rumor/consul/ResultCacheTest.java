@@ -10,7 +10,8 @@ class ResultCacheTest {
     private final ResultCache cache = new ResultCache(25_000);
 
     private QueryResult get(String key, Object source, int bytes) {
-        return cache.get(key, source, Worker.RESPONSES, () -> QueryResult.json(new byte[bytes], 1)).join();
+        return cache.get(key, source, Worker.RESPONSES, () -> QueryResult.json(new byte[bytes], 1))
+                .join();
     }
 
     @Test

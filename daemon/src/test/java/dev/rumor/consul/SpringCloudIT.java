@@ -33,7 +33,9 @@ class SpringCloudIT {
     @BeforeEach
     void startCluster() throws IOException {
         if (!Boolean.parseBoolean(System.getenv("CI"))) {
-            assumeThat(APPLICATION.resolve("classpath")).as("-Pslow builds the Spring application").exists();
+            assumeThat(APPLICATION.resolve("classpath"))
+                    .as("-Pslow builds the Spring application")
+                    .exists();
         }
         cluster = new AgentCluster(directory);
     }
@@ -44,8 +46,9 @@ class SpringCloudIT {
         await().until(() -> cluster.rumor(2).get("config/shop/greeting").isPresent());
         try (ClientProcess shop = startShop()) {
             shop.eventually(() -> assertThat(web.get("/greeting")).isEqualTo("hello"));
-            shop.eventually(() -> assertThat(cluster.agent(0).get("health/checks/shop").each("/Status"))
-                    .containsExactly("passing"));
+            shop.eventually(
+                    () -> assertThat(cluster.agent(0).get("health/checks/shop").each("/Status"))
+                            .containsExactly("passing"));
 
             cluster.rumor(1).register(ServiceDefinition.of("warehouse", 8080)).join();
             shop.eventually(() -> assertThat(web.get("/warehouses")).isEqualTo("[\"http://127.0.0.1:8080\"]"));

@@ -58,7 +58,10 @@ class TraefikIT {
             cluster.node(1).close();
             await().until(() -> {
                 assertRoutes("green", "/keys", "/tags");
-                return cluster.rumor(2).catalogMembers().stream().filter(CatalogMember::isAbsent).count() == 2;
+                return cluster.rumor(2).catalogMembers().stream()
+                                .filter(CatalogMember::isAbsent)
+                                .count()
+                        == 2;
             });
 
             // The new routes prove that both providers have read everything again since the members became absent.
@@ -84,7 +87,9 @@ class TraefikIT {
     /// Asks several times, because Traefik alternates between the servers of a route.
     private void assertRoutes(String server, String... paths) throws IOException {
         for (String path : paths) {
-            assertThat(List.of(proxy.get(path), proxy.get(path), proxy.get(path))).as(path).containsOnly(server);
+            assertThat(List.of(proxy.get(path), proxy.get(path), proxy.get(path)))
+                    .as(path)
+                    .containsOnly(server);
         }
     }
 
@@ -98,6 +103,8 @@ class TraefikIT {
 
     private void routeByTags(int node, String name, TextServer server) {
         List<String> tags = List.of("traefik.enable=true", "traefik.http.routers.%s.rule=Path(`/%<s`)".formatted(name));
-        cluster.rumor(node).register(ServiceDefinition.of(name, server.port()).withTags(tags)).join();
+        cluster.rumor(node)
+                .register(ServiceDefinition.of(name, server.port()).withTags(tags))
+                .join();
     }
 }

@@ -23,7 +23,8 @@ record WebPort(int number) {
 
     /// @throws IOException also if the status is an error
     String get(String path) throws IOException {
-        URLConnection connection = URI.create("http://" + address() + path).toURL().openConnection(Proxy.NO_PROXY);
+        URLConnection connection =
+                URI.create("http://" + address() + path).toURL().openConnection(Proxy.NO_PROXY);
         connection.setReadTimeout((int) TestTimeout.LIMIT.toMillis());
         try (InputStream in = connection.getInputStream()) {
             return new String(in.readAllBytes(), UTF_8);

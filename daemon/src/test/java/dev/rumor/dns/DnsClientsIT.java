@@ -14,9 +14,9 @@ import dev.rumor.client.Address;
 import dev.rumor.client.CheckDefinition;
 import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ServiceDefinition;
+import dev.rumor.deploy.Checkout;
 import dev.rumor.deploy.ExternalTool;
 import dev.rumor.host.NodeObserver;
-import dev.rumor.deploy.Checkout;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -88,11 +88,14 @@ class DnsClientsIT {
     @Test
     void digFollowsTheHealthOfAnInstance() throws IOException {
         ExternalTool.required("dig");
-        writer.rumor().register(ServiceDefinition.of("db", 5432).withCheck(CheckDefinition.ttl(Duration.ofDays(1)))).join();
+        writer.rumor()
+                .register(ServiceDefinition.of("db", 5432).withCheck(CheckDefinition.ttl(Duration.ofDays(1))))
+                .join();
         writer.rumor().updateCheck("service:db", CheckStatus.PASSING, "").join();
         await().until(() -> dig(port, "+short db.service.rumor").equals("127.0.0.1"));
         assertThat(dig(port, "+tcp Db.Service.East.Consul SRV"))
-                .containsIgnoringWhitespaces("Db.Service.East.Consul. 0 IN SRV 1 1 5432 web.example.org.node.east.consul.")
+                .containsIgnoringWhitespaces(
+                        "Db.Service.East.Consul. 0 IN SRV 1 1 5432 web.example.org.node.east.consul.")
                 .containsIgnoringWhitespaces("web.example.org.node.east.consul. 0 IN A 127.0.0.1")
                 .contains("flags: qr aa rd;", "EDNS: version: 0");
         assertThat(dig(port, "+short -x 127.0.0.1").lines())
@@ -109,7 +112,9 @@ class DnsClientsIT {
     void digRepeatsATruncatedQueryOverTcp() {
         ExternalTool.required("dig");
         for (int k = 1; k <= 40; k++) {
-            writer.rumor().register(ServiceDefinition.of("many", k).withId("many" + k).withAddress("2001:db8::" + k)).join();
+            writer.rumor()
+                    .register(ServiceDefinition.of("many", k).withId("many" + k).withAddress("2001:db8::" + k))
+                    .join();
         }
         await().untilAsserted(() -> assertThat(dig(port, "+bufsize=512 many.service.rumor AAAA"))
                 .contains("Truncated, retrying in TCP mode", "ANSWER: 40,"));
@@ -118,8 +123,11 @@ class DnsClientsIT {
 
     @Test
     void aNodeThatHasNotReachedItsClusterDoesNotDenyAService() throws IOException {
-        try (DaemonNode refused = node("refused", Map.of("cluster", "other", "seeds", writer.rumor().address().toString()))) {
-            assertThat(dig(refused.dnsAddress().orElseThrow().port(), "db.service.rumor")).contains("SERVFAIL");
+        try (DaemonNode refused = node(
+                "refused",
+                Map.of("cluster", "other", "seeds", writer.rumor().address().toString()))) {
+            assertThat(dig(refused.dnsAddress().orElseThrow().port(), "db.service.rumor"))
+                    .contains("SERVFAIL");
         }
     }
 
@@ -127,7 +135,9 @@ class DnsClientsIT {
     void aCheckCannotConnectToThePortsOfTheDaemon() {
         for (Optional<Address> own : List.of(reader.dnsAddress(), reader.httpAddress())) {
             CheckDefinition check = CheckDefinition.tcp(own.orElseThrow().toString());
-            assertThatThrownBy(() -> reader.rumor().register(ServiceDefinition.of("own", 80).withCheck(check)).join())
+            assertThatThrownBy(() -> reader.rumor()
+                            .register(ServiceDefinition.of("own", 80).withCheck(check))
+                            .join())
                     .hasMessageContaining("port");
         }
     }
@@ -136,11 +146,15 @@ class DnsClientsIT {
     void dnsmasqForwardsBothDomains() throws IOException {
         ExternalTool.required("dig");
         int forwarder = freePort();
-        String local = "no-resolv\nno-hosts\nbind-interfaces\nlisten-address=127.0.0.1\nstop-dns-rebind\nport=" + forwarder;
+        String local =
+                "no-resolv\nno-hosts\nbind-interfaces\nlisten-address=127.0.0.1\nstop-dns-rebind\nport=" + forwarder;
         Process dnsmasq = start("dnsmasq", "--no-daemon", "-C", example("server=/rumor/") + local);
-        writer.rumor().register(ServiceDefinition.of("cache", 6379).withAddress("192.0.2.7")).join();
+        writer.rumor()
+                .register(ServiceDefinition.of("cache", 6379).withAddress("192.0.2.7"))
+                .join();
         await().failFast(() -> !dnsmasq.isAlive())
-                .untilAsserted(() -> assertThat(dig(forwarder, "+short cache.service.rumor")).isEqualTo("192.0.2.7"));
+                .untilAsserted(() ->
+                        assertThat(dig(forwarder, "+short cache.service.rumor")).isEqualTo("192.0.2.7"));
         assertThat(dig(forwarder, "+short reader.node.consul")).isEqualTo("127.0.0.1");
         assertThat(dig(forwarder, "+short -x 192.0.2.7")).isEqualTo("cache.service.east.consul.");
         writer.rumor().deregister("cache").join();
@@ -163,7 +177,8 @@ class DnsClientsIT {
             frontend in
                 bind 127.0.0.1:%d
                 default_backend web
-            """.formatted(proxy) + example("resolvers rumor").replace("8192\n", "8192\n    timeout resolve 100ms\n");
+            """.formatted(proxy)
+                + example("resolvers rumor").replace("8192\n", "8192\n    timeout resolve 100ms\n");
         Process haproxy = start("haproxy", "-db", "-f", config);
         awaitBackends(haproxy, proxy, Set.of("a"));
         writer.rumor().register(webServer("b").withAddress("127.0.0.1")).join();
@@ -204,14 +219,17 @@ class DnsClientsIT {
 
     private Process start(String tool, String foreground, String fileOption, String config) throws IOException {
         Path file = Files.writeString(directory.resolve(tool + ".conf"), config + "\n");
-        Process process = new ProcessBuilder(ExternalTool.required(tool).name(), foreground, fileOption, file.toString())
+        Process process = new ProcessBuilder(
+                        ExternalTool.required(tool).name(), foreground, fileOption, file.toString())
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve(tool + ".log").toFile())
                 .start();
         started.add(() -> {
             boolean wasAlive = process.isAlive();
             process.destroyForcibly().waitFor();
-            assertThat(wasAlive).as("%s", Files.readString(directory.resolve(tool + ".log"))).isTrue();
+            assertThat(wasAlive)
+                    .as("%s", Files.readString(directory.resolve(tool + ".log")))
+                    .isTrue();
         });
         return process;
     }

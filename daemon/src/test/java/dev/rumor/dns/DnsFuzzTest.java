@@ -25,11 +25,13 @@ class DnsFuzzTest {
     void anyQueryGetsAValidResponse(byte[] message) {
         ByteBuf out = Unpooled.buffer();
         boolean isQuery = message.length >= 12 && message[2] >= 0;
-        assertThat(RESPONDER.respond(Unpooled.wrappedBuffer(message), false, out)).isEqualTo(isQuery);
+        assertThat(RESPONDER.respond(Unpooled.wrappedBuffer(message), false, out))
+                .isEqualTo(isQuery);
         if (isQuery) {
             DnsTestClient.Response response = DnsTestClient.decode(out);
             assertThat(out.getShort(0)).isEqualTo(ByteBuffer.wrap(message).getShort());
-            assertThat(out.writerIndex()).isLessThanOrEqualTo(response.isAuthoritative() ? limit(message) : message.length);
+            assertThat(out.writerIndex())
+                    .isLessThanOrEqualTo(response.isAuthoritative() ? limit(message) : message.length);
         }
     }
 

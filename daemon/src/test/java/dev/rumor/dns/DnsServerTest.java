@@ -80,7 +80,8 @@ class DnsServerTest {
         ns.rumor                   | A    | A 192.0.2.1
         """)
     void aNameHasItsRecordsOverUdpAndTcp(String name, String type, String records) throws IOException {
-        List<String> expected = Stream.of(records.split(", ")).map(each -> name + ". " + each).toList();
+        List<String> expected =
+                Stream.of(records.split(", ")).map(each -> name + ". " + each).toList();
         for (DnsTestClient.Response response : List.of(udp(name, type, 0), tcp(name, type))) {
             assertThat(response.answers()).containsExactlyInAnyOrderElementsOf(expected);
             assertThat(response.isAuthoritative()).isTrue();
@@ -175,14 +176,23 @@ class DnsServerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"5, 0, FORMERR", "5, 2, FORMERR", "11, 2, FORMERR", "12, 192, FORMERR", "2, 40, NOTIMP", "30, 3, REFUSED"})
+    @CsvSource({
+        "5, 0, FORMERR",
+        "5, 2, FORMERR",
+        "11, 2, FORMERR",
+        "12, 192, FORMERR",
+        "2, 40, NOTIMP",
+        "30, 3, REFUSED"
+    })
     void anInvalidQueryGetsAnError(int index, int value, String code) throws IOException {
-        assertThat(DnsTestClient.udp(server.address(), changed(index, value)).code()).isEqualTo(code);
+        assertThat(DnsTestClient.udp(server.address(), changed(index, value)).code())
+                .isEqualTo(code);
     }
 
     @Test
     void anUnknownEdnsVersionGetsBadvers() throws IOException {
-        assertThat(DnsTestClient.udp(server.address(), changed(NODE_QUERY.length - 5, 1)).additionals())
+        assertThat(DnsTestClient.udp(server.address(), changed(NODE_QUERY.length - 5, 1))
+                        .additionals())
                 .containsExactly(". OPT code 16");
     }
 
@@ -196,7 +206,8 @@ class DnsServerTest {
     @Test
     void responsesAndFragmentsAreNotAnswered() throws IOException {
         byte[] last = DnsTestClient.query("unknown.rumor", "A", 0);
-        assertThat(DnsTestClient.udp(server.address(), changed(2, 0x80), new byte[0], new byte[11], last).code())
+        assertThat(DnsTestClient.udp(server.address(), changed(2, 0x80), new byte[0], new byte[11], last)
+                        .code())
                 .isEqualTo("NXDOMAIN");
     }
 

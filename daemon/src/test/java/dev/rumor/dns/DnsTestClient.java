@@ -106,14 +106,17 @@ public final class DnsTestClient {
             name(in);
             in.skipBytes(4);
         }
-        String code = List.of("NOERROR", "FORMERR", "SERVFAIL", "NXDOMAIN", "NOTIMP", "REFUSED").get(flags & 0xF);
+        String code = List.of("NOERROR", "FORMERR", "SERVFAIL", "NXDOMAIN", "NOTIMP", "REFUSED")
+                .get(flags & 0xF);
         Response response = new Response(flags, code, section(in, 6), section(in, 8), section(in, 10));
         assertThat(in.readableBytes()).isZero();
         return response;
     }
 
     private static List<String> section(ByteBuf in, int countIndex) {
-        return IntStream.range(0, in.getUnsignedShort(countIndex)).mapToObj(_ -> record(in)).toList();
+        return IntStream.range(0, in.getUnsignedShort(countIndex))
+                .mapToObj(_ -> record(in))
+                .toList();
     }
 
     private static String record(ByteBuf in) {

@@ -30,7 +30,9 @@ record SampleCatalog(
 
         @Override
         public List<String> tags() {
-            return instances.stream().flatMap(each -> each.definition().tags().stream()).toList();
+            return instances.stream()
+                    .flatMap(each -> each.definition().tags().stream())
+                    .toList();
         }
 
         @Override
@@ -61,8 +63,9 @@ record SampleCatalog(
                 passing(n1, at("alias", "n1.node.consul")),
                 passing(n1, at("loop", "loop.service.consul")),
                 passing(tooLong, at("long", ""))));
-        Map.of("twelve", 12, "large", 500, "huge", 2000).forEach((name, count) -> IntStream.range(0, count)
-                .forEach(k -> all.add(passing(n1, at(name, "127.1." + k / 256 + "." + k % 256)))));
+        Map.of("twelve", 12, "large", 500, "huge", 2000)
+                .forEach((name, count) -> IntStream.range(0, count)
+                        .forEach(k -> all.add(passing(n1, at(name, "127.1." + k / 256 + "." + k % 256)))));
         List<Catalog.Service> services = new ArrayList<>();
         all.stream()
                 .collect(Collectors.groupingBy(ServiceInstance::name))
@@ -93,11 +96,15 @@ record SampleCatalog(
 
     @Override
     public Optional<CatalogMember> member(String name) {
-        return members.stream().filter(each -> each.name().equalsIgnoreCase(name)).findFirst();
+        return members.stream()
+                .filter(each -> each.name().equalsIgnoreCase(name))
+                .findFirst();
     }
 
     @Override
     public Optional<Catalog.Service> service(String name) {
-        return services.stream().filter(each -> each.name().equalsIgnoreCase(name)).findFirst();
+        return services.stream()
+                .filter(each -> each.name().equalsIgnoreCase(name))
+                .findFirst();
     }
 }

@@ -22,7 +22,12 @@ import org.jspecify.annotations.Nullable;
 /// @param writer the node that wrote the value, if the input names it
 /// @param readNanos the lifetime of the change counts from this [System#nanoTime]
 @NullMarked
-record InputKey(KeyChange change, KeyAttributes attributes, int line, @Nullable String writer, long readNanos) {
+record InputKey(
+        KeyChange change,
+        KeyAttributes attributes,
+        int line,
+        @Nullable String writer,
+        long readNanos) {
 
     private static final int MAX_KEY_BYTES = 512;
     private static final int MAX_SHOWN_CHARACTERS = 200;

@@ -188,7 +188,9 @@ public final class ProtobufMapper {
         for (KeyChange change : changes) {
             dev.rumor.proto.client.v2.KeyChange.Builder each = request.addChangesBuilder()
                     .setKey(change.key())
-                    .setFlags(attributes.getOrDefault(change.key(), KeyAttributes.NONE).flags())
+                    .setFlags(attributes
+                            .getOrDefault(change.key(), KeyAttributes.NONE)
+                            .flags())
                     .setTtlMs(change.ttl().toMillis())
                     .setWhileUp(change.whileUp());
             if (change.value() != null) {

@@ -92,8 +92,14 @@ public record Rights(String name, List<Rule> rules) {
     /// @param subject a topic, a key or a service; empty for [Action#METRICS] and [Action#ADMIN]
     public boolean allows(Action action, String subject) {
         for (Rule rule : rules) {
-            boolean matches = (rule.isPrefix() || subject.length() == rule.text().length())
-                    && subject.regionMatches(action.isAboutServices(), 0, rule.text(), 0, rule.text().length());
+            boolean matches =
+                    (rule.isPrefix() || subject.length() == rule.text().length())
+                            && subject.regionMatches(
+                                    action.isAboutServices(),
+                                    0,
+                                    rule.text(),
+                                    0,
+                                    rule.text().length());
             if (rule.action() == Action.ADMIN || rule.action() == action && matches) {
                 return true;
             }

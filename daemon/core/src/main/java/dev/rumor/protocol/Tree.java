@@ -88,7 +88,8 @@ final class Tree implements Routing {
     /// The members that were chosen for a comparison, and when it ends.
     private final Map<String, Long> visits = new LinkedHashMap<>();
 
-    /// The members that could not be reached for a comparison or have lost their link, and their version at that time.
+    /// The members that could not be reached for a comparison or have lost their link, and their version at that
+    /// time.
     private final Map<Origin, Long> unreachable = new LinkedHashMap<>();
 
     private long nextCheck = Context.NEVER;

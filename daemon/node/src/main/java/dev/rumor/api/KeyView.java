@@ -23,8 +23,8 @@ public interface KeyView {
     long hash();
 
     /// Completes when the key differs from this view; rarely also without a change. The future has no deadline and
-    /// does not hold the view: cancel it to stop waiting. It completes on a thread of the node, so its callbacks must
-    /// only pass a task to another thread.
+    /// does not hold the view: cancel it to stop waiting. It completes on a thread of the node, so its callbacks
+    /// must only pass a task to another thread.
     ///
     /// @param isPrefix whether to wait for all keys that begin with this text
     CompletableFuture<Boolean> awaitChange(String key, boolean isPrefix);

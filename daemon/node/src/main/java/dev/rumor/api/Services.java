@@ -3,7 +3,6 @@ package dev.rumor.api;
 import dev.rumor.client.CheckDefinition;
 import dev.rumor.client.CheckState;
 import dev.rumor.client.CheckStatus;
-import dev.rumor.client.ErrorCode;
 import dev.rumor.client.ServiceDefinition;
 import java.util.List;
 import java.util.Optional;

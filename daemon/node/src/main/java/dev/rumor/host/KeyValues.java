@@ -607,7 +607,9 @@ public final class KeyValues {
     ///
     /// @return a task that stops waiting without calling the callback
     public Runnable write(
-            List<KeyChange> changes, Map<String, KeyAttributes> attributes, Wait wait,
+            List<KeyChange> changes,
+            Map<String, KeyAttributes> attributes,
+            Wait wait,
             Callback<Acknowledgement> callback) {
         CompletableFuture<Runnable> cancel = new CompletableFuture<>();
         if (replica.unappliedValueMemory() > MAX_UNAPPLIED_MEMORY) {
@@ -625,8 +627,9 @@ public final class KeyValues {
                 return () -> {};
             }
         }
-        switch (replica.prepare(
-                changes.stream().map(change -> KeyMapper.draft(change, attributes, now)).toList())) {
+        switch (replica.prepare(changes.stream()
+                .map(change -> KeyMapper.draft(change, attributes, now))
+                .toList())) {
             case Preparation.Ready(StateRecord record) -> append(new Write(record, wait, callback, cancel));
             case Preparation.ConditionFailed failed -> callback.failed(KeyMapper.failure(failed));
             case Preparation.Rejected rejected -> callback.failed(KeyMapper.failure(rejected));

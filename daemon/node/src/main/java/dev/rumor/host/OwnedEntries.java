@@ -111,7 +111,8 @@ public final class OwnedEntries {
 
     private static Value value(KeyEntry entry) {
         Origin writer = entry.version().id().origin();
-        String path = entry.key().substring(SystemKeys.ownedBy(writer.name(), "").length());
+        String path =
+                entry.key().substring(SystemKeys.ownedBy(writer.name(), "").length());
         return new Value(
                 writer, path, entry.isVisible() ? entry.value() : null, Instant.ofEpochMilli(entry.wallMillis()));
     }
@@ -140,8 +141,8 @@ public final class OwnedEntries {
 
     // --- writes
 
-    /// Changes entries of this member, and raises the cluster version if necessary. Any thread can call this method.
-    /// The observers receive the changes before the future completes.
+    /// Changes entries of this member, and raises the cluster version if necessary. Any thread can call this
+    /// method. The observers receive the changes before the future completes.
     ///
     /// @param member the name of this member
     /// @param changes by path; an empty value deletes the entry

@@ -18,7 +18,10 @@ final class ServiceMetrics {
 
     ServiceMetrics(MeterFactory meters) {
         this.meters = meters;
-        add("services", "Services in the cluster.", catalog -> catalog.services().size());
+        add(
+                "services",
+                "Services in the cluster.",
+                catalog -> catalog.services().size());
         add("isolated", "1 while at least half of the members are absent.", catalog -> catalog.isIsolated() ? 1 : 0);
         for (CheckStatus status : CheckStatus.values()) {
             String[] tags = {"status", status.label()};
@@ -32,7 +35,12 @@ final class ServiceMetrics {
     }
 
     private void add(String name, String description, ToDoubleFunction<Catalog> value, String... tags) {
-        meters.gauge(name, "", description, () -> source.get().map(value::applyAsDouble).orElse(Double.NaN), tags);
+        meters.gauge(
+                name,
+                "",
+                description,
+                () -> source.get().map(value::applyAsDouble).orElse(Double.NaN),
+                tags);
     }
 
     private static long instances(Catalog catalog, CheckStatus status) {

@@ -264,7 +264,10 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait) {
         Runnable write = () -> {
             boolean existed = keys().map().get(first) != null || !rights.allows(Rights.Action.GET, first);
             answer.onCancel(keys().write(
-                    changes, attributes, wait, answer.then(stored -> answer.succeeded(new Written(stored, existed)))));
+                            changes,
+                            attributes,
+                            wait,
+                            answer.then(stored -> answer.succeeded(new Written(stored, existed)))));
         };
         boolean needsCluster = RequestHandler.needsMembers(wait)
                 || changes.stream()

@@ -66,7 +66,8 @@ final class CatalogBuilder {
         }
         ServiceDefinition definition = entry.isEmpty() ? null : entry.get().service();
         if (definition != null) {
-            Instance added = new Instance(member, path, definition, entry.orElseThrow().states(), time);
+            Instance added =
+                    new Instance(member, path, definition, entry.orElseThrow().states(), time);
             ofMember.put(path, added);
             siblings(added).add(added);
         } else if (ofMember.isEmpty()) {

@@ -83,7 +83,8 @@ final class CatalogMembers {
         return changed;
     }
 
-    @Nullable CatalogMember get(String name) {
+    @Nullable
+    CatalogMember get(String name) {
         return members.get(name);
     }
 

@@ -134,7 +134,9 @@ final class CheckRunner {
             } else if (definition.kind() == CheckDefinition.Kind.TTL) {
                 awaitReport(definition.ttl());
             } else {
-                long nanos = START_DELAY_PER_CHECK.toNanos() * running.size() % definition.interval().toNanos();
+                long nanos = START_DELAY_PER_CHECK.toNanos()
+                        * running.size()
+                        % definition.interval().toNanos();
                 cancelTimer = timers.schedule(Duration.ofNanos(nanos), () -> attempt(definition));
             }
         }

@@ -1,7 +1,6 @@
 package dev.rumor.services;
 
 import dev.rumor.api.NodeException;
-import dev.rumor.api.Services;
 import dev.rumor.client.CheckDefinition;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.ServiceDefinition;
@@ -57,7 +56,8 @@ final class ConfiguredEntries {
         boolean hasVersion = !status.clusterVersion().isBefore(ClusterVersion.V0_3);
         heldBackBy = hasVersion ? List.of() : status.heldBackBy();
         allowsFiles = heldBackBy.isEmpty();
-        if (hasVersion && (!hasRequestedTags || !member(store.stored()).memberTags().equals(tags))) {
+        if (hasVersion
+                && (!hasRequestedTags || !member(store.stored()).memberTags().equals(tags))) {
             hasRequestedTags = true;
             tagWrite.request();
         }

@@ -68,11 +68,13 @@ public final class LocalServices {
         // The entries of a lost data directory end with its origin. A write would keep them.
         Optional<Registration> own = entry.filter(each -> !isInherited || hasAllDefinitions(each));
         List<Check> before = store.entryChanged(path, own, isInherited);
-        runUnlessClosed(() -> runner.stored(before, own.map(Registration::checks).orElse(List.of())));
+        runUnlessClosed(
+                () -> runner.stored(before, own.map(Registration::checks).orElse(List.of())));
     }
 
     private static boolean hasAllDefinitions(Registration entry) {
-        return entry.checks().stream().allMatch(check -> check.definition() != null || check.state().isMaintenance());
+        return entry.checks().stream()
+                .allMatch(check -> check.definition() != null || check.state().isMaintenance());
     }
 
     void update(Status status) {

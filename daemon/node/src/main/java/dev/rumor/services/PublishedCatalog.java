@@ -44,7 +44,8 @@ public final class PublishedCatalog {
     public CompletableFuture<Catalog> awaitChange(Principal client, Catalog since, String service) {
         // No service has an empty name. The client must not learn when a service changes that it may not discover.
         String key = client.rights().allows(Rights.Action.DISCOVER, service) ? CatalogView.key(service) : "";
-        return await(client, Optional.of(key), catalog -> !catalog.service(service).equals(since.service(service)));
+        return await(
+                client, Optional.of(key), catalog -> !catalog.service(service).equals(since.service(service)));
     }
 
     private synchronized CompletableFuture<Catalog> await(

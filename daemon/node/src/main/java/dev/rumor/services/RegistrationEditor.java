@@ -1,7 +1,6 @@
 package dev.rumor.services;
 
 import dev.rumor.api.NodeException;
-import dev.rumor.api.Services;
 import dev.rumor.api.Services.OtherChecks;
 import dev.rumor.client.CheckDefinition;
 import dev.rumor.client.CheckState;
@@ -32,7 +31,8 @@ record RegistrationEditor(Registrations draft, Rights rights, TargetPolicy polic
     private void register(
             ServiceDefinition service, OtherChecks others, boolean isFromFile, Optional<Registration> previous) {
         List<Check> kept = draft.get(service.id())
-                .map(old -> permitted(old).without(check -> !remains(check, others)).checks())
+                .map(old ->
+                        permitted(old).without(check -> !remains(check, others)).checks())
                 .orElse(List.of());
         draft.put(permitted(new Registration(service.withChecks(List.of()), isFromFile, Map.of(), kept)));
         if (draft.instanceCount() > ServiceLimits.MAX_INSTANCES) {
@@ -108,9 +108,8 @@ record RegistrationEditor(Registrations draft, Rights rights, TargetPolicy polic
     }
 
     void updateCheck(String id, CheckStatus status, String output) {
-        Check check = draft.ownerOf(id)
-                .flatMap(owner -> permitted(owner).check(id))
-                .orElseThrow(() -> unknown("check", id));
+        Check check =
+                draft.ownerOf(id).flatMap(owner -> permitted(owner).check(id)).orElseThrow(() -> unknown("check", id));
         if (!check.state().kind().equals(CheckDefinition.Kind.TTL.label())) {
             throw invalid("the check '" + id + "' is not a TTL check, so its status cannot be set");
         }

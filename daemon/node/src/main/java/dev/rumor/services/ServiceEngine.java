@@ -62,8 +62,8 @@ public final class ServiceEngine {
         builder = new CatalogBuilder(name, options.tags());
         cipher = new CheckCipher(options.dataDir());
         warnings = new RateLimitedLog(log::warn, System::nanoTime);
-        local =
-                new LocalServices(new RegistrationStore(name, entries, cipher, executor), options, probe, executor, log);
+        local = new LocalServices(
+                new RegistrationStore(name, entries, cipher, executor), options, probe, executor, log);
         RateLimitedLog results = new RateLimitedLog(log::info, System::nanoTime);
         local.onCheckChange(check -> results.log(TerminalText.escape("the check '" + check.id() + "' is "
                 + check.status().label() + (check.output().isEmpty() ? "" : ": " + check.output()))));
@@ -151,7 +151,10 @@ public final class ServiceEngine {
         }
         builder.setEntry(member, entry.path(), registration, entry.written());
         if (member.equals(name)) {
-            local.entryChanged(entry.path(), registration, status == null || !entry.writer().equals(status.origin()));
+            local.entryChanged(
+                    entry.path(),
+                    registration,
+                    status == null || !entry.writer().equals(status.origin()));
         }
     }
 

@@ -31,8 +31,9 @@ final class TargetPolicy {
     ///
     /// @throws NodeException if the target is forbidden
     void verify(CheckDefinition check) {
-        check.endpoint().ifPresent(target -> withoutResolver(target.getHostString())
-                .ifPresent(addresses -> allowed(addresses, target.getPort())));
+        check.endpoint()
+                .ifPresent(target -> withoutResolver(target.getHostString())
+                        .ifPresent(addresses -> allowed(addresses, target.getPort())));
     }
 
     /// The addresses of a literal or of `localhost`.

@@ -16,11 +16,12 @@ interface Timers {
         return (delay, task) -> {
             AtomicBoolean isCancelled = new AtomicBoolean();
             CompletableFuture<Boolean> due = new CompletableFuture<>();
-            due.completeOnTimeout(true, delay.toNanos(), TimeUnit.NANOSECONDS).thenRun(() -> executor.execute(() -> {
-                if (!isCancelled.get()) {
-                    task.run();
-                }
-            }));
+            due.completeOnTimeout(true, delay.toNanos(), TimeUnit.NANOSECONDS)
+                    .thenRun(() -> executor.execute(() -> {
+                        if (!isCancelled.get()) {
+                            task.run();
+                        }
+                    }));
             return () -> {
                 isCancelled.set(true);
                 due.complete(false);

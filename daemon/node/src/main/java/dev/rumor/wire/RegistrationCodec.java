@@ -88,7 +88,8 @@ public final class RegistrationCodec {
             List<Check> checks = new ArrayList<>();
             for (CheckEntry check : entry.getChecksList()) {
                 CheckState state = state(check, entry.getId());
-                Optional<byte[]> plain = decrypt.apply(check.getEncryptedDefinition().toByteArray());
+                Optional<byte[]> plain =
+                        decrypt.apply(check.getEncryptedDefinition().toByteArray());
                 CheckDefinition definition =
                         plain.isEmpty() ? null : definition(PrivateCheck.parseFrom(plain.get()), state);
                 checks.add(new Check(state, definition, check.getSeparate(), check.getFromFile()));
@@ -129,11 +130,12 @@ public final class RegistrationCodec {
             String[] parts = header.split(":", 2);
             headers.computeIfAbsent(parts[0], name -> new ArrayList<>()).add(parts[1]);
         }
-        CheckDefinition check = switch (CheckDefinition.Kind.valueOf(state.kind().toUpperCase(Locale.ROOT))) {
-            case HTTP -> CheckDefinition.http(fields.getTarget());
-            case TCP -> CheckDefinition.tcp(fields.getTarget());
-            case TTL -> CheckDefinition.ttl(Duration.ofMillis(fields.getTtlMs()));
-        };
+        CheckDefinition check =
+                switch (CheckDefinition.Kind.valueOf(state.kind().toUpperCase(Locale.ROOT))) {
+                    case HTTP -> CheckDefinition.http(fields.getTarget());
+                    case TCP -> CheckDefinition.tcp(fields.getTarget());
+                    case TTL -> CheckDefinition.ttl(Duration.ofMillis(fields.getTtlMs()));
+                };
         return check.withId(state.id())
                 .withName(state.name())
                 .withServiceId(state.serviceId())

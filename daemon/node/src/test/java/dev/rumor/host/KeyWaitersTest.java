@@ -26,7 +26,8 @@ class KeyWaitersTest {
             NodeApi node = nodes.start("n1", Map.of()).ready().join().host().api();
             Session session = node.open(new Client(Rights.ALL, true, ""), Duration.ofMinutes(2));
             KeyView before = session.view().join();
-            session.write(List.of(KeyChange.set("a/1", new byte[1])), Wait.local()).join();
+            session.write(List.of(KeyChange.set("a/1", new byte[1])), Wait.local())
+                    .join();
 
             CompletableFuture<Boolean> otherKey = before.awaitChange("a/", false);
             assertThat(before.awaitChange("a/", true)).succeedsWithin(Duration.ofMinutes(2));

@@ -59,7 +59,8 @@ class ServiceClusterTest {
         metrics.bindTo(METERS);
         owner = NODES.start("owner", Map.of("tag", "zone=a,canary", "max-payload", "16B"), metrics);
         other = NODES.start("other", owner);
-        await().ignoreExceptions().until(() -> !other.catalogMembers().getLast().tags().isEmpty());
+        await().ignoreExceptions()
+                .until(() -> !other.catalogMembers().getLast().tags().isEmpty());
     }
 
     @AfterAll
@@ -73,14 +74,18 @@ class ServiceClusterTest {
     }
 
     static void awaitStatuses(Rumor node, String service, CheckStatus... expected) {
-        await().pollInterval(Duration.ofMillis(10)).ignoreExceptions().untilAsserted(() ->
-                assertThat(node.instances(service)).map(ServiceInstance::status).containsExactly(expected));
+        await().pollInterval(Duration.ofMillis(10))
+                .ignoreExceptions()
+                .untilAsserted(() -> assertThat(node.instances(service))
+                        .map(ServiceInstance::status)
+                        .containsExactly(expected));
     }
 
     static void assertFails(CompletableFuture<?> request, ErrorCode code, String message) {
         assertThatThrownBy(request::join)
                 .hasMessageContaining(message)
-                .satisfies(failure -> assertThat(NodeException.of(failure).code()).isEqualTo(code));
+                .satisfies(
+                        failure -> assertThat(NodeException.of(failure).code()).isEqualTo(code));
     }
 
     @Test
@@ -129,9 +134,11 @@ class ServiceClusterTest {
         services.register(ServiceDefinition.of("unrelated", 1)).join();
 
         assertThat(change).isNotDone();
-        assertThat(services.awaitChange(before).join().service("steady")).containsSame(before.service("steady").get());
+        assertThat(services.awaitChange(before).join().service("steady"))
+                .containsSame(before.service("steady").get());
         assertThat(services.local().join().checks()).map(CheckState::output).contains("second");
-        assertThat(METERS.get("rumor.checks").tag("status", "warning").gauge().value()).isEqualTo(1);
+        assertThat(METERS.get("rumor.checks").tag("status", "warning").gauge().value())
+                .isEqualTo(1);
         services.updateCheck("service:steady", PASSING, "").join();
         assertThat(change.join().instances("steady").getFirst().status()).isEqualTo(PASSING);
     }
@@ -142,7 +149,8 @@ class ServiceClusterTest {
         Set<String> requests = ConcurrentHashMap.newKeySet();
         HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0, "/", exchange -> {
             requests.add(exchange.getRequestMethod() + " " + exchange.getRequestURI() + " "
-                    + exchange.getRequestHeaders().get("X-Key") + exchange.getRequestHeaders().get("Authorization")
+                    + exchange.getRequestHeaders().get("X-Key")
+                    + exchange.getRequestHeaders().get("Authorization")
                     + new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
             exchange.getResponseHeaders().add("Location", "/elsewhere");
             exchange.sendResponseHeaders(code.get(), -1);
@@ -156,8 +164,10 @@ class ServiceClusterTest {
                 .withBody("é");
         try {
             for (CheckDefinition check : List.of(http, CheckDefinition.tcp(address))) {
-                ServiceDefinition site = ServiceDefinition.of("site", 1).withId(check.kind().label());
-                owner.register(site.withCheck(check.withInterval(ServiceLimits.MIN_INTERVAL))).join();
+                ServiceDefinition site =
+                        ServiceDefinition.of("site", 1).withId(check.kind().label());
+                owner.register(site.withCheck(check.withInterval(ServiceLimits.MIN_INTERVAL)))
+                        .join();
             }
             awaitStatuses(other, "site", PASSING, PASSING);
             code.set(302);
@@ -192,8 +202,12 @@ class ServiceClusterTest {
                         client.replaceFromFiles(List.of(), List.of()),
                         client.discover("shop-b"))
                 .forEach(request -> assertFails(request, ErrorCode.DENIED, "lacks the right"));
-        assertThat(client.discover("").join().services()).map(Catalog.Service::name).containsExactly("bank", "shop-a");
-        assertThat(client.local().join().services()).hasSize(3).allMatch(each -> each.checks().isEmpty());
+        assertThat(client.discover("").join().services())
+                .map(Catalog.Service::name)
+                .containsExactly("bank", "shop-a");
+        assertThat(client.local().join().services())
+                .hasSize(3)
+                .allMatch(each -> each.checks().isEmpty());
     }
 
     @Test
@@ -217,8 +231,9 @@ class ServiceClusterTest {
     void manyRequestsAndWaitersAreServedTogether() {
         Services services = services(other, "admin");
         Catalog before = services.catalog().join();
-        List<CompletableFuture<Catalog>> waiters =
-                Stream.generate(() -> services.awaitChange(before, "many")).limit(10_000).toList();
+        List<CompletableFuture<Catalog>> waiters = Stream.generate(() -> services.awaitChange(before, "many"))
+                .limit(10_000)
+                .toList();
         IntStream.range(0, 600)
                 .mapToObj(k -> owner.register(ServiceDefinition.of("many", k).withId("many" + k)))
                 .toList()

@@ -39,7 +39,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ServiceLifetimeTest {
 
-    private static final CheckDefinition TTL = CheckDefinition.ttl(Duration.ofHours(1)).withId("alive");
+    private static final CheckDefinition TTL =
+            CheckDefinition.ttl(Duration.ofHours(1)).withId("alive");
     private static final ServiceDefinition WEB = ServiceDefinition.of("web", 80).withCheck(TTL.withBody("password"));
 
     private final TestNodes nodes = new TestNodes();
@@ -135,7 +136,8 @@ class ServiceLifetimeTest {
 
         assertFails(services(node, "admin").register(ServiceDefinition.of("more", 1)), ErrorCode.QUOTA, "capacity");
         node.updateCheck("alive", PASSING, "x".repeat(5000)).join();
-        assertThat(node.instances("web").getFirst().checks().getFirst().output()).hasSize(ServiceLimits.MAX_VALUE);
+        assertThat(node.instances("web").getFirst().checks().getFirst().output())
+                .hasSize(ServiceLimits.MAX_VALUE);
     }
 
     @Test

@@ -42,7 +42,9 @@ class TargetPolicyTest {
                 .map(InetAddress::ofLiteral)
                 .toList();
 
-        assertThat(policy.allowed(resolved, 1)).map(InetSocketAddress::getAddress).isEqualTo(resolved.subList(1, 4));
+        assertThat(policy.allowed(resolved, 1))
+                .map(InetSocketAddress::getAddress)
+                .isEqualTo(resolved.subList(1, 4));
     }
 
     @ParameterizedTest

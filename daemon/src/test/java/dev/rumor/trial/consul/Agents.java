@@ -49,7 +49,9 @@ record Agents(List<KeyServer> api, List<Address> dns, List<Address> metrics) {
             agents.api.add(new KeyServer("Rumor " + name, daemon.process().toHandle(), api, "/v1/kv/", "?raw&stale"));
             agents.dns.add(dns);
             agents.metrics.add(daemon.http().orElseThrow());
-            secondsUntil(name + " is ready", () -> send(agents.metrics.getLast(), "GET", "/ready", "").statusCode() == 200);
+            secondsUntil(
+                    name + " is ready",
+                    () -> send(agents.metrics.getLast(), "GET", "/ready", "").statusCode() == 200);
         }
         return agents;
     }
@@ -90,20 +92,24 @@ record Agents(List<KeyServer> api, List<Address> dns, List<Address> metrics) {
     }
 
     String dnsCode(int node, String service) throws IOException {
-        return DnsTestClient.udp(dns.get(node), DnsTestClient.query(service + ".service.consul", "A", 0)).code();
+        return DnsTestClient.udp(dns.get(node), DnsTestClient.query(service + ".service.consul", "A", 0))
+                .code();
     }
 
     /// Waits until the health endpoint and DNS of the first nodes agree with a number of passing instances.
     double secondsUntilPassing(int nodes, String service, int count) throws Exception {
         String code = count == 0 ? "NXDOMAIN" : "NOERROR";
-        return secondsUntil(service + " has " + count + " instances around " + api.getFirst().name(), () -> {
-            for (int node = 0; node < nodes; node++) {
-                if (!dnsCode(node, service).equals(code) || passing(node, service) != count) {
-                    return false;
-                }
-            }
-            return true;
-        });
+        return secondsUntil(
+                service + " has " + count + " instances around "
+                        + api.getFirst().name(),
+                () -> {
+                    for (int node = 0; node < nodes; node++) {
+                        if (!dnsCode(node, service).equals(code) || passing(node, service) != count) {
+                            return false;
+                        }
+                    }
+                    return true;
+                });
     }
 
     static double secondsUntil(String expected, Callable<Boolean> condition) throws Exception {

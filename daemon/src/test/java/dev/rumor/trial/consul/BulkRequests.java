@@ -45,7 +45,8 @@ final class BulkRequests implements AutoCloseable {
 
     /// Sends a request on a new connection.
     void open(String request) throws IOException {
-        SocketChannel channel = SocketChannel.open(new InetSocketAddress(server.address().host(), server.address().port()));
+        SocketChannel channel = SocketChannel.open(
+                new InetSocketAddress(server.address().host(), server.address().port()));
         channel.setOption(StandardSocketOptions.SO_LINGER, 0).configureBlocking(false);
         send(channel.register(selector, SelectionKey.OP_READ), request);
     }
@@ -122,7 +123,8 @@ final class BulkRequests implements AutoCloseable {
             throw new IOException(server.name() + " answered with " + answer.summary());
         }
         progress.headBytes = end + 4;
-        progress.contentLength = Integer.parseInt(answer.header("content-length").orElse("-1"));
+        progress.contentLength =
+                Integer.parseInt(answer.header("content-length").orElse("-1"));
         return true;
     }
 

@@ -39,8 +39,12 @@ record CheckRows(Agents.Pair agents, Processes processes, Rounds rounds) {
             Target similar = Target.ratioAtMost(2);
             return List.of(
                     Row.of(name + "records written", with.records(), Target.atMost(0, "records")),
-                    Row.of(name + "bytes per second between members", with.bytesPerSecond(), "no checks",
-                            without.bytesPerSecond(), similar));
+                    Row.of(
+                            name + "bytes per second between members",
+                            with.bytesPerSecond(),
+                            "no checks",
+                            without.bytesPerSecond(),
+                            similar));
         }
     }
 

@@ -100,7 +100,8 @@ record ConsulServers(Path program, String version) {
             String name = "c" + (k + 1);
             Path config = Files.writeString(
                     directory.resolve(name + ".hcl"),
-                    CONFIG.formatted(count, name, own.get(0), own.get(1), own.get(2), dns.get(k), newerPorts(), ports.get(2)));
+                    CONFIG.formatted(
+                            count, name, own.get(0), own.get(1), own.get(2), dns.get(k), newerPorts(), ports.get(2)));
             Process process = processes.start(
                     command(program),
                     Redirect.DISCARD,

@@ -65,8 +65,16 @@ record DiscoveryRows(Agents.Pair agents, Rounds rounds) {
         agents.consul().api().getFirst().put(RequestRows.READ_KEY, value);
         Target target = Target.ratioAtLeast(3);
         return List.of(
-                compare("KV reads per second", 8, target, each -> RequestRows.gets(each.api().getFirst(), value)),
-                compare("health reads per second", 3, target, each -> health(each.api().getFirst(), size)),
+                compare(
+                        "KV reads per second",
+                        8,
+                        target,
+                        each -> RequestRows.gets(each.api().getFirst(), value)),
+                compare(
+                        "health reads per second",
+                        3,
+                        target,
+                        each -> health(each.api().getFirst(), size)),
                 compare("DNS queries per second, A", 3, target, each -> dns(each, size, "A", 0)),
                 compare("DNS queries per second, SRV with EDNS", 2, target, each -> dns(each, size, "SRV", 16_384)));
     }

@@ -39,8 +39,12 @@ record OutageRows(Processes processes, Traefik traefik) {
                     "Consul",
                     consul.secondsUntilCritical(),
                     Target.atMost(20, "s")));
-            rumor.behaviour().forEach((name, result) ->
-                    rows.add(Row.outcome("two of three stopped: " + name, result, consul.behaviour().get(name), WORKS)));
+            rumor.behaviour()
+                    .forEach((name, result) -> rows.add(Row.outcome(
+                            "two of three stopped: " + name,
+                            result,
+                            consul.behaviour().get(name),
+                            WORKS)));
             return rows;
         }
     }
@@ -49,7 +53,9 @@ record OutageRows(Processes processes, Traefik traefik) {
         Address agent = cluster.api().getFirst().address();
         addRoutes(cluster, web);
         Address running = traefik.start(processes, agent);
-        Agents.secondsUntil("Traefik has the routes of " + cluster.api().getFirst().name(), () -> routes(running).equals(WORKS));
+        Agents.secondsUntil(
+                "Traefik has the routes of " + cluster.api().getFirst().name(),
+                () -> routes(running).equals(WORKS));
         double seconds = freezeThird(cluster);
         cluster.api().get(1).process().destroyForcibly();
         Thread.sleep(SETTLE);
@@ -81,7 +87,9 @@ record OutageRows(Processes processes, Traefik traefik) {
         cluster.secondsUntilPassing(3, "frozen", 1);
         ProcessHandle server = cluster.api().get(2).process();
         try {
-            processes.start(List.of("sh", "-c", "kill -STOP " + server.pid()), Redirect.DISCARD).waitFor();
+            processes
+                    .start(List.of("sh", "-c", "kill -STOP " + server.pid()), Redirect.DISCARD)
+                    .waitFor();
             return cluster.secondsUntilPassing(2, "frozen", 0);
         } finally {
             server.destroyForcibly();

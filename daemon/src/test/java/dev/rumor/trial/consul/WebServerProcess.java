@@ -17,8 +17,10 @@ record WebServerProcess(Process process, Address address) implements AutoCloseab
             Files.writeString(root.resolve(each), "ok");
         }
         int port = ConsulServers.freePorts(1).getFirst();
-        String program = Path.of(System.getProperty("java.home"), "bin", "jwebserver").toString();
-        List<String> command = List.of(program, "-b", "127.0.0.1", "-p", "" + port, "-d", root.toString(), "-o", "none");
+        String program =
+                Path.of(System.getProperty("java.home"), "bin", "jwebserver").toString();
+        List<String> command =
+                List.of(program, "-b", "127.0.0.1", "-p", "" + port, "-d", root.toString(), "-o", "none");
         Process process = processes.start(command, Redirect.PIPE);
         if (process.inputReader().readLine() == null) {
             throw new IOException("jwebserver did not start: " + processes.lastError(process));
