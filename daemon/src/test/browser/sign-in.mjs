@@ -26,6 +26,7 @@ await shows("#self", "n1");
 await page.reload();
 await shows("#tail", "lacks the right 'read'");
 await shows("#key-count", "2 keys");
+await shows("#service-count", "discover");
 await page.screenshot({ path: join(screenshots, "signed-in.png") });
 await page.click("#sign-out");
 await shows("#sign-in", "requires a token");

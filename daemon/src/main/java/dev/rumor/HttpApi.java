@@ -3,10 +3,14 @@ package dev.rumor;
 import com.sun.management.UnixOperatingSystemMXBean;
 import dev.rumor.api.NodeApi;
 import dev.rumor.client.Address;
+import dev.rumor.consul.DefinitionJson;
+import dev.rumor.consul.JsonFields;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.http.HttpDropReason;
 import dev.rumor.http.HttpLimits;
 import dev.rumor.http.HttpServer;
+import dev.rumor.http.Route;
+import dev.rumor.http.api.DefinitionReader;
 import dev.rumor.http.api.HttpSettings;
 import dev.rumor.http.api.Routes;
 import dev.rumor.monitor.DaemonMetrics;
@@ -15,9 +19,12 @@ import dev.rumor.net.Sockets;
 import dev.rumor.node.Config;
 import dev.rumor.node.NodeSettings;
 import dev.rumor.node.Rumor;
+import dev.rumor.protocol.cluster.Details;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -93,7 +100,15 @@ final class HttpApi implements AutoCloseable {
                 config.get(HttpSettings.METRICS_OPEN),
                 !config.get(NodeSettings.FIRST)
                         && !config.get(NodeSettings.SEEDS).isEmpty());
-        server.serve(Routes.of(node, options, metrics, spreads, server.loop()), hostNames(config, requestedAddress));
+        DefinitionReader reader = new DefinitionReader(
+                body -> DefinitionJson.service(JsonFields.parse(body)),
+                body -> DefinitionJson.check(JsonFields.parse(body)));
+        List<Route> routes = new ArrayList<>(Routes.of(node, options, metrics, spreads, server.loop()));
+        routes.addAll(Routes.ofServices(node, options, metrics, reader, address()));
+        // Peers refuse a long detail. The member's own address replaces the wildcard.
+        boolean fits = (Details.HTTP + "=" + address()).length() <= Details.MAX_PAIR_CHARACTERS;
+        rumor.host().setDetail(Details.HTTP, fits ? address().toString() : "0.0.0.0:" + address().port());
+        server.serve(routes, hostNames(config, requestedAddress));
     }
 
     static void connect(HttpServer server, NodeApi node) {

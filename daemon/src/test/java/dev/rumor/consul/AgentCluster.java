@@ -35,6 +35,7 @@ final class AgentCluster implements AutoCloseable {
     void start(int k) throws IOException {
         List<String> settings = new ArrayList<>(List.of(
                 "name=n" + k,
+                "http=127.0.0.1:0",
                 "data-dir=" + directory.resolve("n" + k),
                 "listen=127.0.0.1:" + peerPorts.get(k),
                 "consul-http=" + address(k),

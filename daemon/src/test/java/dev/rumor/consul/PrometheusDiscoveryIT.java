@@ -42,6 +42,8 @@ class PrometheusDiscoveryIT {
                         .join();
                 cluster.rumor(0).deregister("shop").join();
                 prometheus.eventually(() -> assertScrapesOnly(second, "z1"));
+                prometheus.eventually(() -> assertThat(scraped("members", "__meta_rumor_member"))
+                        .containsExactlyInAnyOrder("n0", "n1", "n2"));
             }
         }
     }
@@ -52,7 +54,12 @@ class PrometheusDiscoveryIT {
             scrape_configs:
               - job_name: consul
                 consul_sd_configs: [{server: "%s", refresh_interval: 500ms}]
-            """.formatted(cluster.address(2)));
+              - job_name: services
+                http_sd_configs: [{url: "http://%2$s/v1/prometheus/services", refresh_interval: 500ms}]
+              - job_name: members
+                scrape_interval: 3s
+                http_sd_configs: [{url: "http://%2$s/v1/prometheus/members", refresh_interval: 500ms}]
+            """.formatted(cluster.address(2), cluster.node(2).httpAddress().orElseThrow()));
         return ClientProcess.start(
                 directory,
                 "prometheus",
@@ -65,6 +72,8 @@ class PrometheusDiscoveryIT {
         String address = "127.0.0.1:" + server.port();
         assertThat(scraped("consul", "__address__")).containsExactly(address);
         assertThat(scraped("consul", "__meta_consul_metadata_zone")).containsExactly(zone);
+        assertThat(scraped("services", "__address__")).containsExactly(address);
+        assertThat(scraped("services", "__meta_rumor_member_tag_zone")).containsExactly(zone);
     }
 
     /// Returns a label of each target of the job, and fails unless the last scrape of each has succeeded.

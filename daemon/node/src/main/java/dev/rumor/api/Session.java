@@ -104,6 +104,7 @@ public interface Session {
     /// @param lagging the first active members that have not stored all records of this node
     /// @param lag for how long some active member has lacked a record of this node, as far as calls of [#overview]
     ///     have observed this
+    /// @param httpAddresses by the name of each member that has announced one; not validated
     record Overview(
             Status status,
             List<Member> members,
@@ -111,7 +112,8 @@ public interface Session {
             Health health,
             boolean isCaughtUp,
             List<String> lagging,
-            Duration lag) {}
+            Duration lag,
+            Map<String, String> httpAddresses) {}
 
     /// Needs no right.
     CompletableFuture<Overview> overview();

@@ -20,6 +20,7 @@ import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.client.protocol.RecordBatch;
 import dev.rumor.host.ApiMapper;
 import dev.rumor.host.NodeState;
+import dev.rumor.protocol.cluster.Details;
 import dev.rumor.state.Change;
 import java.time.Duration;
 import java.util.Iterator;
@@ -29,6 +30,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /// Passes each request of a client to the class that is responsible for it.
 sealed class ClientSession implements Session permits ApplicationSession {
@@ -144,7 +146,14 @@ sealed class ClientSession implements Session permits ApplicationSession {
                 state.health().orElseThrow(),
                 state.status().isCaughtUp(),
                 state.laggingMembers(),
-                parts.commitLag().update(state)));
+                parts.commitLag().update(state),
+                state.status().members().stream()
+                        .map(each -> each.member())
+                        .filter(member -> member.details().has(Details.HTTP))
+                        .collect(Collectors.toMap(
+                                member -> member.name(),
+                                member -> member.details().get(Details.HTTP),
+                                (first, second) -> second))));
     }
 
     @Override

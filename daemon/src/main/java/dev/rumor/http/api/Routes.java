@@ -1,6 +1,7 @@
 package dev.rumor.http.api;
 
 import dev.rumor.api.NodeApi;
+import dev.rumor.client.Address;
 import dev.rumor.http.Route;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
@@ -17,6 +18,35 @@ public final class Routes {
     /// @param hasOpenMetrics see [HttpSettings#METRICS_OPEN]
     /// @param isJoining whether the node must catch up with another node before it is ready
     public record Options(boolean isReadOnly, boolean hasOpenMetrics, boolean isJoining) {}
+
+    /// The routes for services and their discovery.
+    ///
+    /// @param address of the HTTP interface
+    public static List<Route> ofServices(
+            NodeApi node, Options options, Metrics daemonMetrics, DefinitionReader reader, Address address) {
+        Sessions sessions = new Sessions(node, daemonMetrics);
+        ServiceEndpoint reads = new ServiceEndpoint(sessions);
+        RegistrationEndpoint writes = new RegistrationEndpoint(sessions, reader, options.isReadOnly());
+        PrometheusTargets targets = new PrometheusTargets(sessions, address);
+        int maxBody = RegistrationEndpoint.MAX_BODY_BYTES;
+        return List.of(
+                Route.get("/v1/services", reads::instances, "tag", "healthy"),
+                Route.get("/v1/services/*", reads::instances, "tag", "healthy"),
+                Route.get("/v1/health", reads::summary),
+                Route.write("POST", "/v1/instances", maxBody, writes::register),
+                Route.write("DELETE", "/v1/instances/**", 0, writes::deregister),
+                Route.get("/v1/checks", reads::checks),
+                Route.write("POST", "/v1/checks", maxBody, writes::addCheck),
+                Route.write("PUT", "/v1/checks/**", maxBody, writes::updateCheck, "status"),
+                Route.write("DELETE", "/v1/checks/**", 0, writes::removeCheck),
+                Route.write("PUT", "/v1/maintenance", maxBody, writes::startMaintenance),
+                Route.write("DELETE", "/v1/maintenance", 0, writes::endMaintenance),
+                Route.write("PUT", "/v1/maintenance/**", maxBody, writes::startMaintenance),
+                Route.write("DELETE", "/v1/maintenance/**", 0, writes::endMaintenance),
+                Route.get("/v1/prometheus/services", targets::services, "tag", "healthy"),
+                Route.get("/v1/prometheus/services/*", targets::services, "tag", "healthy"),
+                Route.get("/v1/prometheus/members", targets::members));
+    }
 
     /// @param loop the HTTP event loop
     public static List<Route> of(

@@ -25,6 +25,7 @@ servers:
 tags:
   - name: records
   - name: keys
+  - name: services
   - name: cluster
   - name: health
 security:
@@ -425,6 +426,291 @@ paths:
         "403": { $ref: "#/components/responses/Problem" }
         "421": { $ref: "#/components/responses/Problem" }
         "503": { $ref: "#/components/responses/Problem" }
+  /v1/services:
+    get:
+      operationId: services
+      tags: [services]
+      summary: List or follow the instances of all services.
+      parameters:
+        - { $ref: "#/components/parameters/tag" }
+        - { $ref: "#/components/parameters/healthy" }
+      responses:
+        "200":
+          description: The instances. A stream sends the whole array again after each change.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Instances" }
+            text/event-stream:
+              schema: { $ref: "#/components/schemas/Instances" }
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
+  /v1/services/{name}:
+    get:
+      operationId: service
+      tags: [services]
+      summary: List or follow the instances of a service.
+      parameters:
+        - { $ref: "#/components/parameters/service" }
+        - { $ref: "#/components/parameters/tag" }
+        - { $ref: "#/components/parameters/healthy" }
+      responses:
+        "200":
+          description: The instances. A stream sends the whole array again after each change.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Instances" }
+            text/event-stream:
+              schema: { $ref: "#/components/schemas/Instances" }
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
+  /v1/health:
+    get:
+      operationId: serviceHealth
+      tags: [services]
+      summary: Count the instances of each service, and list the failing checks.
+      responses:
+        "200":
+          description: The current state, as seen by this node.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/ServiceHealth" }
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
+  /v1/instances:
+    post:
+      operationId: register
+      tags: [services]
+      summary: Add or replace an instance on this member.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/ServiceDefinition" }
+      responses:
+        "200": { $ref: "#/components/responses/Stored" }
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "404": { $ref: "#/components/responses/Problem" }
+        "413": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
+  /v1/instances/{id}:
+    delete:
+      operationId: deregister
+      tags: [services]
+      summary: Remove an instance of this member.
+      parameters:
+        - { $ref: "#/components/parameters/id" }
+      responses:
+        "200": { $ref: "#/components/responses/Stored" }
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "404": { $ref: "#/components/responses/Problem" }
+        "413": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
+  /v1/checks:
+    get:
+      operationId: checks
+      tags: [services]
+      summary: List the checks of this member with their latest output.
+      responses:
+        "200":
+          description: The current state, as seen by this node.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Checks" }
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
+    post:
+      operationId: addCheck
+      tags: [services]
+      summary: Add or replace a check of an instance or of this member.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/CheckDefinition" }
+      responses:
+        "200": { $ref: "#/components/responses/Stored" }
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "404": { $ref: "#/components/responses/Problem" }
+        "413": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
+  /v1/checks/{id}:
+    put:
+      operationId: updateCheck
+      tags: [services]
+      summary: Report the status of a TTL check.
+      parameters:
+        - { $ref: "#/components/parameters/id" }
+        - { $ref: "#/components/parameters/status" }
+      requestBody:
+        description: The output of the check.
+        content:
+          "*/*": {}
+      responses:
+        "200": { $ref: "#/components/responses/Stored" }
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "404": { $ref: "#/components/responses/Problem" }
+        "413": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
+    delete:
+      operationId: removeCheck
+      tags: [services]
+      summary: Remove a check.
+      parameters:
+        - { $ref: "#/components/parameters/id" }
+      responses:
+        "200": { $ref: "#/components/responses/Stored" }
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "404": { $ref: "#/components/responses/Problem" }
+        "413": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
+  /v1/maintenance:
+    put:
+      operationId: startMemberMaintenance
+      tags: [services]
+      summary: Make all instances of this member critical.
+      requestBody:
+        description: The reason, at most 512 characters.
+        content:
+          "*/*": {}
+      responses:
+        "200": { $ref: "#/components/responses/Stored" }
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "404": { $ref: "#/components/responses/Problem" }
+        "413": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
+    delete:
+      operationId: endMemberMaintenance
+      tags: [services]
+      summary: End the maintenance of this member.
+      responses:
+        "200": { $ref: "#/components/responses/Stored" }
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "404": { $ref: "#/components/responses/Problem" }
+        "413": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
+  /v1/maintenance/{id}:
+    put:
+      operationId: startMaintenance
+      tags: [services]
+      summary: Make an instance critical.
+      parameters:
+        - { $ref: "#/components/parameters/id" }
+      requestBody:
+        description: The reason, at most 512 characters.
+        content:
+          "*/*": {}
+      responses:
+        "200": { $ref: "#/components/responses/Stored" }
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "404": { $ref: "#/components/responses/Problem" }
+        "413": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
+    delete:
+      operationId: endMaintenance
+      tags: [services]
+      summary: End the maintenance of an instance.
+      parameters:
+        - { $ref: "#/components/parameters/id" }
+      responses:
+        "200": { $ref: "#/components/responses/Stored" }
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "404": { $ref: "#/components/responses/Problem" }
+        "413": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
+  /v1/prometheus/services:
+    get:
+      operationId: allServiceTargets
+      tags: [services]
+      summary: List all instances that have a port for Prometheus.
+      parameters:
+        - { $ref: "#/components/parameters/tag" }
+        - { $ref: "#/components/parameters/healthy" }
+      responses:
+        "200":
+          description: The current state, as seen by this node.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Targets" }
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
+  /v1/prometheus/services/{name}:
+    get:
+      operationId: serviceTargets
+      tags: [services]
+      summary: List the instances of a service for Prometheus.
+      parameters:
+        - { $ref: "#/components/parameters/service" }
+        - { $ref: "#/components/parameters/tag" }
+        - { $ref: "#/components/parameters/healthy" }
+      responses:
+        "200":
+          description: The current state, as seen by this node.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Targets" }
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
+  /v1/prometheus/members:
+    get:
+      operationId: memberTargets
+      tags: [services]
+      summary: List the HTTP addresses of the members for Prometheus.
+      responses:
+        "200":
+          description: The current state, as seen by this node.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Targets" }
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
   /v1/watch:
     get:
       operationId: watch
@@ -547,6 +833,33 @@ components:
       type: mutualTLS
       description: A client certificate, if the node uses `--tls-ca`.
   parameters:
+    service:
+      name: name
+      in: path
+      required: true
+      description: The name of a service, in any case.
+      schema: { type: string }
+    id:
+      name: id
+      in: path
+      required: true
+      description: The id of an instance or check of this member.
+      schema: { type: string }
+    tag:
+      name: tag
+      in: query
+      description: Selects the instances with this tag.
+      schema: { type: string }
+    healthy:
+      name: healthy
+      in: query
+      description: Omits critical instances.
+      schema: { type: boolean, default: false }
+    status:
+      name: status
+      in: query
+      required: true
+      schema: { $ref: "#/components/schemas/CheckStatus" }
     wait:
       name: wait
       in: query
@@ -619,6 +932,11 @@ components:
       description: The id of the write that has set the value, in double quotes.
       schema: { type: string }
   responses:
+    Stored:
+      description: This node has stored the change.
+      content:
+        application/json:
+          schema: { type: object, additionalProperties: false }
     Problem:
       description: The request failed.
       content:
@@ -798,10 +1116,117 @@ components:
           items: { type: string }
         version: { type: string }
         cluster_version: { $ref: "#/components/schemas/ClusterVersion" }
+        tags: { $ref: "#/components/schemas/Pairs" }
         holds_back:
           description: Whether this member keeps the cluster version from rising.
           type: boolean
       additionalProperties: false
+    Pairs: { type: object, additionalProperties: { type: string } }
+    CheckStatus: { enum: [passing, warning, critical] }
+    Duration: { description: "A text such as `1m30s`, or nanoseconds.", type: [string, integer] }
+    ServiceDefinition:
+      description: The format of Consul. The names of the fields ignore case and underscores.
+      type: object
+      required: [name]
+      properties:
+        name: { type: string }
+        id: { description: "The default is the name.", type: string }
+        address: { description: "The default is the address of the member.", type: string }
+        port: { type: integer, minimum: 0, maximum: 65535 }
+        tags: { type: array, items: { type: string } }
+        meta: { $ref: "#/components/schemas/Pairs" }
+        weights:
+          type: object
+          properties:
+            passing: { $ref: "#/components/schemas/Count" }
+            warning: { $ref: "#/components/schemas/Count" }
+        check: { $ref: "#/components/schemas/CheckDefinition" }
+        checks: { type: array, items: { $ref: "#/components/schemas/CheckDefinition" } }
+    CheckDefinition:
+      type: object
+      oneOf:
+        - required: [http, interval]
+        - required: [tcp, interval]
+        - required: [ttl]
+      properties:
+        id: { type: string }
+        name: { type: string }
+        service_id: { description: "The instance of a separate check. The default is the member.", type: string }
+        notes: { type: string }
+        status: { $ref: "#/components/schemas/CheckStatus" }
+        http: { description: "A URL.", type: string }
+        tcp: { description: "`HOST:PORT`", type: string }
+        ttl: { $ref: "#/components/schemas/Duration" }
+        interval: { $ref: "#/components/schemas/Duration" }
+        timeout: { $ref: "#/components/schemas/Duration" }
+        deregister_critical_service_after: { $ref: "#/components/schemas/Duration" }
+        method: { type: string }
+        header: { type: object, additionalProperties: { type: array, items: { type: string } } }
+        body: { type: string }
+        tls_skip_verify: { type: boolean }
+    Instances:
+      type: array
+      items:
+        type: object
+        required: [name, id, member, address, port, status, tags, meta, weight, member_tags, member_absent, checks]
+        properties:
+          name: { type: string }
+          id: { type: string }
+          member: { $ref: "#/components/schemas/Name" }
+          address: { type: string }
+          port: { $ref: "#/components/schemas/Count" }
+          status: { $ref: "#/components/schemas/CheckStatus" }
+          tags: { type: array, items: { type: string } }
+          meta: { $ref: "#/components/schemas/Pairs" }
+          weight: { $ref: "#/components/schemas/Count" }
+          member_tags: { $ref: "#/components/schemas/Pairs" }
+          member_absent: { type: boolean }
+          checks: { $ref: "#/components/schemas/Checks" }
+        additionalProperties: false
+    Checks:
+      type: array
+      items:
+        type: object
+        required: [id, name, kind, status, notes, output, service_id]
+        properties:
+          id: { type: string }
+          name: { type: string }
+          kind: { enum: [http, tcp, ttl, maintenance] }
+          status: { $ref: "#/components/schemas/CheckStatus" }
+          notes: { type: string }
+          output: { type: string }
+          service_id: { description: "Empty for a check of the member.", type: string }
+          member: { description: "Only in `/v1/health`.", type: string }
+        additionalProperties: false
+    ServiceHealth:
+      type: object
+      required: [isolated, services, failing, truncated]
+      properties:
+        isolated: { description: "Whether at least half of the members are absent.", type: boolean }
+        services:
+          type: array
+          items:
+            type: object
+            required: [name, passing, warning, critical]
+            properties:
+              name: { type: string }
+              passing: { $ref: "#/components/schemas/Count" }
+              warning: { $ref: "#/components/schemas/Count" }
+              critical: { $ref: "#/components/schemas/Count" }
+            additionalProperties: false
+        failing: { $ref: "#/components/schemas/Checks" }
+        truncated: { description: "Whether a list was cut after 500 elements.", type: boolean }
+      additionalProperties: false
+    Targets:
+      description: The format of `http_sd_configs`.
+      type: array
+      items:
+        type: object
+        required: [targets, labels]
+        properties:
+          targets: { type: array, items: { type: string } }
+          labels: { $ref: "#/components/schemas/Pairs" }
+        additionalProperties: false
     MemberState:
       description: A new member is `joining` until it has received the existing records.
       enum: [joining, active]

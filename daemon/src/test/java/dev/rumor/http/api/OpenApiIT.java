@@ -10,10 +10,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,6 +46,7 @@ class OpenApiIT {
         checkReads(node, id);
         checkKeys(node);
         checkStatus(node, id);
+        checkServices(node);
         checkErrors(node);
         assertThat(api.checked().stream()
                         .map(each -> each.replaceAll(" [0-9]+$", ""))
@@ -113,6 +114,32 @@ class OpenApiIT {
         assertThat(send(node, "DELETE", path, "/v1/keys/f/a", "").statusCode()).isEqualTo(200);
         get(node, path, "/v1/keys/f/a", 404);
         get(node, path, "/v1/keys/", 400);
+    }
+
+    private void checkServices(Rumor node) throws Exception {
+        change(node, "POST", "/v1/instances", "", "{'name':'web','port':80,'check':{'ttl':'1h'}}");
+        change(node, "POST", "/v1/checks", "", "{'name':'disk','ttl':'1h'}");
+        change(node, "PUT", "/v1/checks/{id}", "disk?status=warning", "90 %");
+        change(node, "PUT", "/v1/maintenance", "", "kernel");
+        change(node, "PUT", "/v1/maintenance/{id}", "web", "");
+        for (String path : List.of("/v1/services", "/v1/prometheus/services")) {
+            get(node, path, path, 200);
+            get(node, path, path + "?healthy=maybe", 400);
+            get(node, path + "/{name}", path + "/web", 200);
+        }
+        for (String path : List.of("/v1/health", "/v1/checks", "/v1/prometheus/members")) {
+            get(node, path, path, 200);
+        }
+        checkEvents(node, "/v1/services", "/v1/services", 1);
+        change(node, "DELETE", "/v1/maintenance", "", "");
+        change(node, "DELETE", "/v1/maintenance/{id}", "web", "");
+        change(node, "DELETE", "/v1/checks/{id}", "disk", "");
+        change(node, "DELETE", "/v1/instances/{id}", "web", "");
+    }
+
+    private void change(Rumor node, String method, String path, String id, String body) {
+        HttpResponse<String> response = send(node, method, path, path.replace("{id}", id), body.replace('\'', '"'));
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
     }
 
     private void checkStatus(Rumor node, String id) {

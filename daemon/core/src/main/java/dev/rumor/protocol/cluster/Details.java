@@ -25,6 +25,9 @@ public record Details(List<String> pairs) {
     /// The member cannot hold the keys of the cluster.
     public static final String TOO_SMALL = "too-small";
 
+    /// The address on which the member serves HTTP. Its host can be a wildcard.
+    public static final String HTTP = "http";
+
     public Details {
         pairs = List.copyOf(pairs);
     }
