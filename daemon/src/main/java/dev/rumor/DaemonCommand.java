@@ -22,10 +22,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
+import picocli.CommandLine;
 
 @Command(
         name = "daemon",
@@ -81,7 +81,10 @@ final class DaemonCommand implements Callable<Integer> {
             DaemonNode node = DaemonNode.start(config, NodeObserver.NONE);
             NodeLifecycle lifecycle = new NodeLifecycle(List.of(node));
             lifecycle.stopOnSignal();
-            onHangup.complete(() -> reload.run(node.rumor().host().security()));
+            onHangup.complete(() -> {
+                reload.run(node.rumor().host().security());
+                node.reloadServiceFiles();
+            });
             notifySystemd(node.rumor(), log);
             lifecycle.awaitReady();
             printReady(node, config.get(NodeSettings.CLUSTER));

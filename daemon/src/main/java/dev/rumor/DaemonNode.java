@@ -56,6 +56,10 @@ public final class DaemonNode implements AutoCloseable {
         return frontEnds.address(FrontEnds.Kind.DNS);
     }
 
+    void reloadServiceFiles() {
+        frontEnds.reloadServiceFiles();
+    }
+
     /// Completes like [Rumor#ended], but only after the interfaces are closed.
     CompletableFuture<Void> ended() {
         return ended;

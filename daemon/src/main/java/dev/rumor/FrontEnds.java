@@ -1,5 +1,6 @@
 package dev.rumor;
 
+import dev.rumor.api.Services;
 import dev.rumor.client.Address;
 import dev.rumor.consul.ConsulSettings;
 import dev.rumor.dns.DnsServer;
@@ -10,7 +11,9 @@ import dev.rumor.net.Sockets;
 import dev.rumor.node.Config;
 import dev.rumor.node.Rumor;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -34,6 +37,7 @@ final class FrontEnds implements AutoCloseable {
     private final Config config;
     private final Logger log;
     private final Map<Kind, Bound> bound = new EnumMap<>(Kind.class);
+    private Optional<ServiceDirectory> serviceFiles = Optional.empty();
     private NodeObserver observer = NodeObserver.NONE;
 
     FrontEnds(Config config) {
@@ -55,6 +59,10 @@ final class FrontEnds implements AutoCloseable {
 
     /// After a failure, [#close] releases the ports that are already bound.
     void bind() throws IOException {
+        Optional<Path> directory = config.find(ProgramSettings.SERVICES_DIR);
+        if (directory.isPresent()) {
+            serviceFiles = Optional.of(new ServiceDirectory(directory.get(), log));
+        }
         Optional<HttpServer> httpServer = Optional.empty();
         Optional<DnsServer> dns = bindDns();
         Optional<Address> httpAddress = config.find(HttpSettings.HTTP);
@@ -82,6 +90,10 @@ final class FrontEnds implements AutoCloseable {
         for (Bound each : bound.values()) {
             rumor.host().api().declareOwnPort(Sockets.resolve(each.address()));
         }
+        Services services = ServiceDirectory.servicesOf(rumor.host().api());
+        // Without a directory, the services from the files of an earlier start must not remain.
+        serviceFiles.ifPresentOrElse(
+                files -> files.follow(services), () -> services.replaceFromFiles(List.of(), List.of()));
         bound.forEach((kind, each) -> {
             each.open().accept(rumor);
             if (kind != Kind.DNS && !config.isSecured()) {
@@ -90,12 +102,17 @@ final class FrontEnds implements AutoCloseable {
         });
     }
 
+    void reloadServiceFiles() {
+        serviceFiles.ifPresent(ServiceDirectory::reload);
+    }
+
     Optional<Address> address(Kind kind) {
         return Optional.ofNullable(bound.get(kind)).map(Bound::address);
     }
 
     @Override
     public void close() {
+        serviceFiles.ifPresent(ServiceDirectory::close);
         bound.values().forEach(each -> each.close().run());
     }
 }

@@ -11,6 +11,7 @@ import dev.rumor.settings.ConfigSources;
 import dev.rumor.settings.Setting;
 import dev.rumor.settings.SettingGroup;
 import java.math.BigDecimal;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -25,6 +26,17 @@ public final class ProgramSettings {
     private static final String SEND_INTERVAL_RANGE = "1ms to 24h, or a number of seconds such as 0.5";
     private static final String DATACENTER_RANGE = "1 to 63 of a-z 0-9 _ -";
     private static final Pattern SECONDS = Pattern.compile("[0-9]{1,9}([.][0-9]{1,3})?");
+
+    // --- service files
+
+    public static final SettingGroup SERVICE_FILES = new SettingGroup("Service files");
+
+    public static final Setting<Path> SERVICES_DIR = SERVICE_FILES.add(Setting.of(
+            "services-dir",
+            "DIR",
+            "",
+            ProgramSettings::parseDirectory,
+            "Directory with JSON files that define services and checks. The daemon follows their changes."));
 
     // --- DNS
 
@@ -96,6 +108,7 @@ public final class ProgramSettings {
             HttpSettings.GROUP,
             ConsulSettings.GROUP,
             DNS_GROUP,
+            SERVICE_FILES,
             NodeSettings.GOSSIP,
             LOG);
 
@@ -129,6 +142,13 @@ public final class ProgramSettings {
     /// @param settings by name, for example `http`
     public static Config config(Map<String, String> settings) {
         return config(new ConfigSources(DAEMON).addValues(settings));
+    }
+
+    private static Path parseDirectory(String text) {
+        if (text.isEmpty()) {
+            throw Setting.outOfRange(text, "a directory");
+        }
+        return Path.of(text).toAbsolutePath().normalize();
     }
 
     private static String parseDatacenter(String text) {

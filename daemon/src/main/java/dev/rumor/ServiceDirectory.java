@@ -1,0 +1,194 @@
+package dev.rumor;
+
+import dev.rumor.api.NodeApi;
+import dev.rumor.api.NodeException;
+import dev.rumor.api.Principal;
+import dev.rumor.api.Services;
+import dev.rumor.client.security.Rights;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+/// Registers the services of the files in a directory, and follows the changes of the files.
+///
+/// It polls, because the system reports no event when the target of a symbolic link changes, as in a Kubernetes
+/// ConfigMap. After [#follow], only one thread uses the state.
+@NullMarked
+final class ServiceDirectory implements AutoCloseable {
+
+    private static final int MAX_FILES = 1024;
+    private static final long MAX_BYTES = 8 << 20;
+    private static final long POLL_MILLIS = 1000;
+
+    /// An editor can remove a file or leave it empty for a moment while it saves.
+    private static final long SETTLE_MILLIS = 200;
+
+    private record Daemon(Rights rights, boolean isOnThisHost, String address) implements Principal {}
+
+    private final Path directory;
+    private final Logger log;
+    private final Semaphore reloads = new Semaphore(0);
+    private volatile boolean isClosed;
+
+    /// The files that the node has accepted. Null while it still has the registrations from before its start.
+    private @Nullable Map<Path, ServiceFile> accepted;
+
+    /// @throws IOException if a file is invalid. The daemon must not start then: it does not know which of its
+    ///     stored instances came from this file
+    ServiceDirectory(Path directory, Logger log) throws IOException {
+        this.directory = directory;
+        this.log = log;
+        if (!Files.notExists(directory)) {
+            ServiceFile.merge(read());
+        }
+    }
+
+    static Services servicesOf(NodeApi node) {
+        return node.open(new Daemon(Rights.ALL, true, "service files"), Duration.ofMinutes(1)).services();
+    }
+
+    void follow(Services services) {
+        Thread.ofPlatform().name("rumor-service-files").daemon().start(() -> {
+            try {
+                poll(services);
+            } catch (InterruptedException stopped) {
+                Thread.currentThread().interrupt();
+            }
+        });
+    }
+
+    /// Reads the files even if they seem unchanged.
+    void reload() {
+        reloads.release();
+    }
+
+    private void poll(Services services) throws InterruptedException {
+        List<String> loaded = List.of();
+        List<String> previous = List.of();
+        boolean isRequested = true;
+        while (!isClosed) {
+            List<String> current = fingerprint();
+            if (isRequested || !current.equals(loaded) && current.equals(previous)) {
+                load(services);
+                loaded = current;
+            }
+            previous = current;
+            long pause = current.equals(loaded) ? POLL_MILLIS : SETTLE_MILLIS;
+            isRequested = reloads.tryAcquire(pause, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private List<String> fingerprint() {
+        try {
+            return list().stream().map(ServiceDirectory::fingerprint).toList();
+        } catch (IOException unreadable) {
+            return List.of(unreadable.toString());
+        }
+    }
+
+    private static String fingerprint(Path file) {
+        try {
+            BasicFileAttributes stat = Files.readAttributes(file, BasicFileAttributes.class);
+            return List.of(file, stat.size(), stat.lastModifiedTime(), Files.isReadable(file)) + " " + stat.fileKey();
+        } catch (IOException unreadable) {
+            return unreadable.toString();
+        }
+    }
+
+    private List<Path> list() throws IOException {
+        List<Path> files;
+        try (Stream<Path> entries = Files.list(directory)) {
+            files = entries.filter(ServiceFile::hasMatchingName).limit(MAX_FILES + 1).sorted().toList();
+        } catch (IOException | UncheckedIOException failed) {
+            throw new IOException("--services-dir " + directory + " is not a readable directory", failed);
+        }
+        if (files.size() > MAX_FILES || files.stream().mapToLong(each -> each.toFile().length()).sum() > MAX_BYTES) {
+            throw new IOException("--services-dir " + directory + " is too large: the limits are " + MAX_FILES
+                    + " files and " + MAX_BYTES + " bytes");
+        }
+        return files;
+    }
+
+    private Map<Path, ServiceFile> read() throws IOException {
+        Map<Path, ServiceFile> before = accepted;
+        Map<Path, ServiceFile> files = new TreeMap<>();
+        for (Path file : list()) {
+            try {
+                files.put(file, ServiceFile.read(file));
+            } catch (IOException invalid) {
+                if (before == null) {
+                    throw invalid;
+                }
+                log.warn("{}; its previous services remain", invalid.getMessage());
+                Optional.ofNullable(before.get(file)).ifPresent(kept -> files.put(file, kept));
+            }
+        }
+        return files;
+    }
+
+    void load(Services services) {
+        try {
+            Map<Path, ServiceFile> files = read();
+            try {
+                publish(services, files);
+            } catch (IOException refused) {
+                publishEach(services, Optional.ofNullable(accepted).orElseThrow(() -> refused), files);
+            }
+        } catch (IOException failed) {
+            if (!isClosed) {
+                log.warn("no service file was loaded: {}; the previous services remain", failed.getMessage());
+            }
+        }
+    }
+
+    /// Applies one file at a time, so that a refused file does not block the others. Deleted files are first,
+    /// because another file may now use their ids.
+    private void publishEach(Services services, Map<Path, ServiceFile> before, Map<Path, ServiceFile> files) {
+        Stream<Path> deleted = before.keySet().stream().filter(file -> !files.containsKey(file));
+        Map<Path, ServiceFile> current = before;
+        for (Path file : Stream.concat(deleted, files.keySet().stream()).toList()) {
+            Map<Path, ServiceFile> next = new TreeMap<>(current);
+            next.remove(file);
+            Optional.ofNullable(files.get(file)).ifPresent(content -> next.put(file, content));
+            try {
+                if (!next.equals(current)) {
+                    publish(services, next);
+                    current = next;
+                }
+            } catch (IOException e) {
+                log.warn("cannot load the service file {}: {}; its previous services remain", file, e.getMessage());
+            }
+        }
+    }
+
+    private void publish(Services services, Map<Path, ServiceFile> files) throws IOException {
+        ServiceFile all = ServiceFile.merge(files);
+        try {
+            services.replaceFromFiles(all.services(), all.checks()).join();
+        } catch (CompletionException refused) {
+            throw new IOException(NodeException.of(refused).getMessage(), refused);
+        }
+        accepted = files;
+        log.info("service files in {}: {}, instances: {}", directory, files.size(), all.services().size());
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+        reloads.release();
+    }
+}
