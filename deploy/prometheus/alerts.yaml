@@ -165,3 +165,27 @@ groups:
         annotations:
           summary: "the certificate of {{ $labels.node }} expires in less than 7 days"
           description: Replace the certificate of {{ $labels.node }} or of its authority. No restart is needed.
+
+      - alert: RumorCheckCritical
+        expr: |
+          rumor_checks{status="critical"}
+          * on (job, instance) group_left (node, cluster) rumor_node_info
+          > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "critical checks on {{ $labels.node }}: {{ $value }}"
+          description: "`rumor service list` shows the affected instances. Maintenance also counts as a critical check."
+
+      # Without services, RumorNoMajority covers all consequences.
+      - alert: RumorIsolated
+        expr: |
+          (rumor_isolated > 0 and rumor_services > 0)
+          * on (job, instance) group_left (node, cluster) rumor_node_info
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.node }} is isolated"
+          description: It misses at least half of the members, and can answer with instances that have failed.

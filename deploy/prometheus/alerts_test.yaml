@@ -295,3 +295,34 @@ tests:
             exp_annotations:
               summary: the clocks in default differ by 1m 0s
               description: "`rumor status` names the members. Synchronise their clocks."
+
+  - name: a check fails and a daemon is isolated
+    interval: 1m
+    input_series:
+      - series: rumor_node_info{job="rumor",instance="a:7500",node="n1",cluster="default"}
+        values: 1x20
+      - series: rumor_checks{job="rumor",instance="a:7500",status="critical"}
+        values: 0x2 2x17
+      - series: rumor_services{job="rumor",instance="a:7500"}
+        values: 0x5 3x14
+      - series: rumor_isolated{job="rumor",instance="a:7500"}
+        values: 1x20
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: RumorCheckCritical
+      - eval_time: 5m
+        alertname: RumorIsolated
+      - eval_time: 10m
+        alertname: RumorCheckCritical
+        exp_alerts:
+          - exp_labels: {severity: warning, job: rumor, instance: "a:7500", node: n1, cluster: default, status: critical}
+            exp_annotations:
+              summary: "critical checks on n1: 2"
+              description: "`rumor service list` shows the affected instances. Maintenance also counts as a critical check."
+      - eval_time: 10m
+        alertname: RumorIsolated
+        exp_alerts:
+          - exp_labels: {severity: warning, job: rumor, instance: "a:7500", node: n1, cluster: default}
+            exp_annotations:
+              summary: n1 is isolated
+              description: It misses at least half of the members, and can answer with instances that have failed.

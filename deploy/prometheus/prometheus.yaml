@@ -1,4 +1,4 @@
-# Watches all daemons that the name `rumor` stands for: those of compose.yaml, or of a headless service.
+# Scrapes all members of a cluster. The name `rumor` must resolve to one or more of them, as in compose.yaml.
 global:
   scrape_interval: 5s
   evaluation_interval: 5s
@@ -9,14 +9,14 @@ rule_files:
 scrape_configs:
   - job_name: rumor
     scheme: https
-    authorization:
+    authorization: &token
       credentials_file: /run/secrets/rumor/metrics.token
     # With a secret, each daemon signs its own certificate. The token can read only metrics. If the daemons use
     # --tls-cert, set ca_file instead.
-    tls_config:
+    tls_config: &tls
       insecure_skip_verify: true
-    dns_sd_configs:
-      - names: [rumor]
-        type: A
-        port: 7500
+    http_sd_configs:
+      - url: https://rumor:7500/v1/prometheus/members
+        authorization: *token
+        tls_config: *tls
         refresh_interval: 5s
