@@ -124,6 +124,10 @@ final class Connection implements AutoCloseable {
         }
     }
 
+    Address address() {
+        return address;
+    }
+
     private void sendVersion() {
         try {
             send(List.of(VersionExchange.request()

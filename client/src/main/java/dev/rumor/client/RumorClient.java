@@ -2,12 +2,16 @@ package dev.rumor.client;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import dev.rumor.client.protocol.CatalogBatch;
 import dev.rumor.client.protocol.HealthMapper;
 import dev.rumor.client.protocol.ProtobufMapper;
+import dev.rumor.client.protocol.ServiceChange;
+import dev.rumor.client.protocol.ServiceMapper;
 import dev.rumor.client.security.Approval;
 import dev.rumor.client.security.Token;
 import dev.rumor.proto.client.v2.BroadcastReply;
 import dev.rumor.proto.client.v2.BroadcastRequest;
+import dev.rumor.proto.client.v2.CatalogRequest;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientReply.AnsweredCase;
 import dev.rumor.proto.client.v2.ClientRequest;
@@ -408,6 +412,76 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     /// @param others other daemons of the same cluster
     public KeyWatch watch(String prefix, String cursor, Address... others) {
         return KeyWatch.open(prefix, cursor, nodes(others), options, message -> {});
+    }
+
+    // --- services
+
+    /// Adds or replaces an instance of a service on the daemon's member. It remains when this client is closed.
+    public void register(ServiceDefinition service) {
+        change(new ServiceChange.Register(Arguments.required(service, "service")));
+    }
+
+    /// Removes an instance of the daemon's member with its checks, and returns whether it existed.
+    public boolean deregister(String id) {
+        return change(new ServiceChange.Deregister(Arguments.required(id, "id")));
+    }
+
+    /// Adds or replaces a check of the instance [CheckDefinition#serviceId], or of the daemon's member.
+    public void addCheck(CheckDefinition check) {
+        change(new ServiceChange.AddCheck(Arguments.required(check, "check")));
+    }
+
+    /// Returns whether the check existed.
+    public boolean removeCheck(String id) {
+        return change(new ServiceChange.RemoveCheck(Arguments.required(id, "id")));
+    }
+
+    /// Reports the status of a TTL check, see [CheckDefinition#id].
+    public void updateCheck(String id, CheckStatus status, String output) {
+        Arguments.required(id, "id");
+        Arguments.required(status, "status");
+        change(new ServiceChange.UpdateCheck(id, status, Arguments.required(output, "output")));
+    }
+
+    /// Begins or ends maintenance, during which an instance is critical.
+    ///
+    /// @param id the id of an instance; empty for all instances of the daemon's member
+    public void maintenance(String id, boolean enabled, String reason) {
+        Arguments.required(id, "id");
+        change(new ServiceChange.Maintenance(id, enabled, Arguments.required(reason, "reason")));
+    }
+
+    private boolean change(ServiceChange change) {
+        ClientRequest.Builder request = ClientRequest.newBuilder().setService(ServiceMapper.toProtobuf(change));
+        ClientReply reply = VersionExchange.requiring(
+                "services", address, () -> request(request, Duration.ZERO, AnsweredCase.SERVICE));
+        return reply.getService().getExisted();
+    }
+
+    /// Returns the instances of a service on all members, including critical ones.
+    ///
+    /// @param service empty for all services that this client may discover
+    public List<ServiceInstance> instances(String service) {
+        Arguments.required(service, "service");
+        return catalog(CatalogRequest.newBuilder().setService(service)).instances();
+    }
+
+    /// Returns the members with their tags and checks. Fails at once if the daemon is not ready.
+    public List<CatalogMember> catalogMembers() {
+        return catalog(CatalogRequest.newBuilder().setMembers(true)).members();
+    }
+
+    private CatalogBatch catalog(CatalogRequest.Builder request) {
+        try (CatalogReader reader = new CatalogReader(Connection.open(address, options), request)) {
+            return reader.next();
+        }
+    }
+
+    /// Returns the [#instances] of a service, and again after each change. It reconnects like [#watch].
+    ///
+    /// @param others other daemons of the same cluster
+    public ServiceWatch watchService(String service, Address... others) {
+        return ServiceWatch.open(service, nodes(others), options, message -> {});
     }
 
     // --- the cluster

@@ -38,6 +38,20 @@ final class VersionExchange {
         }
     }
 
+    /// Runs a request that a daemon of release 0.2 does not know, and replaces its list of known requests by advice.
+    static <T> T requiring(String feature, Address daemon, Supplier<T> request) {
+        try {
+            return request.get();
+        } catch (RumorException e) {
+            // A temporary refusal concerns the cluster version, and already names the members to upgrade.
+            if (e.code() != ErrorCode.NEEDS_UPGRADE || e.isTemporary()) {
+                throw e;
+            }
+            String message = daemon + " runs a release of Rumor without " + feature + "; upgrade it to " + RELEASE;
+            throw RumorException.refused(ErrorCode.NEEDS_UPGRADE, message, 0, true); // a watch tries the next node
+        }
+    }
+
     /// @param members needed only for a daemon of release 0.2
     static Versions versions(ClientReply reply, Supplier<List<Member>> members) {
         if (reply.getFailure().getCode() != Failure.Code.CODE_UNSUPPORTED) {

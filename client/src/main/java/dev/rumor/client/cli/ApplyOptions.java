@@ -1,7 +1,5 @@
 package dev.rumor.client.cli;
 
-import dev.rumor.client.KeyEvent;
-import dev.rumor.client.KeyWatch;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.client.text.UserText;
@@ -11,7 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.Consumer;
+import java.util.function.Function;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
@@ -108,9 +106,11 @@ final class ApplyOptions {
     }
 
     /// Applies all changes until the watch ends.
-    void run(String prefix, NodeOptions node, KeyWatch watch, Consumer<KeyEvent.Conflict> conflicts, Stdio stdio) {
+    ///
+    /// @param start receives the cursor of the existing files, or an empty string
+    void run(String prefix, NodeOptions node, Function<String, KeyStateReader> start, Stdio stdio) {
         try (KeyFiles files = directory == null ? null : KeyFiles.open(directory, prefix, access, stdio::printError)) {
-            reader = KeyStateReader.start(watch, files == null ? "" : files.cursor(), conflicts);
+            reader = start.apply(files == null ? "" : files.cursor());
             ChangeApplier applier = new ChangeApplier(
                     files == null ? new ChangeTarget.Memory() : files,
                     Optional.ofNullable(command).map(text -> command(text, prefix, node)),

@@ -20,6 +20,7 @@ public final class ClientCommands {
         commands.put("watch", () -> new WatchCommand(stdio).spec());
         commands.put("export", () -> new ExportCommand(stdio).spec());
         commands.put("import", () -> new ImportCommand(stdio).spec());
+        commands.put("service", () -> ServiceCommand.spec(stdio));
         commands.put("members", () -> new MembersCommand(stdio).spec());
         commands.put("status", () -> new StatusCommand(stdio).spec());
         commands.put("leave", () -> new LeaveCommand(stdio).spec());

@@ -1,5 +1,6 @@
 package dev.rumor.client.cli;
 
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -48,6 +49,32 @@ final class CommandBuilder {
                 .hasInitialValue(false)
                 .setter(new FieldSetter<>(field))
                 .build());
+    }
+
+    /// Defines an option that can be repeated. [#values] returns its texts.
+    static OptionSpec repeatable(String name, String label, String description) {
+        return named(name, label, description + " Can be repeated.")
+                .type(List.class)
+                .auxiliaryTypes(String.class)
+                .build();
+    }
+
+    static List<String> values(OptionSpec repeatable) {
+        List<String> values = repeatable.getValue();
+        return values == null ? List.of() : values;
+    }
+
+    static OptionSpec.Builder named(String name, String label, String description) {
+        return OptionSpec.builder(name).paramLabel(label).description(description);
+    }
+
+    static PositionalParamSpec.Builder positional(int index, String label, boolean isRequired, String description) {
+        return PositionalParamSpec.builder()
+                .index(String.valueOf(index))
+                .arity(isRequired ? "1" : "0..1")
+                .required(isRequired)
+                .paramLabel(label)
+                .description(description);
     }
 
     /// Adds an argument without a name.

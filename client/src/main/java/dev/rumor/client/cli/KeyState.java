@@ -6,6 +6,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Collections;
 import java.util.HexFormat;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -26,6 +27,12 @@ record KeyState(String id, SortedMap<String, byte[]> values, boolean hadKeys, St
         });
         String id = HexFormat.of().formatHex(digest.digest(), 0, ID_BYTES);
         return new KeyState(id, Collections.unmodifiableSortedMap(values), hadKeys, cursor);
+    }
+
+    /// A state with one value that is not the result of a write.
+    static KeyState ofContent(String key, byte[] value) {
+        String id = HexFormat.of().formatHex(sha256().digest(value), 0, ID_BYTES);
+        return new KeyState(id, Collections.unmodifiableSortedMap(new TreeMap<>(Map.of(key, value))), true, "");
     }
 
     /// After a lost connection, the watch can repeat a state.

@@ -1,11 +1,16 @@
 package dev.rumor.client.cli;
 
+import dev.rumor.client.CatalogMember;
+import dev.rumor.client.Health;
 import dev.rumor.client.Member;
 import dev.rumor.client.RumorClient;
+import dev.rumor.client.RumorException;
 import dev.rumor.client.Versions;
 import dev.rumor.client.text.JsonFormat;
 import dev.rumor.client.text.Timestamps;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -20,7 +25,7 @@ public final class MembersCommand implements Callable<Integer> {
                 + "rising, because the member runs an older release than another one or has --max-cluster-version.",
         "",
         "With --json, prints an array of objects with the keys name, state, reachability, ephemeral, joined, "
-                + "addresses, version, cluster_version and holds_back.",
+                + "addresses, version, cluster_version and holds_back, and tags if the member has any.",
         ""
     };
 
@@ -42,22 +47,39 @@ public final class MembersCommand implements Callable<Integer> {
     public Integer call() {
         List<Member> members;
         Versions versions;
+        List<CatalogMember> catalog;
         try (RumorClient client = node.connect()) {
             members = client.members();
             versions = client.versions();
+            catalog = catalog(client);
         }
         if (json) {
-            stdio.out().println(JsonFormat.members(members, versions));
+            stdio.out().println(JsonFormat.members(members, versions, catalog));
         } else {
-            table(members, versions).print(stdio.out());
+            table(members, versions, catalog).print(stdio.out());
         }
         stdio.out().flush();
         return ExitCode.DONE.number();
     }
 
-    private static Table table(List<Member> members, Versions versions) {
-        Table table =
-                new Table().row("NAME", "STATE", "REACHABILITY", "JOINED", "VERSION", "ADDRESSES", "CLUSTER VERSION");
+    /// The list of members must also work on a node that has no catalogue.
+    private List<CatalogMember> catalog(RumorClient client) {
+        try {
+            return client.health().filter(Health::synchronised).isPresent() ? client.catalogMembers() : List.of();
+        } catch (RumorException e) {
+            stdio.printError("the tags of the members are unknown: " + e.getMessage());
+            return List.of();
+        }
+    }
+
+    private static Table table(List<Member> members, Versions versions, List<CatalogMember> catalog) {
+        Map<String, String> tags = new HashMap<>();
+        for (CatalogMember each : catalog) {
+            each.tags().forEach((name, value) -> tags.merge(each.name(), name + "=" + value, (a, b) -> a + "," + b));
+        }
+        String tagsTitle = tags.isEmpty() ? "" : "TAGS";
+        Table table = new Table()
+                .row("NAME", "STATE", "REACHABILITY", "JOINED", "VERSION", "ADDRESSES", "CLUSTER VERSION", tagsTitle);
         for (Member each : members) {
             table.row(
                     each.name(),
@@ -66,7 +88,8 @@ public final class MembersCommand implements Callable<Integer> {
                     Timestamps.format(each.joined()),
                     each.version(),
                     String.join(",", each.addresses()),
-                    versions.cluster() + (versions.heldBackBy().contains(each.name()) ? ", held" : ""));
+                    versions.cluster() + (versions.heldBackBy().contains(each.name()) ? ", held" : ""),
+                    tags.getOrDefault(each.name(), ""));
         }
         return table;
     }

@@ -5,10 +5,12 @@ import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.KeyWatch;
 import dev.rumor.client.RumorException;
+import dev.rumor.client.ServiceWatch;
 import dev.rumor.client.text.JsonFormat;
 import dev.rumor.client.text.TerminalText;
 import dev.rumor.client.text.UserText;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
@@ -30,6 +32,9 @@ public final class WatchCommand implements Callable<Integer> {
         "With --write or --exec, the command prints nothing, and applies each change on this host. The shell command "
                 + "finds the prefix in $RUMOR_PREFIX, and the changed keys, one on each line, in $RUMOR_CHANGED.",
         "",
+        "With --service, a line contains all healthy instances of the service, and --write keeps the file "
+                + "DIR/instances with one line for each of them.",
+        "",
         "On SIGHUP, watch reads its credentials again, and restores the files of --write.",
         ""
     };
@@ -38,7 +43,8 @@ public final class WatchCommand implements Callable<Integer> {
     private String from;
     private boolean json;
     private CommandSpec spec;
-    private volatile KeyWatch running;
+    private volatile Consumer<ConnectOptions> reconnect = options -> {};
+    private final ServiceWatchOptions service = new ServiceWatchOptions();
     private final ApplyOptions apply = new ApplyOptions();
     private final NodeOptions node = new NodeOptions();
     private final Stdio stdio;
@@ -64,20 +70,41 @@ public final class WatchCommand implements Callable<Integer> {
                                 .description("Watch only keys that begin with this text, for example flags/."),
                         text -> text,
                         text -> prefix = text);
-        spec = node.addTo(apply.addTo(command));
+        spec = node.addTo(apply.addTo(service.addTo(command)));
         return spec;
     }
 
     @Override
     public Integer call() {
-        apply.check(prefix, json || !from.isEmpty(), spec);
+        service.check(!prefix.isEmpty() || !from.isEmpty(), json, spec);
+        apply.check(service.areUsed() ? service.prefix() : prefix, json || !from.isEmpty(), spec);
         Hangup.handle(this::reload);
+        if (service.areUsed()) {
+            followService();
+        } else {
+            followKeys();
+        }
+        return ExitCode.DONE.number();
+    }
+
+    private void followService() {
+        try (ServiceWatch watch = node.whenListening(() -> service.open(node, node.options(), stdio::printError))) {
+            reconnect = watch::reconnect;
+            if (apply.areUsed()) {
+                apply.run(service.prefix(), node, cursor -> service.states(watch), stdio);
+            } else {
+                service.print(watch, json, stdio.out());
+            }
+        }
+    }
+
+    private void followKeys() {
         try (KeyWatch watch = node.whenListening(
                 () -> KeyWatch.open(prefix, from, node.addresses(), node.options(), stdio::printError))) {
-            running = watch;
+            reconnect = watch::reconnect;
             if (apply.areUsed()) {
-                apply.run(prefix, node, watch, this::printConflict, stdio);
-                return ExitCode.DONE.number();
+                apply.run(prefix, node, cursor -> KeyStateReader.start(watch, cursor, this::printConflict), stdio);
+                return;
             }
             while (watch.hasNext()) {
                 print(watch.next());
@@ -86,7 +113,6 @@ public final class WatchCommand implements Callable<Integer> {
                 }
             }
         }
-        return ExitCode.DONE.number();
     }
 
     private synchronized void reload() {
@@ -94,10 +120,12 @@ public final class WatchCommand implements Callable<Integer> {
         try {
             ConnectOptions options = node.options();
             // A refusal would end the running watch, so another watch tests the credentials.
-            KeyWatch.open(prefix, "", node.addresses(), options, null).close();
-            if (running != null) {
-                running.reconnect(options);
+            if (service.areUsed()) {
+                service.open(node, options, message -> {}).close();
+            } else {
+                KeyWatch.open(prefix, "", node.addresses(), options, null).close();
             }
+            reconnect.accept(options);
             stdio.printError("reloaded after SIGHUP");
         } catch (RumorException e) {
             stdio.printError("cannot connect again after SIGHUP: " + e.getMessage() + "; the watch continues");

@@ -1,6 +1,7 @@
 package dev.rumor.client.text;
 
 import dev.rumor.client.Acknowledgement;
+import dev.rumor.client.CatalogMember;
 import dev.rumor.client.Health;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
@@ -15,6 +16,7 @@ import dev.rumor.client.Status;
 import dev.rumor.client.Versions;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -89,8 +91,20 @@ public final class JsonFormat {
     }
 
     public static String members(List<Member> members, Versions versions) {
-        return JsonObject.array(
-                members.stream().map(each -> member(each, versions)).toList());
+        return members(members, versions, List.of());
+    }
+
+    /// @param catalog has the tags of the members; empty if they are unknown
+    public static String members(List<Member> members, Versions versions, List<CatalogMember> catalog) {
+        Map<String, Map<String, String>> tags = new HashMap<>();
+        catalog.forEach(each -> tags.put(each.name(), each.tags()));
+        return JsonObject.array(members.stream()
+                .map(each -> withTags(member(each, versions), tags.getOrDefault(each.name(), Map.of())))
+                .toList());
+    }
+
+    private static JsonObject withTags(JsonObject member, Map<String, String> tags) {
+        return tags.isEmpty() ? member : member.put("tags", ServiceJson.pairs(tags));
     }
 
     private static JsonObject member(Member member, Versions versions) {

@@ -66,12 +66,13 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
     private static final int MAX_RECORDS_ON_LOOP = 32;
 
     /// A watcher gets an empty batch after this time without changes, which shows that the node is alive.
-    private static final int HEARTBEAT_SECONDS = 2;
+    static final int HEARTBEAT_SECONDS = 2;
 
     /// A client has a time limit of its own, and closes the connection when it is exceeded.
     private static final Duration MAX_WAIT = Duration.ofDays(1);
 
     private final Session session;
+    private final ServiceHandler services;
     private final ClientTransport transport;
     private final FairQueue readQueue;
     private final Framing.Decoder framing;
@@ -120,6 +121,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
             ConnectionLimits.LimitedConnection connection,
             Logger log) {
         this.session = node.open(this, MAX_WAIT);
+        this.services = new ServiceHandler(session, this::post);
         this.transport = transport;
         this.readQueue = readQueue;
         this.totalUnansweredBytes = totalUnansweredBytes;
@@ -172,16 +174,17 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
         }
         connection.frameReceived();
         Request request = ClientCodec.decodeRequest(frame.nioBuffer());
-        serve(request.id(), request);
+        serve(request.id(), request, frame.readableBytes());
         transport.received(request, Framing.LENGTH_BYTES + frame.readableBytes());
         updateReading();
     }
 
-    private void serve(long id, Request request) {
+    private void serve(long id, Request request, int bytes) {
         switch (request) {
             case Request.Broadcast broadcast -> broadcast(id, broadcast);
             case Request.Write write -> write(write);
-            case Request.Read _, Request.Watch _ -> {
+            case Request.Service service -> changeService(id, service, enqueue(bytes + RECORD_OVERHEAD_BYTES));
+            case Request.Read _, Request.Watch _, Request.Catalog _ -> {
                 reads.add(request);
                 readQueue.add(this::continueRead);
             }
@@ -228,6 +231,13 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
         await(
                 session.write(request.changes(), request.attributes(), request.waitFor()),
                 result -> reply.complete(new Reply.Written(id, result.acknowledgement(), request.waitFor())),
+                failure -> reply.complete(failed(id, failure)));
+    }
+
+    private void changeService(long id, Request.Service request, OrderedReply reply) {
+        await(
+                services.apply(request.change()),
+                result -> reply.complete(new Reply.Service(id, Boolean.TRUE.equals(result))),
                 failure -> reply.complete(failed(id, failure)));
     }
 
@@ -323,6 +333,11 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
             requestBatch.run();
         } else if (reads.peek() instanceof Request.Watch watch) {
             openWatch(watch);
+        } else if (reads.peek() instanceof Request.Catalog list) {
+            await(
+                    services.next(list),
+                    batch -> sendBatch(new Reply.Catalog(list.id(), batch), batch.isLast()),
+                    failure -> sendBatch(failed(list.id(), failure), true));
         } else if (reads.peek() instanceof Request.Read read) {
             open(
                     read.id(),
@@ -424,11 +439,13 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
         reads.poll(); // there is none if the connection was closed
         stream = null;
         opening = null;
+        services.endRead();
         updateReading();
     }
 
     private void cancelReads() {
         reads.clear();
+        services.endRead();
         if (opening != null) {
             // Another thread may have opened the stream just now.
             unanswered.remove(opening);

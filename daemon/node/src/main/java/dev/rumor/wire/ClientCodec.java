@@ -9,6 +9,7 @@ import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.Wait;
+import dev.rumor.client.protocol.CatalogMapper;
 import dev.rumor.client.protocol.HealthMapper;
 import dev.rumor.client.protocol.ProtobufMapper;
 import dev.rumor.proto.client.v2.BroadcastRequest;
@@ -23,6 +24,7 @@ import dev.rumor.proto.client.v2.LeaveRequest;
 import dev.rumor.proto.client.v2.NewRecord;
 import dev.rumor.proto.client.v2.ReadRequest;
 import dev.rumor.proto.client.v2.ReceiptsRequest;
+import dev.rumor.proto.client.v2.ServiceReply;
 import dev.rumor.proto.client.v2.StatusReply;
 import dev.rumor.proto.client.v2.WriteReply;
 import dev.rumor.proto.client.v2.WriteRequest;
@@ -52,7 +54,7 @@ public final class ClientCodec {
     private static final int MAX_VERSION_CHARACTERS = 64;
     private static final int DAY_MILLIS = 24 * 60 * 60 * 1000;
 
-    private static final FieldLimits LIMITS = new FieldLimits(ClientRequest.getDescriptor())
+    private static final FieldLimits LIMITS = ServiceCodec.addLimits(new FieldLimits(ClientRequest.getDescriptor()))
             .with(BroadcastRequest.getDescriptor(), BroadcastRequest.RECORDS_FIELD_NUMBER, MAX_RECORDS)
             .with(WriteRequest.getDescriptor(), WriteRequest.CHANGES_FIELD_NUMBER, MAX_RECORDS);
 
@@ -90,12 +92,14 @@ public final class ClientCodec {
                         request.getWatch().getPrefix(),
                         request.getWatch().getAfter(),
                         request.getWatch().getFollow());
+            case SERVICE -> ServiceCodec.decode(id, request.getService());
+            case CATALOG -> ServiceCodec.decode(id, request.getCatalog());
             case ASKED_NOT_SET ->
                 new Request.Faulty(new Reply.Failed(
                         id,
                         Reply.Failed.Code.UNSUPPORTED,
                         "unknown request: this node supports broadcast, read, members, status, receipts, leave, evict,"
-                                + " write, get, watch and versions",
+                                + " write, get, watch, versions, service and catalog",
                         0));
         };
     }
@@ -210,7 +214,7 @@ public final class ClientCodec {
         return new Request.Read(id, request.getAfter(), topic, limit, request.getFollow());
     }
 
-    private static Request invalid(long id, String text, int record) {
+    static Request invalid(long id, String text, int record) {
         return new Request.Faulty(new Reply.Failed(id, Reply.Failed.Code.INVALID, text, record));
     }
 
@@ -263,6 +267,8 @@ public final class ClientCodec {
                 message.setGet(values(value.value().stream().toList()));
             case Reply.History history -> message.setGet(values(history.writes()));
             case Reply.Keys keys -> message.setWatch(ProtobufMapper.toProtobuf(keys.batch()));
+            case Reply.Service service -> message.setService(ServiceReply.newBuilder().setExisted(service.existed()));
+            case Reply.Catalog catalog -> message.setCatalog(CatalogMapper.toProtobuf(catalog.batch()));
             case Reply.Receipts receipts -> message.setReceipts(ProtobufMapper.toProtobuf(receipts.receipts()));
             case Reply.Left left -> message.setLeave(LeaveReply.newBuilder().setName(left.name()));
             case Reply.Evicted evicted ->

@@ -6,6 +6,7 @@ import dev.rumor.client.Health;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.Member;
 import dev.rumor.client.Wait;
+import dev.rumor.client.protocol.CatalogBatch;
 import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.client.protocol.RecordBatch;
 import java.util.List;
@@ -81,6 +82,12 @@ public sealed interface Reply {
 
     /// A part of the answer to a watch.
     record Keys(long id, KeyBatch batch) implements Reply {}
+
+    /// @param existed after a removal: whether the instance or the check existed
+    record Service(long id, boolean existed) implements Reply {}
+
+    /// A part of a list of instances or members.
+    record Catalog(long id, CatalogBatch batch) implements Reply {}
 
     record Receipts(long id, dev.rumor.client.Receipts receipts) implements Reply {}
 

@@ -5,6 +5,7 @@ import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.Wait;
+import dev.rumor.client.protocol.ServiceChange;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import java.time.Duration;
@@ -82,6 +83,15 @@ public sealed interface Request {
     /// @param after the last cursor that the client has received; may be empty
     /// @param follows whether to continue with new changes
     record Watch(long id, String prefix, String after, boolean follows) implements Request {}
+
+    /// Change an instance or a check of this member.
+    record Service(long id, ServiceChange change) implements Request {}
+
+    /// List instances or members.
+    ///
+    /// @param service empty for all services
+    /// @param follows whether to repeat the list after each change
+    record Catalog(long id, String service, boolean listsMembers, boolean follows) implements Request {}
 
     /// @param client the release of the client, as it has stated it
     record Versions(long id, String client) implements Request {}

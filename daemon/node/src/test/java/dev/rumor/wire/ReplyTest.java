@@ -3,6 +3,9 @@ package dev.rumor.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.client.Acknowledgement;
+import dev.rumor.client.CatalogMember;
+import dev.rumor.client.CheckState;
+import dev.rumor.client.CheckStatus;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.Member;
@@ -10,9 +13,12 @@ import dev.rumor.client.Receipts;
 import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RecordRange;
+import dev.rumor.client.ServiceDefinition;
+import dev.rumor.client.ServiceInstance;
 import dev.rumor.client.Status;
 import dev.rumor.client.Versions;
 import dev.rumor.client.Wait;
+import dev.rumor.client.protocol.CatalogBatch;
 import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.client.protocol.RecordBatch;
 import dev.rumor.proto.client.v2.BroadcastReply;
@@ -78,12 +84,23 @@ class ReplyTest {
                 new Reply.Versions(11, new Versions("0.3.0", "0.2", List.of("n2"))),
                 new Reply.Status(5, status),
                 new Reply.Left(7, "web-1"),
-                new Reply.Evicted(8, "db", "", false));
+                new Reply.Evicted(8, "db", "", false),
+                new Reply.Service(13, true),
+                new Reply.Catalog(14, catalog()));
         assertThat(replies).extracting(reply -> (Object) reply.getClass()).containsExactlyInAnyOrder((Object[])
                 Reply.class.getPermittedSubclasses());
         Map<String, byte[]> frames = new LinkedHashMap<>();
         replies.forEach(reply -> frames.put(reply.getClass().getSimpleName(), ClientCodec.encode(reply)));
         Golden.check("client-replies.txt", frames);
+    }
+
+    private static CatalogBatch catalog() {
+        List<CheckState> checks = List.of(new CheckState("c", "n", "ttl", CheckStatus.WARNING, "a", "b", "web"));
+        CatalogMember member =
+                new CatalogMember("web-1", ORIGIN, "10.0.0.1", 7400, "0.3.0", Map.of("z", "a"), true, checks, TIME);
+        ServiceInstance instance =
+                new ServiceInstance(member, ServiceDefinition.of("web", 80), checks, CheckStatus.CRITICAL, TIME);
+        return new CatalogBatch(List.of(instance), List.of(member), true, true);
     }
 
     @Test

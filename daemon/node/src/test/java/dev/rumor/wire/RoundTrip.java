@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.rumor.client.protocol.ProtobufMapper;
+import dev.rumor.client.protocol.ServiceMapper;
 import dev.rumor.proto.client.v2.BroadcastRequest;
+import dev.rumor.proto.client.v2.CatalogRequest;
 import dev.rumor.proto.client.v2.ClientRequest;
 import dev.rumor.proto.client.v2.EvictRequest;
 import dev.rumor.proto.client.v2.GetRequest;
@@ -105,6 +107,12 @@ public final class RoundTrip {
             }
             case Request.Versions versions ->
                 request.setVersions(VersionsRequest.newBuilder().setClient(versions.client()));
+            case Request.Service service -> request.setService(ServiceMapper.toProtobuf(service.change()));
+            case Request.Catalog catalog ->
+                request.setCatalog(CatalogRequest.newBuilder()
+                        .setService(catalog.service())
+                        .setMembers(catalog.listsMembers())
+                        .setFollow(catalog.follows()));
             case Request.Members members -> request.setMembers(MembersRequest.getDefaultInstance());
             case Request.Status status -> request.setStatus(StatusRequest.getDefaultInstance());
             case Request.Receipts receipts ->

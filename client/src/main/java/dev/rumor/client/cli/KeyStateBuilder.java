@@ -1,0 +1,50 @@
+package dev.rumor.client.cli;
+
+import dev.rumor.client.KeyEvent;
+import dev.rumor.client.KeyValue;
+import dev.rumor.client.protocol.CursorTracker;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+
+/// Collects the events of a watch into complete states.
+@NullMarked
+final class KeyStateBuilder {
+
+    private final Consumer<KeyEvent.Conflict> conflicts;
+    private final Consumer<KeyState> states;
+    private final SortedMap<String, KeyValue> keys = new TreeMap<>();
+    private boolean hadKeys;
+
+    /// The cursor of the last complete state that had keys before it, or an empty string.
+    private String cursor;
+
+    KeyStateBuilder(String cursor, Consumer<KeyEvent.Conflict> conflicts, Consumer<KeyState> states) {
+        this.cursor = cursor;
+        this.conflicts = conflicts;
+        this.states = states;
+    }
+
+    void handle(KeyEvent event) {
+        if (event instanceof KeyEvent.Changed changed) {
+            KeyValue value = changed.value();
+            if (value.isDeleted()) {
+                keys.remove(value.key());
+            } else {
+                keys.put(value.key(), value);
+                hadKeys = true;
+            }
+        } else if (event instanceof KeyEvent.Conflict conflict) {
+            conflicts.accept(conflict);
+        } else if (event instanceof KeyEvent.Reset) {
+            keys.clear();
+            hadKeys = false;
+        } else if (event instanceof KeyEvent.Live live) {
+            // After a start or reset without values, the keys are deleted, unless the node has lost its data.
+            hadKeys |= CursorTracker.continues(cursor, live.cursor());
+            cursor = hadKeys ? live.cursor() : cursor;
+            states.accept(KeyState.of(keys, hadKeys, cursor));
+        }
+    }
+}

@@ -1,0 +1,90 @@
+package dev.rumor.client.cli;
+
+import static dev.rumor.client.cli.CommandBuilder.positional;
+
+import dev.rumor.client.CheckState;
+import dev.rumor.client.CheckStatus;
+import dev.rumor.client.RumorClient;
+import dev.rumor.client.ServiceInstance;
+import dev.rumor.client.ServiceLimits;
+import dev.rumor.client.text.ServiceJson;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import picocli.CommandLine.Model.OptionSpec;
+
+@NullMarked
+final class ServiceListCommand extends ServiceCommand {
+
+    private static final String[] DESCRIPTION = {
+        "List the instances of all members.",
+        "",
+        "With --json, prints an array of objects with the keys name, id, member, address, port, status, "
+                + "tags, meta, weight, member_tags, member_absent and checks.",
+        ""
+    };
+
+    private final OptionSpec tags = CommandBuilder.repeatable("--tag", "TAG", "Only instances with this tag.");
+    private String name = "";
+    private boolean onlyHealthy;
+
+    ServiceListCommand(Stdio stdio) {
+        super(stdio);
+    }
+
+    @Override
+    CommandBuilder define() {
+        return new CommandBuilder("list", this, DESCRIPTION)
+                .parameter(
+                        positional(0, "NAME", false, "Only this service."),
+                        ServiceLimits::serviceName,
+                        text -> name = text)
+                .option(tags)
+                .flag("--healthy", "Leave out critical instances.", on -> onlyHealthy = on);
+    }
+
+    @Override
+    void run() {
+        List<ServiceInstance> instances;
+        try (RumorClient client = node.connect()) {
+            instances = client.instances(name).stream()
+                    .filter(each -> each.definition().tags().containsAll(CommandBuilder.values(tags)))
+                    .filter(each -> each.isHealthy() || !onlyHealthy)
+                    .toList();
+        }
+        if (json) {
+            stdio.out().println(ServiceJson.instances(instances));
+            return;
+        }
+        Table table = new Table().row("SERVICE", "ID", "MEMBER", "ADDRESS", "STATUS", "TAGS", "PROBLEMS");
+        for (ServiceInstance each : instances) {
+            table.row(
+                    each.name(),
+                    each.id(),
+                    each.member().name(),
+                    InstanceLine.endpoint(each),
+                    each.status().label(),
+                    String.join(",", each.definition().tags()),
+                    problems(each));
+        }
+        table.print(stdio.out());
+    }
+
+    private static String problems(ServiceInstance instance) {
+        if (instance.member().isAbsent()) {
+            return "the member is absent" + (instance.isPresumedHealthy() ? "; last known status" : "");
+        }
+        return Stream.concat(instance.checks().stream(), instance.member().checks().stream())
+                .filter(check -> check.status() != CheckStatus.PASSING)
+                .map(ServiceListCommand::problem)
+                .collect(Collectors.joining("; "));
+    }
+
+    private static String problem(CheckState check) {
+        String subject = check.isMaintenance() ? "maintenance" : check.kind() + " check";
+        String detail = check.isMaintenance() ? check.notes() : check.output();
+        String owner = check.serviceId().isEmpty() ? " of the member" : "";
+        return subject + owner + (detail.isEmpty() ? "" : ": " + detail);
+    }
+}

@@ -1,0 +1,140 @@
+package dev.rumor.client.protocol;
+
+import dev.rumor.client.CheckDefinition;
+import dev.rumor.client.CheckStatus;
+import dev.rumor.client.ServiceDefinition;
+import dev.rumor.proto.client.v2.CheckSpec;
+import dev.rumor.proto.client.v2.CheckUpdate;
+import dev.rumor.proto.client.v2.Header;
+import dev.rumor.proto.client.v2.MaintenanceChange;
+import dev.rumor.proto.client.v2.ServiceRequest;
+import dev.rumor.proto.client.v2.ServiceSpec;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+
+/// Converts a [ServiceChange] to the messages of client.proto, and back.
+@NullMarked
+public final class ServiceMapper {
+
+    private ServiceMapper() {}
+
+    public static ServiceRequest toProtobuf(ServiceChange change) {
+        ServiceRequest.Builder request = ServiceRequest.newBuilder();
+        if (change instanceof ServiceChange.Register register) {
+            request.setRegister(toProtobuf(register.service()));
+        } else if (change instanceof ServiceChange.Deregister deregister) {
+            request.setDeregister(deregister.id());
+        } else if (change instanceof ServiceChange.AddCheck add) {
+            request.setAddCheck(toProtobuf(add.check()));
+        } else if (change instanceof ServiceChange.RemoveCheck remove) {
+            request.setRemoveCheck(remove.id());
+        } else if (change instanceof ServiceChange.UpdateCheck update) {
+            request.setUpdateCheck(CheckUpdate.newBuilder()
+                    .setId(update.id())
+                    .setStatus(update.status().label())
+                    .setOutput(update.output()));
+        } else if (change instanceof ServiceChange.Maintenance maintenance) {
+            request.setMaintenance(MaintenanceChange.newBuilder()
+                    .setId(maintenance.id())
+                    .setEnabled(maintenance.isEnabled())
+                    .setReason(maintenance.reason()));
+        }
+        return request.build();
+    }
+
+    /// @throws IllegalArgumentException with a sentence for the user, if the request is invalid
+    public static ServiceChange fromProtobuf(ServiceRequest request) {
+        CheckUpdate update = request.getUpdateCheck();
+        MaintenanceChange maintenance = request.getMaintenance();
+        return switch (request.getChangeCase()) {
+            case REGISTER -> new ServiceChange.Register(fromProtobuf(request.getRegister()));
+            case DEREGISTER -> new ServiceChange.Deregister(request.getDeregister());
+            case ADD_CHECK -> new ServiceChange.AddCheck(fromProtobuf(request.getAddCheck()));
+            case REMOVE_CHECK -> new ServiceChange.RemoveCheck(request.getRemoveCheck());
+            case UPDATE_CHECK ->
+                new ServiceChange.UpdateCheck(
+                        update.getId(), CheckStatus.parse(update.getStatus()), update.getOutput());
+            case MAINTENANCE ->
+                new ServiceChange.Maintenance(maintenance.getId(), maintenance.getEnabled(), maintenance.getReason());
+            case CHANGE_NOT_SET -> throw new IllegalArgumentException("the request has no change that this node knows");
+        };
+    }
+
+    static ServiceSpec toProtobuf(ServiceDefinition service) {
+        ServiceSpec.Builder spec = ServiceSpec.newBuilder();
+        service.checks().forEach(check -> spec.addChecks(toProtobuf(check)));
+        return spec.setName(service.name())
+                .setId(service.id())
+                .setAddress(service.address())
+                .setPort(service.port())
+                .addAllTags(service.tags())
+                .putAllMeta(service.meta())
+                .setWeight(service.weight())
+                .setWarningWeight(service.warningWeight())
+                .setTagOverride(service.tagOverride())
+                .build();
+    }
+
+    static ServiceDefinition fromProtobuf(ServiceSpec spec) {
+        ServiceDefinition base = ServiceDefinition.of(spec.getName(), spec.getPort());
+        return base.withId(spec.getId())
+                .withAddress(spec.getAddress())
+                .withTags(spec.getTagsList())
+                .withMeta(spec.getMetaMap())
+                .withWeight(spec.hasWeight() ? spec.getWeight() : base.weight())
+                .withWarningWeight(spec.hasWarningWeight() ? spec.getWarningWeight() : base.warningWeight())
+                .withTagOverride(spec.getTagOverride())
+                .withChecks(spec.getChecksList().stream().map(ServiceMapper::fromProtobuf).toList());
+    }
+
+    private static CheckSpec toProtobuf(CheckDefinition check) {
+        CheckSpec.Builder spec = switch (check.kind()) {
+            case HTTP -> CheckSpec.newBuilder().setHttp(check.target());
+            case TCP -> CheckSpec.newBuilder().setTcp(check.target());
+            case TTL -> CheckSpec.newBuilder().setTtlMs(check.ttl().toMillis());
+        };
+        check.headers().forEach((name, values) -> {
+            values.forEach(value -> spec.addHeaders(Header.newBuilder().setName(name).setValue(value)));
+        });
+        return spec.setId(check.id())
+                .setName(check.name())
+                .setServiceId(check.serviceId())
+                .setNotes(check.notes())
+                .setIntervalMs(check.interval().toMillis())
+                .setTimeoutMs(check.timeout().toMillis())
+                .setInitialStatus(check.initialStatus().label())
+                .setDeregisterAfterMs(check.deregisterAfter().toMillis())
+                .setMethod(check.method())
+                .setBody(check.body())
+                .setSkipVerify(check.skipVerify())
+                .build();
+    }
+
+    private static CheckDefinition fromProtobuf(CheckSpec spec) {
+        CheckDefinition base = switch (spec.getKindCase()) {
+            case HTTP -> CheckDefinition.http(spec.getHttp());
+            case TCP -> CheckDefinition.tcp(spec.getTcp());
+            case TTL_MS -> CheckDefinition.ttl(Duration.ofMillis(spec.getTtlMs()));
+            case KIND_NOT_SET -> throw new IllegalArgumentException("a check needs a URL, a TCP address or a TTL");
+        };
+        Map<String, List<String>> headers = spec.getHeadersList().stream()
+                .collect(Collectors.groupingBy(
+                        Header::getName, Collectors.mapping(Header::getValue, Collectors.toList())));
+        return base.withId(spec.getId())
+                .withName(spec.getName())
+                .withServiceId(spec.getServiceId())
+                .withNotes(spec.getNotes())
+                .withInterval(spec.hasIntervalMs() ? Duration.ofMillis(spec.getIntervalMs()) : base.interval())
+                .withTimeout(spec.hasTimeoutMs() ? Duration.ofMillis(spec.getTimeoutMs()) : base.timeout())
+                .withInitialStatus(
+                        spec.hasInitialStatus() ? CheckStatus.parse(spec.getInitialStatus()) : base.initialStatus())
+                .withDeregisterAfter(Duration.ofMillis(spec.getDeregisterAfterMs()))
+                .withMethod(spec.hasMethod() ? spec.getMethod() : base.method())
+                .withHeaders(headers)
+                .withBody(spec.getBody())
+                .withSkipVerify(spec.getSkipVerify());
+    }
+}

@@ -1,0 +1,122 @@
+package dev.rumor.tcp;
+
+import dev.rumor.api.Catalog;
+import dev.rumor.api.NodeException;
+import dev.rumor.api.Session;
+import dev.rumor.client.CatalogMember;
+import dev.rumor.client.ErrorCode;
+import dev.rumor.client.ServiceInstance;
+import dev.rumor.client.protocol.CatalogBatch;
+import dev.rumor.wire.Request;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// The answer to one request for the catalogue, in parts. It belongs to the event loop of the connection.
+@NullMarked
+final class CatalogStream {
+
+    /// So many of the largest instances fit into a frame, together with their members.
+    private static final int PART_SIZE = 16;
+
+    private final Session session;
+    private final Request.Catalog request;
+    private final Executor loop;
+
+    /// Outlasts the heartbeats while the node is not ready.
+    private @Nullable CompletableFuture<Catalog> reading;
+
+    private @Nullable Catalog catalog;
+    private List<ServiceInstance> instances = List.of();
+    private List<CatalogMember> members = List.of();
+    private int sent;
+    private boolean isClosed;
+
+    CatalogStream(Session session, Request.Catalog request, Executor loop) {
+        this.session = session;
+        this.request = request;
+        this.loop = loop;
+    }
+
+    CompletableFuture<CatalogBatch> next() {
+        Catalog known = catalog;
+        if (known == null || reading != null) {
+            return read();
+        } else if (hasMoreParts()) {
+            return CompletableFuture.completedFuture(nextPart());
+        }
+        CompletableFuture<Catalog> change = request.service().isEmpty()
+                ? session.services().awaitChange(known)
+                : session.services().awaitChange(known, request.service());
+        // The new read checks the rights again. A client that has lost them must get an error, not an empty list.
+        return change.completeOnTimeout(known, ClientHandler.HEARTBEAT_SECONDS, TimeUnit.SECONDS)
+                .thenComposeAsync(changed -> read(), loop);
+    }
+
+    private CompletableFuture<CatalogBatch> read() {
+        if (isClosed) {
+            return CompletableFuture.completedFuture(CatalogBatch.HEARTBEAT);
+        }
+        if (reading == null) {
+            reading = request.listsMembers() ? readMembers() : session.services().discover(request.service());
+        }
+        return reading.thenApply(Optional::of)
+                .completeOnTimeout(Optional.empty(), ClientHandler.HEARTBEAT_SECONDS, TimeUnit.SECONDS)
+                .thenApplyAsync(result -> result.map(this::beginList).orElse(CatalogBatch.HEARTBEAT), loop);
+    }
+
+    /// Does not wait, because operators list the members to learn why a node is not ready.
+    private CompletableFuture<Catalog> readMembers() {
+        return session.isReady()
+                ? session.services().catalog()
+                : CompletableFuture.failedFuture(new NodeException(ErrorCode.NOT_READY, "the node is not ready"));
+    }
+
+    private CatalogBatch beginList(Catalog newest) {
+        List<ServiceInstance> newInstances = request.listsMembers() ? List.of() : instances(newest);
+        List<CatalogMember> newMembers = request.listsMembers() ? newest.members() : List.of();
+        boolean isUnchanged = catalog != null && newInstances.equals(instances) && newMembers.equals(members);
+        reading = null;
+        catalog = newest;
+        instances = newInstances;
+        members = newMembers;
+        if (isUnchanged) {
+            return CatalogBatch.HEARTBEAT;
+        }
+        sent = 0;
+        return nextPart();
+    }
+
+    private List<ServiceInstance> instances(Catalog source) {
+        return request.service().isEmpty()
+                ? source.services().stream().flatMap(each -> each.instances().stream()).toList()
+                : source.instances(request.service());
+    }
+
+    private boolean hasMoreParts() {
+        return sent < Math.max(instances.size(), members.size());
+    }
+
+    private CatalogBatch nextPart() {
+        int from = sent;
+        sent += PART_SIZE;
+        boolean completes = !hasMoreParts();
+        return new CatalogBatch(part(instances, from), part(members, from), completes, completes && !request.follows());
+    }
+
+    private static <T> List<T> part(List<T> all, int from) {
+        return all.subList(Math.min(from, all.size()), Math.min(from + PART_SIZE, all.size()));
+    }
+
+    /// A wait for a change ends by itself at the next heartbeat.
+    void close() {
+        isClosed = true;
+        if (reading != null) {
+            reading.cancel(false);
+        }
+    }
+}
