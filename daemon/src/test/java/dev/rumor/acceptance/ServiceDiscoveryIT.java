@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Runs the example in `docs/service-discovery.md` with two daemons, a web server and nginx.
+/// Runs the example in `docs/service-discovery.md` with two daemons, two web servers and nginx.
 @Tag("slow")
 class ServiceDiscoveryIT {
 
@@ -46,7 +46,6 @@ class ServiceDiscoveryIT {
         Files.writeString(home.resolve("nginx.conf"), Nginx.CONFIGURATION);
         install("rumor", "#!/bin/sh\nexec '%s' \"$@\"\n".formatted(Program.LAUNCHER));
         install("nginx", "#!/bin/sh\nexec '%1$s' -p '%2$s' -c '%2$s/nginx.conf' \"$@\"\n".formatted(nginx(), home));
-        install("update-upstream", SCRIPTS.get(1).replace("/etc/nginx", home.toString()));
     }
 
     private static String nginx() {
@@ -71,7 +70,8 @@ class ServiceDiscoveryIT {
     void nginxSendsRequestsToTheWebServersThatAreUp() throws Exception {
         DaemonProcess web = daemon("web", ports.get(0), List.of());
         DaemonProcess proxy = daemon("proxy", ports.get(1), List.of(ports.get(0)));
-        String address = startWebServer();
+        HttpServer first = startWebServer(web, "first");
+        HttpServer second = startWebServer(proxy, "second");
         Program nginx = start(proxy, "exec nginx");
         running.add(() -> {
             nginx.signal("TERM"); // also ends its workers
@@ -79,21 +79,33 @@ class ServiceDiscoveryIT {
         });
         await("nginx").until(() -> Files.exists(home.resolve("nginx.pid")));
 
-        assertThat(start(web, SCRIPTS.get(0).replace("10.0.0.7:80", address)).exitCode())
-                .isZero();
         String server = PAGE.blocks("nginx").findFirst().orElseThrow().text();
-        Files.writeString(home.resolve("conf.d/proxy.conf"), server.replace("80", "127.0.0.1:" + ports.get(2)));
-        Program watch = start(proxy, "exec " + SCRIPTS.get(2));
-        await("response").ignoreExceptions().until(() -> request().equals("hello"));
+        Files.writeString(
+                home.resolve("conf.d/proxy.conf"),
+                server.replace("80", "127.0.0.1:" + ports.get(2)).replace("/etc/nginx", home.toString()));
+        Program watch = start(proxy, "exec " + SCRIPTS.get(1).replace("/etc/nginx", home.toString()));
+        await("first response").ignoreExceptions().until(() -> request().equals("first"));
+        await("second response").ignoreExceptions().until(() -> request().equals("second"));
 
-        assertThat(start(web, "rumor delete \"services/web/$(hostname)\"").exitCode())
-                .isZero();
-        await("failure").until(() -> watch.errorLines().toString().contains("the command ended with exit code 1"));
-        assertThat(home.resolve("conf.d/web.conf")).content().contains("server " + address + ";");
+        Path file = home.resolve("web/instances");
+        String remaining = "server 127.0.0.1:" + second.getAddress().getPort() + ";\n";
+        first.stop(0);
+        await("removal").until(() -> Files.readString(file).equals(remaining));
+
+        long earlierFailures = failures(watch);
+        second.stop(0);
+        await("failure").until(() -> failures(watch) > earlierFailures);
+        assertThat(file).hasContent(remaining);
 
         proxy.signal("TERM");
         assertThat(proxy.exitCode()).isZero();
         assertThat(proxy.log()).as("log after a stop with an open watch").noneMatch(line -> line.contains("Exception"));
+    }
+
+    private static long failures(Program watch) {
+        return watch.errorLines().stream()
+                .filter(line -> line.contains("the command ended with exit code 1"))
+                .count();
     }
 
     private DaemonProcess daemon(String name, int port, List<Integer> seeds) {
@@ -103,16 +115,18 @@ class ServiceDiscoveryIT {
         return daemon;
     }
 
-    private String startWebServer() throws IOException {
+    private HttpServer startWebServer(DaemonProcess host, String response) throws Exception {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
             exchange.sendResponseHeaders(200, 0);
-            exchange.getResponseBody().write("hello".getBytes(UTF_8));
+            exchange.getResponseBody().write(response.getBytes(UTF_8));
             exchange.close();
         });
         server.start();
         running.add(() -> server.stop(0));
-        return "127.0.0.1:" + server.getAddress().getPort();
+        String port = String.valueOf(server.getAddress().getPort());
+        assertThat(start(host, SCRIPTS.get(0).replace("8080", port)).exitCode()).isZero();
+        return server;
     }
 
     private String request() throws IOException {

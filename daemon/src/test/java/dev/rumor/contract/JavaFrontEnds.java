@@ -32,7 +32,7 @@ final class JavaFrontEnds {
 
     private JavaFrontEnds() {}
 
-    private static <T> T call(Supplier<T> request) {
+    static <T> T call(Supplier<T> request) {
         try {
             return request.get();
         } catch (RumorException | CompletionException thrown) {
