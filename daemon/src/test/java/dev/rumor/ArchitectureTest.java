@@ -116,12 +116,13 @@ class ArchitectureTest {
     @Test
     void theClientProtocolUsesOnlyTheNodeApi() {
         DescribedPredicate<JavaClass> own = nameMatching(
-                        "dev\\.rumor\\.(tcp\\.(ClientHandler|ClientTransport|ConnectionLimits|FairQueue)"
+                        "dev\\.rumor\\.(tcp\\.(ClientHandler|ClientTransport|ConnectionLimits|FairQueue"
+                                + "|ServiceHandler|CatalogStream)"
                                 + "|wire\\.(ClientCodec|Request|Reply|Framing|MalformedException))(\\$.*)?")
                 .forSubtype();
         noClasses()
                 .that()
-                .haveNameMatching("dev\\.rumor\\.tcp\\.ClientHandler(\\$.*)?")
+                .haveNameMatching("dev\\.rumor\\.tcp\\.(ClientHandler|ServiceHandler|CatalogStream)(\\$.*)?")
                 .should()
                 .dependOnClassesThat(OUTSIDE_THE_API.and(DescribedPredicate.not(own)))
                 .check(CLASSES);

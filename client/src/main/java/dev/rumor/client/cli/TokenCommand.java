@@ -1,5 +1,7 @@
 package dev.rumor.client.cli;
 
+import static dev.rumor.client.cli.CommandBuilder.named;
+
 import dev.rumor.client.RumorException;
 import dev.rumor.client.security.Certificates;
 import dev.rumor.client.security.ClusterSecrets;
@@ -17,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 
 final class TokenCommand implements Callable<Integer> {
@@ -56,9 +57,9 @@ final class TokenCommand implements Callable<Integer> {
 
     CommandSpec spec() {
         spec = new CommandBuilder("token", this, DESCRIPTION)
-                .option(option("--as", "NAME", "Name of the client."), Rights::parseName, value -> name = value)
+                .option(named("--as", "NAME", "Name of the client."), Rights::parseName, value -> name = value)
                 .option(
-                        option(
+                        named(
                                 "--allow",
                                 "RIGHTS",
                                 "Any of: write TOPIC, read TOPIC, set PREFIX, get PREFIX, register SERVICE, "
@@ -66,23 +67,23 @@ final class TokenCommand implements Callable<Integer> {
                         TokenCommand::parseRights,
                         value -> rights = value)
                 .option(
-                        option("--access-file", "FILE", "Add the client to this file."),
+                        named("--access-file", "FILE", "Add the client to this file."),
                         UserText::path,
                         value -> accessFile = value)
                 .option(
-                        option("--secret-file", "FILE", "The secret of the cluster. Default: $RUMOR_SECRET_FILE."),
+                        named("--secret-file", "FILE", "The secret of the cluster. Default: $RUMOR_SECRET_FILE."),
                         text -> text,
                         value -> secretFile = value)
                 .option(
-                        option("--tls-ca", "FILE", "The authorities of the cluster. Default: $RUMOR_TLS_CA."),
+                        named("--tls-ca", "FILE", "The authorities of the cluster. Default: $RUMOR_TLS_CA."),
                         text -> text,
                         value -> authorities = value)
                 .option(
-                        option("--cluster", "NAME", "The cluster, for --tls-ca. Default: $RUMOR_CLUSTER, or default."),
+                        named("--cluster", "NAME", "The cluster, for --tls-ca. Default: $RUMOR_CLUSTER, or default."),
                         text -> text,
                         value -> cluster = value)
                 .option(
-                        option(
+                        named(
                                 "--renew",
                                 "FILE",
                                 "Update this token file for a new secret or authority. The id of the token "
@@ -91,10 +92,6 @@ final class TokenCommand implements Callable<Integer> {
                         value -> renewed = value)
                 .spec();
         return spec;
-    }
-
-    private static OptionSpec.Builder option(String name, String label, String description) {
-        return OptionSpec.builder(name).paramLabel(label).description(description);
     }
 
     private static String parseRights(String text) {

@@ -55,6 +55,13 @@ public interface Catalog {
         return service(service).map(Service::instances).orElse(List.of());
     }
 
+    /// @param service empty for the instances of all services
+    default List<ServiceInstance> instancesOrAll(String service) {
+        return service.isEmpty()
+                ? services().stream().flatMap(each -> each.instances().stream()).toList()
+                : instances(service);
+    }
+
     /// The instances of one member, sorted by service and id. This method visits all instances.
     default List<ServiceInstance> instancesOf(CatalogMember member) {
         return services().stream()

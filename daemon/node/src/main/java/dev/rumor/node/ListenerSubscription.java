@@ -75,7 +75,7 @@ public final class ListenerSubscription implements AutoCloseable {
         return subscription;
     }
 
-    static ListenerSubscription ofService(ServiceWatch watch, Executor callbacks) {
+    static ListenerSubscription ofService(ServiceFollower watch, Executor callbacks) {
         ListenerSubscription subscription = new ListenerSubscription(watch::close, callbacks);
         subscription.received(new Batch(watch, () -> {}));
         return subscription;

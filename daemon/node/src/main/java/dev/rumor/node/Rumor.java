@@ -338,7 +338,7 @@ public final class Rumor implements AutoCloseable {
     /// @param service empty for all services
     /// @throws RumorException if the node has never reached its cluster, or has stopped
     public List<ServiceInstance> instances(String service) {
-        return ServiceWatch.instances(await(session.services().catalog()), requireNonNull(service, "service"));
+        return await(session.services().catalog()).instancesOrAll(requireNonNull(service, "service"));
     }
 
     /// Returns the members with their tags and checks, like [#instances].
@@ -349,7 +349,7 @@ public final class Rumor implements AutoCloseable {
     /// Passes the [#instances] of a service to the listener when the node is ready, and again after each change. A
     /// slow listener receives only the newest list.
     public ListenerSubscription watchService(String service, Consumer<List<ServiceInstance>> listener) {
-        ServiceWatch watch = new ServiceWatch(
+        ServiceFollower watch = new ServiceFollower(
                 session.services(), requireNonNull(service, "service"), requireNonNull(listener, "listener"));
         return ListenerSubscription.ofService(watch, Callbacks::startThread);
     }

@@ -77,7 +77,8 @@ final class CatalogStream {
     }
 
     private CatalogBatch beginList(Catalog newest) {
-        List<ServiceInstance> newInstances = request.listsMembers() ? List.of() : instances(newest);
+        List<ServiceInstance> newInstances =
+                request.listsMembers() ? List.of() : newest.instancesOrAll(request.service());
         List<CatalogMember> newMembers = request.listsMembers() ? newest.members() : List.of();
         boolean isUnchanged = catalog != null && newInstances.equals(instances) && newMembers.equals(members);
         reading = null;
@@ -89,12 +90,6 @@ final class CatalogStream {
         }
         sent = 0;
         return nextPart();
-    }
-
-    private List<ServiceInstance> instances(Catalog source) {
-        return request.service().isEmpty()
-                ? source.services().stream().flatMap(each -> each.instances().stream()).toList()
-                : source.instances(request.service());
     }
 
     private boolean hasMoreParts() {

@@ -1,10 +1,13 @@
 package dev.rumor.http.api;
 
+import dev.rumor.api.Catalog;
+import dev.rumor.client.CatalogMember;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.text.JsonFormat;
 import dev.rumor.http.ApiRequest;
 import dev.rumor.http.ApiResponse;
 import dev.rumor.http.HttpError;
+import java.util.List;
 import java.util.Optional;
 
 /// The status of the node, its members, and the receipts of a record.
@@ -26,11 +29,13 @@ final class StatusEndpoint {
     }
 
     ApiResponse members(ApiRequest request) {
+        List<CatalogMember> catalog =
+                sessions.of(request).services().current().map(Catalog::members).orElse(List.of());
         return ApiResponse.after(
                 sessions.of(request).overview(),
                 node -> ApiResponse.encoding(
                         (long) node.members().size() * BatchStream.EVENT_BYTES,
-                        () -> ApiResponse.json(JsonFormat.members(node.members(), node.versions()))));
+                        () -> ApiResponse.json(JsonFormat.members(node.members(), node.versions(), catalog))));
     }
 
     ApiResponse receipts(ApiRequest request) {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Passes the instances of a service to a listener of the application, and again after each change.
 @NullMarked
-final class ServiceWatch implements Runnable {
+final class ServiceFollower implements Runnable {
 
     private final Services services;
     private final String name;
@@ -24,20 +24,11 @@ final class ServiceWatch implements Runnable {
     private boolean isClosed;
 
     /// @param name empty for all services
-    ServiceWatch(Services services, String name, Consumer<List<ServiceInstance>> listener) {
+    ServiceFollower(Services services, String name, Consumer<List<ServiceInstance>> listener) {
         this.services = services;
         this.name = name;
         this.listener = listener;
         this.next = services.catalog();
-    }
-
-    /// @param name empty for all services
-    static List<ServiceInstance> instances(Catalog catalog, String name) {
-        return name.isEmpty()
-                ? catalog.services().stream()
-                        .flatMap(service -> service.instances().stream())
-                        .toList()
-                : catalog.instances(name);
     }
 
     /// Blocks until the watch is closed or the node stops.
@@ -45,7 +36,7 @@ final class ServiceWatch implements Runnable {
     public void run() {
         List<ServiceInstance> delivered = null;
         for (Catalog catalog = take(); catalog != null; catalog = take()) {
-            List<ServiceInstance> instances = instances(catalog, name);
+            List<ServiceInstance> instances = catalog.instancesOrAll(name);
             if (!instances.equals(delivered)) {
                 delivered = instances;
                 listener.accept(instances);
