@@ -10,6 +10,8 @@ scrape_configs:
   - job_name: rumor
     scheme: https
     authorization: &token
+      # Prometheus 2.34 has no default for the type in http_sd_configs.
+      type: Bearer
       credentials_file: /run/secrets/rumor/metrics.token
     # With a secret, each daemon signs its own certificate. The token can read only metrics. If the daemons use
     # --tls-cert, set ca_file instead.
