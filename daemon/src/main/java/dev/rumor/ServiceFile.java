@@ -32,7 +32,7 @@ record ServiceFile(List<ServiceDefinition> services, List<CheckDefinition> check
             } else if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
                 throw new IOException("it is not a regular file that the user of the daemon may read");
             }
-            return parse(JsonFields.parse(SmallFiles.read(file)));
+            return parse(JsonFields.parseFile(SmallFiles.read(file)));
         } catch (IOException | IllegalArgumentException invalid) {
             throw new IOException("cannot load the service file " + file + ": " + invalid.getMessage(), invalid);
         }

@@ -37,7 +37,7 @@ class ServiceDirectoryIT {
         Rumor node = nodes.start("n1", Map.of());
         Services services = ServiceDirectory.servicesOf(node.host().api());
         write("a.json", "\uFEFF{'service':{'name':'a'},\r\n'checks':[{'name':'c','service_id':'a','ttl':'1h'}]}");
-        write("b.json", "{'services':[{'name':'b'}]}");
+        write("b.json", "# generated\n{'services':[{'name':'b'},]} // end");
         write(".#a.json", "lock");
         write("a.json~", "backup");
         try (ServiceDirectory files = open()) {

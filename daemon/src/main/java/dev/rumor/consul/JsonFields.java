@@ -1,9 +1,11 @@
 package dev.rumor.consul;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -28,6 +30,10 @@ public final class JsonFields {
 
     private static final int MAX_DEPTH = 16;
     private static final int MAX_QUOTED = 64;
+    private static final JsonFactory FILES = JsonFactory.builder()
+            .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS, JsonReadFeature.ALLOW_YAML_COMMENTS)
+            .enable(JsonReadFeature.ALLOW_TRAILING_COMMA)
+            .build();
 
     private final Map<String, Object> values = new LinkedHashMap<>();
     private final Map<String, String> spellings = new HashMap<>();
@@ -36,15 +42,21 @@ public final class JsonFields {
     private JsonFields() {}
 
     public static JsonFields parse(byte[] bytes) {
-        return (JsonFields) parse(bytes, JsonToken.START_OBJECT, "object");
+        return (JsonFields) parse(JsonBytes.JSON, bytes, JsonToken.START_OBJECT, "object");
+    }
+
+    /// Also accepts comments and trailing commas, because people write these files.
+    public static JsonFields parseFile(byte[] bytes) {
+        return (JsonFields) parse(FILES, bytes, JsonToken.START_OBJECT, "object");
     }
 
     static List<JsonFields> parseArray(byte[] bytes) {
-        return asList(JsonFields.class, parse(bytes, JsonToken.START_ARRAY, "array"), "body", "an array of objects");
+        Object array = parse(JsonBytes.JSON, bytes, JsonToken.START_ARRAY, "array");
+        return asList(JsonFields.class, array, "body", "an array of objects");
     }
 
-    private static Object parse(byte[] bytes, JsonToken start, String kind) {
-        try (JsonParser parser = JsonBytes.JSON.createParser(bytes)) {
+    private static Object parse(JsonFactory syntax, byte[] bytes, JsonToken start, String kind) {
+        try (JsonParser parser = syntax.createParser(bytes)) {
             if (parser.nextToken() == start) {
                 Object value = read(parser, 0);
                 if (parser.nextToken() == null) {
