@@ -31,7 +31,9 @@ class HttpServicesIT {
         Rumor second = nodes.start("n2", Map.of("seeds", first.address().toString(), "http-read-only", "true"));
         await().untilAsserted(() -> assertThat(http.get(second, "/v1/prometheus/members").body())
                 .contains(http.address(first).toString(), http.address(second).toString(), "_tag_rack_row\":\"7"));
-        HttpRequest follow = http.request(second, "/v1/services/WEB?healthy").header("Accept", "text/event-stream").build();
+        HttpRequest follow = http.request(second, "/v1/services/WEB?healthy")
+                .header("Accept", "text/event-stream")
+                .build();
         try (HttpClient client = HttpClient.newHttpClient();
                 Stream<String> lines = client.send(follow, HttpResponse.BodyHandlers.ofLines()).body()) {
             Iterator<String> events = lines.filter(line -> line.startsWith("data")).iterator();
