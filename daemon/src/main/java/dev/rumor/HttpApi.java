@@ -107,7 +107,10 @@ final class HttpApi implements AutoCloseable {
         routes.addAll(Routes.ofServices(node, options, metrics, reader, address()));
         // Peers refuse a long detail. The member's own address replaces the wildcard.
         boolean fits = (Details.HTTP + "=" + address()).length() <= Details.MAX_PAIR_CHARACTERS;
-        rumor.host().setDetail(Details.HTTP, fits ? address().toString() : "0.0.0.0:" + address().port());
+        rumor.host()
+                .setDetail(
+                        Details.HTTP,
+                        fits ? address().toString() : "0.0.0.0:" + address().port());
         server.serve(routes, hostNames(config, requestedAddress));
     }
 

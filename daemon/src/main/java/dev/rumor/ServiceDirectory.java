@@ -58,7 +58,8 @@ final class ServiceDirectory implements AutoCloseable {
     }
 
     static Services servicesOf(NodeApi node) {
-        return node.open(new Daemon(Rights.ALL, true, "service files"), Duration.ofMinutes(1)).services();
+        return node.open(new Daemon(Rights.ALL, true, "service files"), Duration.ofMinutes(1))
+                .services();
     }
 
     void follow(Services services) {
@@ -112,11 +113,15 @@ final class ServiceDirectory implements AutoCloseable {
     private List<Path> list() throws IOException {
         List<Path> files;
         try (Stream<Path> entries = Files.list(directory)) {
-            files = entries.filter(ServiceFile::hasMatchingName).limit(MAX_FILES + 1).sorted().toList();
+            files = entries.filter(ServiceFile::hasMatchingName)
+                    .limit(MAX_FILES + 1)
+                    .sorted()
+                    .toList();
         } catch (IOException | UncheckedIOException failed) {
             throw new IOException("--services-dir " + directory + " is not a readable directory", failed);
         }
-        if (files.size() > MAX_FILES || files.stream().mapToLong(each -> each.toFile().length()).sum() > MAX_BYTES) {
+        if (files.size() > MAX_FILES
+                || files.stream().mapToLong(each -> each.toFile().length()).sum() > MAX_BYTES) {
             throw new IOException("--services-dir " + directory + " is too large: the limits are " + MAX_FILES
                     + " files and " + MAX_BYTES + " bytes");
         }
@@ -183,7 +188,11 @@ final class ServiceDirectory implements AutoCloseable {
             throw new IOException(NodeException.of(refused).getMessage(), refused);
         }
         accepted = files;
-        log.info("service files in {}: {}, instances: {}", directory, files.size(), all.services().size());
+        log.info(
+                "service files in {}: {}, instances: {}",
+                directory,
+                files.size(),
+                all.services().size());
     }
 
     @Override

@@ -64,7 +64,9 @@ record ServiceFile(List<ServiceDefinition> services, List<CheckDefinition> check
             }
         }
         return new ServiceFile(
-                files.values().stream().flatMap(each -> each.services().stream()).toList(),
+                files.values().stream()
+                        .flatMap(each -> each.services().stream())
+                        .toList(),
                 files.values().stream().flatMap(each -> each.checks().stream()).toList());
     }
 }

@@ -87,7 +87,8 @@ class ServiceDirectoryIT {
     }
 
     private void awaitServices(Rumor node, String... names) {
-        await().untilAsserted(() -> assertThat(HttpTestClient.json(http.get(node, "/v1/services").body()))
+        await().untilAsserted(() -> assertThat(
+                        HttpTestClient.json(http.get(node, "/v1/services").body()))
                 .extracting(instance -> instance.path("name").asText())
                 .containsExactly(names));
     }

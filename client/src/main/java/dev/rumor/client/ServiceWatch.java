@@ -38,8 +38,8 @@ public final class ServiceWatch implements Iterator<List<ServiceInstance>>, Auto
     }
 
     private CatalogReader start(Connection connection) {
-        CatalogReader reader =
-                new CatalogReader(connection, CatalogRequest.newBuilder().setService(service).setFollow(true));
+        CatalogReader reader = new CatalogReader(
+                connection, CatalogRequest.newBuilder().setService(service).setFollow(true));
         newest = reader.next().instances();
         return reader;
     }

@@ -59,7 +59,8 @@ class PrometheusDiscoveryIT {
               - job_name: members
                 scrape_interval: 3s
                 http_sd_configs: [{url: "http://%2$s/v1/prometheus/members", refresh_interval: 500ms}]
-            """.formatted(cluster.address(2), cluster.node(2).httpAddress().orElseThrow()));
+            """.formatted(
+                        cluster.address(2), cluster.node(2).httpAddress().orElseThrow()));
         return ClientProcess.start(
                 directory,
                 "prometheus",

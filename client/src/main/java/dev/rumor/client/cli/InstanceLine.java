@@ -38,7 +38,8 @@ record InstanceLine(String template) {
     String format(ServiceInstance instance) {
         return PLACEHOLDER
                 .matcher(template)
-                .replaceAll(match -> Matcher.quoteReplacement(field(match.group(1)).apply(instance).toString()));
+                .replaceAll(match -> Matcher.quoteReplacement(
+                        field(match.group(1)).apply(instance).toString()));
     }
 
     /// The address and the port as in a URL.

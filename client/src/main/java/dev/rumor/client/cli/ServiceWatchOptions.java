@@ -79,7 +79,8 @@ final class ServiceWatchOptions {
     }
 
     private String text(List<ServiceInstance> healthy) {
-        String all = healthy.isEmpty() ? "(no healthy instance)" : lines(healthy).collect(Collectors.joining(" "));
+        String all =
+                healthy.isEmpty() ? "(no healthy instance)" : lines(healthy).collect(Collectors.joining(" "));
         return name + "  " + TerminalText.escape(all);
     }
 

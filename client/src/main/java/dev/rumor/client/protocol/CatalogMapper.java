@@ -32,7 +32,9 @@ public final class CatalogMapper {
     public static CatalogBatch fromProtobuf(CatalogReply reply) {
         try {
             return new CatalogBatch(
-                    reply.getInstancesList().stream().map(CatalogMapper::instance).toList(),
+                    reply.getInstancesList().stream()
+                            .map(CatalogMapper::instance)
+                            .toList(),
                     reply.getMembersList().stream().map(CatalogMapper::member).toList(),
                     reply.getComplete(),
                     reply.getEnd());

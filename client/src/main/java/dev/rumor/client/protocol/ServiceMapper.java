@@ -87,7 +87,9 @@ public final class ServiceMapper {
                 .withWeight(spec.hasWeight() ? spec.getWeight() : base.weight())
                 .withWarningWeight(spec.hasWarningWeight() ? spec.getWarningWeight() : base.warningWeight())
                 .withTagOverride(spec.getTagOverride())
-                .withChecks(spec.getChecksList().stream().map(ServiceMapper::fromProtobuf).toList());
+                .withChecks(spec.getChecksList().stream()
+                        .map(ServiceMapper::fromProtobuf)
+                        .toList());
     }
 
     private static CheckSpec toProtobuf(CheckDefinition check) {
@@ -97,7 +99,8 @@ public final class ServiceMapper {
             case TTL -> CheckSpec.newBuilder().setTtlMs(check.ttl().toMillis());
         };
         check.headers().forEach((name, values) -> {
-            values.forEach(value -> spec.addHeaders(Header.newBuilder().setName(name).setValue(value)));
+            values.forEach(
+                    value -> spec.addHeaders(Header.newBuilder().setName(name).setValue(value)));
         });
         return spec.setId(check.id())
                 .setName(check.name())

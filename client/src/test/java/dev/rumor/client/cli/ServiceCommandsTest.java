@@ -51,7 +51,8 @@ class ServiceCommandsTest {
     }
 
     private static ClientReply.Builder failure(Failure.Code code) {
-        return ClientReply.newBuilder().setFailure(Failure.newBuilder().setCode(code).setText("refused"));
+        return ClientReply.newBuilder()
+                .setFailure(Failure.newBuilder().setCode(code).setText("refused"));
     }
 
     /// Closes the connection after the replies.
@@ -97,7 +98,8 @@ class ServiceCommandsTest {
                 sending(part(true, DOWN), part(true), part(true, A, B, DOWN), failure(Failure.Code.CODE_INVALID))) {
             assertThat(Cli.run(daemon, "", "watch", "--service=web").out())
                     .isEqualTo("web  (no healthy instance)\nweb  10.0.0.1:80 [::1]:80\n");
-            assertThat(Cli.run(daemon, "", "watch", "--service=web", "--tag=warning", "--json").out())
+            assertThat(Cli.run(daemon, "", "watch", "--service=web", "--tag=warning", "--json")
+                            .out())
                     .isEqualTo("[]\n" + ServiceJson.instances(List.of(B)) + "\n");
             Cli.run(daemon, "", "watch", "--service=web", "--line=$s {endpoint} {weight};", "--write=" + directory);
             assertThat(directory.resolve("instances")).hasContent("$s 10.0.0.1:80 1;\n$s [::1]:80 1;\n");

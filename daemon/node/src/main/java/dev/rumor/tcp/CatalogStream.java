@@ -62,7 +62,8 @@ final class CatalogStream {
             return CompletableFuture.completedFuture(CatalogBatch.HEARTBEAT);
         }
         if (reading == null) {
-            reading = request.listsMembers() ? readMembers() : session.services().discover(request.service());
+            reading =
+                    request.listsMembers() ? readMembers() : session.services().discover(request.service());
         }
         return reading.thenApply(Optional::of)
                 .completeOnTimeout(Optional.empty(), ClientHandler.HEARTBEAT_SECONDS, TimeUnit.SECONDS)

@@ -267,7 +267,8 @@ public final class ClientCodec {
                 message.setGet(values(value.value().stream().toList()));
             case Reply.History history -> message.setGet(values(history.writes()));
             case Reply.Keys keys -> message.setWatch(ProtobufMapper.toProtobuf(keys.batch()));
-            case Reply.Service service -> message.setService(ServiceReply.newBuilder().setExisted(service.existed()));
+            case Reply.Service service ->
+                message.setService(ServiceReply.newBuilder().setExisted(service.existed()));
             case Reply.Catalog catalog -> message.setCatalog(CatalogMapper.toProtobuf(catalog.batch()));
             case Reply.Receipts receipts -> message.setReceipts(ProtobufMapper.toProtobuf(receipts.receipts()));
             case Reply.Left left -> message.setLeave(LeaveReply.newBuilder().setName(left.name()));

@@ -23,10 +23,16 @@ final class CatalogSummary {
         Stream<JsonObject> ofInstances = catalog.services().stream()
                 .flatMap(service -> service.instances().stream())
                 .flatMap(each -> failing(each.member(), each.checks()));
-        List<JsonObject> failing = Stream.concat(ofMembers, ofInstances).limit(MAX_ROWS + 1).toList();
+        List<JsonObject> failing =
+                Stream.concat(ofMembers, ofInstances).limit(MAX_ROWS + 1).toList();
         return new JsonObject()
                 .put("isolated", catalog.isIsolated())
-                .put("services", catalog.services().stream().limit(MAX_ROWS).map(CatalogSummary::counts).toList())
+                .put(
+                        "services",
+                        catalog.services().stream()
+                                .limit(MAX_ROWS)
+                                .map(CatalogSummary::counts)
+                                .toList())
                 .put("failing", failing.stream().limit(MAX_ROWS).toList())
                 .put("truncated", Math.max(catalog.services().size(), failing.size()) > MAX_ROWS);
     }
@@ -40,7 +46,11 @@ final class CatalogSummary {
     private static JsonObject counts(Catalog.Service service) {
         JsonObject json = new JsonObject().put("name", service.name());
         for (CheckStatus status : CheckStatus.values()) {
-            json.put(status.label(), service.instances().stream().filter(each -> each.status() == status).count());
+            json.put(
+                    status.label(),
+                    service.instances().stream()
+                            .filter(each -> each.status() == status)
+                            .count());
         }
         return json;
     }

@@ -22,7 +22,8 @@ record InstanceQuery(String service, Optional<String> tag, boolean isHealthyOnly
         }
         String service = request.pathParameters().isEmpty()
                 ? ""
-                : RegistrationEndpoint.valid(ServiceLimits::serviceName, request.pathParameters().getFirst());
+                : RegistrationEndpoint.valid(
+                        ServiceLimits::serviceName, request.pathParameters().getFirst());
         return new InstanceQuery(service, request.parameter("tag"), !healthy.equals("false"));
     }
 

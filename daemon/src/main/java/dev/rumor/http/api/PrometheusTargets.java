@@ -27,7 +27,9 @@ record PrometheusTargets(Sessions sessions, Address ownAddress) {
         return ApiResponse.after(
                 sessions.of(request).services().discover(query.service()),
                 catalog -> JsonArrays.response(
-                        query.select(catalog).stream().filter(each -> each.port() != 0).toList(),
+                        query.select(catalog).stream()
+                                .filter(each -> each.port() != 0)
+                                .toList(),
                         PrometheusTargets::instance));
     }
 

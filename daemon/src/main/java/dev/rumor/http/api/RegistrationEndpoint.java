@@ -37,7 +37,8 @@ record RegistrationEndpoint(Sessions sessions, DefinitionReader reader, boolean 
 
     ApiResponse updateCheck(ApiRequest request) {
         Services services = services(request);
-        CheckStatus status = valid(CheckStatus::parse, request.parameter("status").orElse(""));
+        CheckStatus status =
+                valid(CheckStatus::parse, request.parameter("status").orElse(""));
         return done(services.updateCheck(id(request), status, text(request)));
     }
 
