@@ -38,8 +38,7 @@ final class VersionExchange {
         }
     }
 
-    /// Runs a request that a daemon of release 0.2 does not know, and replaces its list of known requests by
-    /// advice.
+    /// Runs a request that a daemon of release 0.2 does not know, and explains its refusal.
     static <T> T requiring(String feature, Address daemon, Supplier<T> request) {
         try {
             return request.get();

@@ -31,12 +31,12 @@ record HttpFrontEnd(HttpClient client, Address address, String bearer) implement
         this(HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build(), address, bearer);
     }
 
-    private HttpRequest.Builder request(String path) {
+    HttpRequest.Builder request(String path) {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://" + address + "/v1/" + path));
         return bearer.isEmpty() ? request : request.header("Authorization", "Bearer " + bearer);
     }
 
-    private Stream<String> lines(HttpRequest.Builder request) {
+    Stream<String> lines(HttpRequest.Builder request) {
         HttpResponse<Stream<String>> response =
                 client.sendAsync(request.build(), BodyHandlers.ofLines()).join();
         if (response.statusCode() >= 400) {

@@ -36,6 +36,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
@@ -52,6 +53,7 @@ class ServiceContractTest {
 
     enum Kind {
         CLIENT_PROTOCOL,
+        HTTP,
         EMBEDDED
     }
 
@@ -63,24 +65,22 @@ class ServiceContractTest {
     private static DaemonNode node;
     private static Rumor rumor;
     private static RumorClient client;
-    private static Token token;
+    private static HttpFrontEnd http;
 
     @BeforeAll
     static void start() throws IOException {
         Path secret = Files.writeString(directory.resolve("secret"), ClusterSecrets.generate());
-        token = Token.generate(
-                "app", Token.Trust.ofKeys(ClusterSecrets.read(secret).publicKeys()));
+        Token token = Token.generate("app", Token.Trust.ofKeys(ClusterSecrets.read(secret).publicKeys()));
         String rights = "app token " + token.id() + "\napp register app* discover app*";
         Map<String, String> settings = new HashMap<>(
                 Map.of("name", "n1", "listen", "127.0.0.1:0", "http", "127.0.0.1:0", "ephemeral", "true"));
         settings.put("tag", "zone=a");
         settings.put("secret-file", secret.toString());
-        settings.put(
-                "access-file",
-                Files.writeString(directory.resolve("access"), rights).toString());
+        settings.put("access-file", Files.writeString(directory.resolve("access"), rights).toString());
         node = DaemonNode.start(ProgramSettings.config(settings), NodeObserver.NONE);
         rumor = node.rumor();
         rumor.ready().join();
+        http = new HttpFrontEnd(node.httpAddress().orElseThrow(), token.bearer());
         Credentials credentials = Credentials.token(Files.writeString(directory.resolve("token"), token.encode()));
         client = RumorClient.connect(rumor.address(), new ConnectOptions(TestTimeout.LIMIT, credentials));
     }
@@ -88,12 +88,14 @@ class ServiceContractTest {
     @AfterAll
     static void stop() {
         client.close();
+        http.close();
         node.close();
     }
 
     private static ServiceFrontEnd open(Kind kind) {
         return switch (kind) {
             case CLIENT_PROTOCOL -> new ServiceFrontEnd.Client(client);
+            case HTTP -> new ServiceFrontEnd.Http(http);
             case EMBEDDED -> new ServiceFrontEnd.Embedded(rumor);
         };
     }
@@ -164,8 +166,7 @@ class ServiceContractTest {
         // 200 instances of 48 KiB.
         ServiceDefinition large =
                 ServiceDefinition.of("app-large", 80).withTags(Collections.nCopies(8, "€".repeat(2048)));
-        IntStream.range(0, 200)
-                .forEach(k -> rumor.register(large.withId("large-" + k)).join());
+        IntStream.range(0, 200).forEach(k -> rumor.register(large.withId("large-" + k)).join());
         assertThat(client.instances("app-large")).hasSize(200).isEqualTo(rumor.instances("app-large"));
         IntStream.range(0, 200).forEach(k -> rumor.deregister("large-" + k).join());
     }
@@ -185,7 +186,9 @@ class ServiceContractTest {
         assertThat(run(0, "service remove c1")).isEqualTo("c1 was removed");
         assertThat(run(1, "service remove c1")).contains("this node has no instance 'c1'");
         assertThat(run(0, "members")).contains("TAGS").endsWith("zone=a");
-        assertThat(run(0, "members --json")).contains("\"tags\":{\"zone\":\"a\"}");
+        assertThat(run(0, "members --json"))
+                .isEqualTo(http.lines(http.request("members")).collect(Collectors.joining()))
+                .contains("\"tags\":{\"zone\":\"a\"}");
     }
 
     private static String run(int exitCode, String line) {

@@ -7,8 +7,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
-/// The template of `rumor watch --line`. Ids, tags and metadata have no placeholder: they are free text, with which
-/// a registration could add directives to the configuration of a load balancer.
+/// The template of `rumor watch --line`. Ids, tags and metadata have no placeholder: they are free text, with
+/// which a registration could add directives to the configuration of a load balancer.
 @NullMarked
 record InstanceLine(String template) {
 

@@ -19,8 +19,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 
-/// The options of `watch` that follow a service. For `--write` and `--exec`, the healthy instances are the value of
-/// one key, so all rules for files and commands apply.
+/// The options of `watch` that follow a service. For `--write` and `--exec`, the healthy instances are the
+/// value of one key, so all rules for files and commands apply.
 @NullMarked
 final class ServiceWatchOptions {
 
