@@ -1,0 +1,56 @@
+package dev.rumor.client;
+
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/// New values, and the stages in which the members get them. The node checks the limits.
+///
+/// ```java
+/// RolloutPlan.of(List.of(KeyChange.set("limits/rate", value))).stages("tag:canary,all").soak(Duration.ofMinutes(5));
+/// ```
+///
+/// @param changes without a lifetime. A condition applies to the stable value at the start
+/// @param soak for how long the gates of a member must hold
+/// @param tolerated how many selected members may stay silent without pausing the rollout
+/// @param message the reason for the change; may be empty
+@NullMarked
+public record RolloutPlan(
+        List<KeyChange> changes, List<RolloutStage> stages, Duration soak, int tolerated, String message) {
+
+    public static final String DEFAULT_STAGES = "1,10%,all";
+    public static final Duration DEFAULT_SOAK = Duration.ofMinutes(1);
+
+    public RolloutPlan {
+        changes = List.copyOf(Arguments.allRequired(changes, "changes"));
+        stages = List.copyOf(Arguments.allRequired(stages, "stages"));
+        Arguments.required(soak, "soak");
+        Arguments.required(message, "message");
+    }
+
+    /// A plan with the default stages and soak time, which tolerates no silent member.
+    public static RolloutPlan of(List<KeyChange> changes) {
+        return new RolloutPlan(changes, RolloutStage.parseList(DEFAULT_STAGES), DEFAULT_SOAK, 0, "");
+    }
+
+    public RolloutPlan stages(List<RolloutStage> newStages) {
+        return new RolloutPlan(changes, newStages, soak, tolerated, message);
+    }
+
+    /// See [RolloutStage#parseList].
+    public RolloutPlan stages(String text) {
+        return stages(RolloutStage.parseList(text));
+    }
+
+    public RolloutPlan soak(Duration newSoak) {
+        return new RolloutPlan(changes, stages, newSoak, tolerated, message);
+    }
+
+    public RolloutPlan tolerated(int silentMembers) {
+        return new RolloutPlan(changes, stages, soak, silentMembers, message);
+    }
+
+    public RolloutPlan message(String newMessage) {
+        return new RolloutPlan(changes, stages, soak, tolerated, newMessage);
+    }
+}
