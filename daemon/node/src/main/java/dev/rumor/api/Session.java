@@ -73,7 +73,15 @@ public interface Session {
     }
 
     /// @param attributes by key. Unless they are empty, they need the cluster version 0.3
-    CompletableFuture<Written> write(List<KeyChange> changes, Map<String, KeyAttributes> attributes, Wait wait);
+    default CompletableFuture<Written> write(
+            List<KeyChange> changes, Map<String, KeyAttributes> attributes, Wait wait) {
+        return write(changes, attributes, WriteNote.NONE, wait);
+    }
+
+    CompletableFuture<Written> write(
+            List<KeyChange> changes, Map<String, KeyAttributes> attributes, WriteNote note, Wait wait);
+
+    History history();
 
     // --- records
 

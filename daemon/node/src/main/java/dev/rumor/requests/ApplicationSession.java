@@ -5,6 +5,7 @@ import dev.rumor.api.Callbacks;
 import dev.rumor.api.EmbeddedSession;
 import dev.rumor.api.NodeException;
 import dev.rumor.api.Principal;
+import dev.rumor.api.WriteNote;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
@@ -86,13 +87,14 @@ final class ApplicationSession extends ClientSession implements EmbeddedSession 
     }
 
     @Override
-    public CompletableFuture<Written> write(List<KeyChange> changes, Map<String, KeyAttributes> attributes, Wait wait) {
+    public CompletableFuture<Written> write(
+            List<KeyChange> changes, Map<String, KeyAttributes> attributes, WriteNote note, Wait wait) {
         long bytes = 0;
         for (KeyChange change : changes) {
             bytes += CHANGE_BYTES + change.key().length() + (change.value() == null ? 0 : change.value().length);
         }
         // A large value can occupy twice its size, and the window must fill before the node refuses writes.
-        return inWindow(2 * bytes, wait, () -> super.write(changes, attributes, wait));
+        return inWindow(2 * bytes, wait, () -> super.write(changes, attributes, note, wait));
     }
 
     @Override

@@ -2,10 +2,12 @@ package dev.rumor.requests;
 
 import dev.rumor.api.Batches;
 import dev.rumor.api.EncodedBroadcast;
+import dev.rumor.api.History;
 import dev.rumor.api.KeyView;
 import dev.rumor.api.Principal;
 import dev.rumor.api.Services;
 import dev.rumor.api.Session;
+import dev.rumor.api.WriteNote;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
@@ -103,8 +105,14 @@ sealed class ClientSession implements Session permits ApplicationSession {
     }
 
     @Override
-    public CompletableFuture<Written> write(List<KeyChange> changes, Map<String, KeyAttributes> attributes, Wait wait) {
+    public CompletableFuture<Written> write(
+            List<KeyChange> changes, Map<String, KeyAttributes> attributes, WriteNote note, Wait wait) {
         return start(answer -> keys.write(changes, attributes, wait, answer));
+    }
+
+    @Override
+    public History history() {
+        throw new UnsupportedOperationException("this node has no history");
     }
 
     @Override

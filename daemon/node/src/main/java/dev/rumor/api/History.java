@@ -1,0 +1,30 @@
+package dev.rumor.api;
+
+import dev.rumor.client.Acknowledgement;
+import dev.rumor.client.HistoryPage;
+import dev.rumor.client.HistoryQuery;
+import dev.rumor.client.Revert;
+import dev.rumor.client.RevertPlan;
+import dev.rumor.client.Reverted;
+import dev.rumor.client.Wait;
+import java.util.concurrent.CompletableFuture;
+
+/// The requests of a [Session] about earlier values. The rules of a session apply.
+public interface History {
+
+    /// Needs the rights of [Session#get] or [Session#list]. A page has one entry, or at most about 512 KiB.
+    ///
+    /// @param after see [Session#get]
+    CompletableFuture<HistoryPage> read(HistoryQuery query, String after);
+
+    /// Changes nothing. Fails with `NOT_KNOWN` if the history does not reach back far enough.
+    CompletableFuture<RevertPlan> plan(Revert revert);
+
+    /// Needs the rights to read and to write the keys. Fails like [#plan], and with `CONDITION_FAILED` if a key
+    /// changes meanwhile. If only some records of the plan were written, the code is `OUTCOME_UNKNOWN`.
+    CompletableFuture<Reverted> revert(Revert revert, WriteNote note, Wait wait);
+
+    /// Removes all values of a key except the current one from the history of all members. Needs the right `admin`
+    /// and the cluster version 0.3. When the future completes, the history files of this node lack the values.
+    CompletableFuture<Acknowledgement> purge(String key, WriteNote note, Wait wait);
+}
