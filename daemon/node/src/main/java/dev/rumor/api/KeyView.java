@@ -13,7 +13,12 @@ public interface KeyView {
     Optional<AttributedValue> get(String key);
 
     /// The values that the client may get, sorted by key.
-    Iterator<AttributedValue> list(String prefix);
+    default Iterator<AttributedValue> list(String prefix) {
+        return list(prefix, prefix);
+    }
+
+    /// Like [#list(String)], but skips the keys before `from` without visiting them.
+    Iterator<AttributedValue> list(String prefix, String from);
 
     /// All keys with a prefix, for a client that has the right `set` for the whole prefix. The client may lack the
     /// right `get`, so it must not learn the result.

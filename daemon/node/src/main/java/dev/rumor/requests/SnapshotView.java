@@ -23,11 +23,11 @@ record SnapshotView(Snapshot snapshot, KeyWatchers watchers, Principal client) i
     }
 
     @Override
-    public Iterator<AttributedValue> list(String prefix) {
+    public Iterator<AttributedValue> list(String prefix, String from) {
         Rights rights = client.rights();
         return rights.watchDenial(prefix).isPresent()
                 ? Collections.emptyIterator()
-                : snapshot.stream(prefix)
+                : snapshot.stream(prefix, from)
                         .filter(entry -> rights.allows(Rights.Action.GET, entry.key()))
                         .map(KeyMapper::attributed)
                         .iterator();

@@ -150,7 +150,12 @@ final class Entries {
 
     /// Like [#list], but finds each entry when the caller needs it.
     Stream<KeyEntry> stream(String prefix) {
-        return IntStream.range(countBefore(prefix), size)
+        return stream(prefix, prefix);
+    }
+
+    /// Skips the keys before `from` without visiting them.
+    Stream<KeyEntry> stream(String prefix, String from) {
+        return IntStream.range(countBefore(from.compareTo(prefix) > 0 ? from : prefix), size)
                 .mapToObj(this::at)
                 .takeWhile(entry -> entry.key().startsWith(prefix));
     }

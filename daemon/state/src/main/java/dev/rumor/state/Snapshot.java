@@ -84,6 +84,11 @@ public final class Snapshot {
         return entries.stream(prefix).filter(KeyEntry::isForClients);
     }
 
+    /// Like [#stream(String)], but skips the keys before `from` without visiting them.
+    public Stream<KeyEntry> stream(String prefix, String from) {
+        return entries.stream(prefix, from).filter(KeyEntry::isForClients);
+    }
+
     /// The last applied record of each origin.
     public SortedMap<Origin, Long> versionVector() {
         return new TreeMap<>(origins.numbers());
