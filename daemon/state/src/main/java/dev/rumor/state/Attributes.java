@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class Attributes {
 
-    public static final Attributes NONE = new Attributes(new byte[0]);
+    public static final Attributes NONE = new Attributes(new byte[0], null);
 
     /// The limit for the encoded fields of an entry, which has those of its record and those of its change.
     static final int MAX_BYTES = 4 << 10;
@@ -25,6 +25,7 @@ public final class Attributes {
     private static final long STATED_AUTHOR = 4;
     private static final long MESSAGE = 6;
     private static final long FLAGS = 8;
+    private static final long RANK = 21;
     private static final long UNLOGGED_CHANGES = 100;
 
     /// @param isVerified whether the name is that of a token or certificate; otherwise the client has stated it
@@ -33,12 +34,21 @@ public final class Attributes {
     /// Each key can have attributes, and most are never read, so they remain encoded.
     private final byte[] bytes;
 
-    private Attributes(byte[] bytes) {
+    /// Each write of the key needs this field.
+    private final @Nullable Rank rank;
+
+    private Attributes(byte[] bytes, @Nullable Rank rank) {
+        this.rank = rank;
         this.bytes = bytes;
     }
 
     static Attributes decode(byte[] bytes) throws InvalidStateException {
-        return parse(bytes).isEmpty() ? NONE : new Attributes(bytes);
+        return of(bytes, parse(bytes));
+    }
+
+    private static Attributes of(byte[] bytes, TreeMap<Long, byte[]> fields) throws InvalidStateException {
+        byte[] rank = fields.get(RANK);
+        return fields.isEmpty() ? NONE : new Attributes(bytes, rank == null ? null : Rank.decode(rank));
     }
 
     private static TreeMap<Long, byte[]> parse(byte[] bytes) throws InvalidStateException {
@@ -46,7 +56,7 @@ public final class Attributes {
         for (Decoder decoder = new Decoder(bytes); decoder.hasMore(); ) {
             long tag = decoder.number();
             byte[] value = decoder.bytes();
-            if (tag % 2 == 1) {
+            if (tag % 2 == 1 && tag != RANK) {
                 throw new InvalidStateException(
                         "this data needs the field " + tag + ", which this release lacks; update Rumor on this host");
             } else if (!fields.isEmpty() && tag <= fields.lastKey()) {
@@ -70,7 +80,11 @@ public final class Attributes {
     private static Attributes of(TreeMap<Long, byte[]> fields) {
         Encoder encoder = new Encoder();
         fields.forEach((tag, value) -> encoder.number(tag).bytes(value));
-        return fields.isEmpty() ? NONE : new Attributes(encoder.toBytes());
+        try {
+            return of(encoder.toBytes(), fields);
+        } catch (InvalidStateException e) {
+            throw new IllegalStateException("these fields were checked", e);
+        }
     }
 
     /// An empty value removes the field.
@@ -131,6 +145,20 @@ public final class Attributes {
 
     public Attributes withFlags(long flags) {
         return with(FLAGS, flags == 0 ? new byte[0] : new Encoder().fixed(flags).toBytes());
+    }
+
+    /// The id of the rollout that has staged or written the value; empty for a plain write.
+    public String rollout() {
+        return rank == null ? "" : rank.rollout();
+    }
+
+    @Nullable
+    Rank rank() {
+        return rank;
+    }
+
+    Attributes withRank(Rank newRank) {
+        return with(RANK, newRank.encode());
     }
 
     /// A field of the end of a snapshot, see [UnloggedChanges#encode].

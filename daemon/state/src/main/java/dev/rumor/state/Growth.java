@@ -37,7 +37,7 @@ record Growth(long keys, long bytes, long memory) {
         long sum = 0;
         for (Change change : record.changes()) {
             KeyEntry entry = entries.get(change.key());
-            if (entry == null || entry.version().timestamp() <= record.timestamp()) {
+            if (entry == null || Rank.of(entry).timestamp() <= record.timestamp()) {
                 sum += of(change, record.attributes(), entry).memory();
             }
             sum += change.value() == null ? 0 : addedWriters(change, writer, entry) * KeyEntry.WRITER_BYTES;

@@ -118,12 +118,22 @@ public record KeyEntry(
     /// if the other value had expired.
     boolean conflictsWith(KeyEntry other) {
         boolean isExpired = other.isTombstone() && !other.lifetime.isPermanent();
-        return !writes.covers(other.version) && !isExpired && !Arrays.equals(value, other.value);
+        boolean isUndo = attributes.rank() != null
+                && Rank.of(this).equals(Rank.of(other).undo());
+        return (isUndo || !writes.covers(other.version)) && !isExpired && !Arrays.equals(value, other.value);
     }
 
-    /// Returns the entry with the higher version, with the writes of both.
+    /// Positive if this write wins against another one of its key. The version decides, except for the writes of
+    /// rollouts, which lose against concurrent plain writes.
+    public int compareOrder(KeyEntry other) {
+        boolean arePlain = attributes.rank() == null && other.attributes.rank() == null;
+        int byRank = arePlain ? 0 : Rank.of(this).compare(Rank.of(other));
+        return byRank != 0 ? byRank : version.compareTo(other.version);
+    }
+
+    /// Returns the entry that wins, with the writes of both.
     KeyEntry merge(KeyEntry other) {
-        int order = version.compareTo(other.version);
+        int order = compareOrder(other);
         boolean isWinner = order > 0 || order == 0 && isTombstone();
         Writes merged = writes.merge(other.writes);
         KeyEntry winner = isWinner ? this : other;

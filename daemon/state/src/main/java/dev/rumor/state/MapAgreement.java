@@ -118,7 +118,7 @@ final class MapAgreement {
     }
 
     static boolean isNewer(KeyEntry entry, KeyEntry other) {
-        return entry != null && (other == null || entry.version().compareTo(other.version()) > 0);
+        return entry != null && (other == null || entry.compareOrder(other) > 0);
     }
 
     /// Members notice the end of a lifetime at different times.

@@ -111,6 +111,10 @@ public final class Replica {
             return Removal.MAX_KEPT;
         }
 
+        default RolloutHost rollouts() {
+            return new RolloutHost() {};
+        }
+
         Status status();
 
         /// Monotonic nanoseconds.

@@ -177,7 +177,7 @@ public final class StateMap {
         if (known.version().isSameWrite(write)) {
             return known.isTombstone() && lifetimes.isReturning(written);
         }
-        return write.compareTo(known.version()) > 0 || known.writes().lacks(write);
+        return written.compareOrder(known) > 0 || known.writes().lacks(write);
     }
 
     /// A comparison deletes a value under its own version. Such a tombstone does not show that a newer write is
@@ -321,7 +321,7 @@ public final class StateMap {
                 replace(known, known.mergeKeepingValue(written));
                 return;
             }
-            boolean isWinner = written.version().compareTo(known.version()) > 0;
+            boolean isWinner = written.compareOrder(known) > 0;
             KeyEntry winner = isWinner ? written : known;
             KeyEntry loser = isWinner ? known : written;
             if (winner.conflictsWith(loser)) {
