@@ -143,7 +143,8 @@ final class KvEndpoint {
                 transaction.commit(request.session()).join();
                 return response;
             } catch (CompletionException failure) {
-                if (NodeException.of(failure).code() != ErrorCode.CONDITION_FAILED) {
+                NodeException cause = NodeException.of(failure);
+                if (cause.code() != ErrorCode.CONDITION_FAILED || cause.isStaged()) {
                     throw failure;
                 }
             }

@@ -10,36 +10,50 @@ public final class NodeException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
+    /// Why a failed condition has no current id.
+    private enum Obstacle {
+        NONE,
+        WRITE,
+        ROLLOUT
+    }
+
     private final ErrorCode code;
     private final int index;
     private final @Nullable String currentId;
-    private final boolean isKeyBusy;
+    private final Obstacle obstacle;
 
-    private NodeException(ErrorCode code, String message, int index, @Nullable String currentId, boolean isKeyBusy) {
+    private NodeException(ErrorCode code, String message, int index, @Nullable String currentId, Obstacle obstacle) {
         super(message, null, false, false);
         this.code = code;
         this.index = index;
         this.currentId = currentId;
-        this.isKeyBusy = isKeyBusy;
+        this.obstacle = obstacle;
     }
 
     public NodeException(ErrorCode code, String message) {
-        this(code, message, 0, null, false);
+        this(code, message, 0, null, Obstacle.NONE);
     }
 
     /// @param index see [#index]
     public NodeException(ErrorCode code, String message, int index) {
-        this(code, message, index, null, false);
+        this(code, message, index, null, Obstacle.NONE);
     }
 
     /// @param currentId null if the key has no value
     public static NodeException conditionFailed(String message, @Nullable String currentId) {
-        return new NodeException(ErrorCode.CONDITION_FAILED, message, 0, currentId, false);
+        return new NodeException(ErrorCode.CONDITION_FAILED, message, 0, currentId, Obstacle.NONE);
     }
 
     /// A condition has failed because another write of the key is unfinished.
     public static NodeException keyBusy(String message) {
-        return new NodeException(ErrorCode.CONDITION_FAILED, message, 0, null, true);
+        return new NodeException(ErrorCode.CONDITION_FAILED, message, 0, null, Obstacle.WRITE);
+    }
+
+    /// A condition names a staged value.
+    public static NodeException staged(String key, String rollout) {
+        String message = "the key '" + key + "' is staged by the rollout " + rollout
+                + ": wait for its end, abort it, or write without a condition";
+        return new NodeException(ErrorCode.CONDITION_FAILED, message, 0, null, Obstacle.ROLLOUT);
     }
 
     /// Returns the failure with which a future of a [Session] has completed. Any other exception is a bug, after
@@ -66,9 +80,14 @@ public final class NodeException extends RuntimeException {
         return Optional.ofNullable(currentId);
     }
 
-    /// After a failed condition: whether [#currentId] is unknown, see [#keyBusy].
+    /// After a failed condition: whether [#currentId] is unknown, see [#keyBusy] and [#staged].
     public boolean isKeyBusy() {
-        return isKeyBusy;
+        return obstacle != Obstacle.NONE;
+    }
+
+    /// After a failed condition: whether reading the key and writing again fails too, until a rollout has ended.
+    public boolean isStaged() {
+        return obstacle == Obstacle.ROLLOUT;
     }
 
     /// The node cannot answer, because it has never had the keys and the members of its cluster.

@@ -56,7 +56,9 @@ record KeyWrite(Session session, KeyChange change, Wait quorum, Preconditions co
 
     private ApiResponse retry(NodeException failure, Optional<String> expected, int number) {
         String current = failure.currentId().orElse(Preconditions.ABSENT);
-        if (failure.isKeyBusy() && conditions.allowsNewValue()) {
+        if (failure.isStaged()) {
+            throw failure;
+        } else if (failure.isKeyBusy() && conditions.allowsNewValue()) {
             return ApiResponse.after(
                     new CompletableFuture<Boolean>().completeOnTimeout(true, PAUSE_MILLIS, TimeUnit.MILLISECONDS),
                     paused -> attempt(expected, number));
