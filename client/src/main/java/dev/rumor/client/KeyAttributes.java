@@ -8,12 +8,14 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class KeyAttributes {
 
-    public static final KeyAttributes NONE = new KeyAttributes(0);
+    public static final KeyAttributes NONE = new KeyAttributes(0, "");
 
     private final long flags;
+    private final String rollout;
 
-    private KeyAttributes(long flags) {
+    private KeyAttributes(long flags, String rollout) {
         this.flags = flags;
+        this.rollout = rollout;
     }
 
     /// The `Flags` of the Consul API: 64 bits that Rumor does not interpret.
@@ -22,7 +24,21 @@ public final class KeyAttributes {
     }
 
     public KeyAttributes withFlags(long newFlags) {
-        return newFlags == flags ? this : new KeyAttributes(newFlags);
+        return newFlags == flags ? this : new KeyAttributes(newFlags, rollout);
+    }
+
+    /// The id of the rollout that has staged this value; empty for a stable value. A write ignores it.
+    public String rollout() {
+        return rollout;
+    }
+
+    /// Whether only the members that a rollout has reached show this value.
+    public boolean isStaged() {
+        return !rollout.isEmpty();
+    }
+
+    public KeyAttributes withRollout(String id) {
+        return Arguments.required(id, "id").equals(rollout) ? this : new KeyAttributes(flags, id);
     }
 
     public boolean isEmpty() {
@@ -31,16 +47,16 @@ public final class KeyAttributes {
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof KeyAttributes that && flags == that.flags;
+        return other instanceof KeyAttributes that && flags == that.flags && rollout.equals(that.rollout);
     }
 
     @Override
     public int hashCode() {
-        return Long.hashCode(flags);
+        return 31 * Long.hashCode(flags) + rollout.hashCode();
     }
 
     @Override
     public String toString() {
-        return "flags " + Long.toUnsignedString(flags);
+        return "flags " + Long.toUnsignedString(flags) + (isStaged() ? ", staged by " + rollout : "");
     }
 }

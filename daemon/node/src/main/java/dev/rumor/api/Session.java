@@ -1,6 +1,7 @@
 package dev.rumor.api;
 
 import dev.rumor.client.Acknowledgement;
+import dev.rumor.client.AttributedValue;
 import dev.rumor.client.Health;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
@@ -43,6 +44,12 @@ public interface Session {
     ///
     /// @param after a cursor or the id of a record, whose changes the result must contain; may be empty
     CompletableFuture<Optional<KeyValue>> get(String key, String after);
+
+    /// Like [#get], with the attributes of the value.
+    CompletableFuture<Optional<AttributedValue>> getAttributed(String key, String after);
+
+    /// A session of the same client whose reads and watchers ignore the staged values of rollouts.
+    Session stable();
 
     /// Returns the values of one moment, sorted by key, like [#get]. The iterator finds each value when the caller
     /// needs it, on any thread.
@@ -99,6 +106,10 @@ public interface Session {
 
     /// Fails with [dev.rumor.client.ErrorCode#NOT_KNOWN] if the node does not know which members have the record.
     CompletableFuture<Receipts> receipts(RecordId id);
+
+    // --- rollouts
+
+    Rollouts rollouts();
 
     // --- services
 

@@ -1,9 +1,8 @@
 package dev.rumor.host;
 
 import dev.rumor.api.NodeException;
+import dev.rumor.client.AttributedValue;
 import dev.rumor.client.ErrorCode;
-import dev.rumor.state.KeyEntry;
-import dev.rumor.state.Snapshot;
 import dev.rumor.state.StateEvent;
 import dev.rumor.state.SystemKeys;
 import java.util.ArrayList;
@@ -12,7 +11,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /// Completes futures at the next change of a key or a prefix. The event loop of the node completes them itself,
@@ -22,17 +20,17 @@ public final class KeyWaiters {
 
     private record Waiter(String key, boolean isPrefix, CompletableFuture<Boolean> change) {
 
-        Iterator<KeyEntry> entries(Snapshot map) {
-            return (isPrefix ? map.stream(key) : Stream.ofNullable(map.get(key))).iterator();
+        Iterator<AttributedValue> entries(ShownKeys map) {
+            return (isPrefix ? map.stream(key) : map.get(key).stream()).iterator();
         }
 
         void wake() {
             change.complete(true);
         }
 
-        void wakeIfDifferent(Snapshot before, Snapshot after) {
-            Iterator<KeyEntry> old = entries(before);
-            Iterator<KeyEntry> current = entries(after);
+        void wakeIfDifferent(ShownKeys before, ShownKeys after) {
+            Iterator<AttributedValue> old = entries(before);
+            Iterator<AttributedValue> current = entries(after);
             while (!change.isDone() && (old.hasNext() || current.hasNext())) {
                 if (old.hasNext() != current.hasNext() || !old.next().equals(current.next())) {
                     wake();
@@ -41,19 +39,19 @@ public final class KeyWaiters {
         }
     }
 
-    private final Supplier<Snapshot> published;
+    private final Supplier<ShownKeys> published;
     private final Executor executor;
     private final PrefixIndex<Waiter> index = new PrefixIndex<>();
     private boolean isClosed;
 
     /// @param published contains each change before [#changed] gets it
-    KeyWaiters(Supplier<Snapshot> published, Executor executor) {
+    KeyWaiters(Supplier<ShownKeys> published, Executor executor) {
         this.published = published;
         this.executor = executor;
     }
 
     /// See [dev.rumor.api.KeyView#awaitChange]. Any thread can call this method.
-    public synchronized CompletableFuture<Boolean> await(Snapshot since, String key, boolean isPrefix) {
+    public synchronized CompletableFuture<Boolean> await(ShownKeys since, String key, boolean isPrefix) {
         if (isClosed) {
             return CompletableFuture.failedFuture(stopped());
         }
@@ -81,7 +79,7 @@ public final class KeyWaiters {
         }
     }
 
-    private void wake(String key) {
+    synchronized void wake(String key) {
         if (index.hasMatch(key) && !SystemKeys.contains(key)) {
             List<Waiter> matches = new ArrayList<>(); // waking changes the index
             index.forEachMatch(key, matches::add);

@@ -7,8 +7,6 @@ import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.host.KeyWatchers.Position;
-import dev.rumor.state.KeyEntry;
-import dev.rumor.state.Snapshot;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -40,6 +38,7 @@ public final class KeyWatcher implements AutoCloseable {
     private final KeyWatchers watchers;
     private final String prefix;
     private final boolean follows;
+    private final boolean isStable;
 
     /// The client has all values up to this position when it has received the snapshot. Null to send all values.
     private Position position;
@@ -48,7 +47,7 @@ public final class KeyWatcher implements AutoCloseable {
     private Position afterChanges;
 
     /// The values that were not sent.
-    private Iterator<KeyEntry> snapshot = Collections.emptyIterator();
+    private Iterator<AttributedValue> snapshot = Collections.emptyIterator();
 
     /// The keys that have changed after the snapshot, with their newest values.
     private Map<String, AttributedValue> changed = new LinkedHashMap<>();
@@ -68,11 +67,17 @@ public final class KeyWatcher implements AutoCloseable {
 
     private boolean isScheduled;
 
-    KeyWatcher(KeyWatchers watchers, String prefix, Position position, boolean follows) {
+    KeyWatcher(KeyWatchers watchers, String prefix, Position position, boolean follows, boolean isStable) {
         this.watchers = watchers;
         this.prefix = prefix;
         this.position = position;
         this.follows = follows;
+        this.isStable = isStable;
+    }
+
+    /// Whether the watcher ignores staged values.
+    boolean isStable() {
+        return isStable;
     }
 
     /// Call this when the map contains the values of the cluster.
@@ -109,7 +114,8 @@ public final class KeyWatcher implements AutoCloseable {
 
     /// The watcher ignores the changes up to the snapshot, because it is not started or needs a snapshot.
     private void takeSnapshot() {
-        Snapshot map = watchers.distribute();
+        ShownKeys shown = watchers.distribute();
+        ShownKeys map = isStable ? shown.withoutStaged() : shown;
         if (position != null && !needsReset && map.canResume(position.vector())) {
             snapshot = map.changesSince(position.vector(), prefix).iterator();
         } else {
@@ -224,7 +230,7 @@ public final class KeyWatcher implements AutoCloseable {
         long bytes = 0;
         int maxBytes = watchers.maxBatchBytes();
         while (snapshot.hasNext() && bytes < maxBytes) {
-            bytes += add(KeyMapper.attributed(snapshot.next()), events, attributes);
+            bytes += add(snapshot.next(), events, attributes);
         }
         for (Iterator<AttributedValue> next = changed.values().iterator(); next.hasNext() && bytes < maxBytes; ) {
             bytes += add(next.next(), events, attributes);

@@ -2,6 +2,7 @@ package dev.rumor.host;
 
 import dev.rumor.client.AttributedValue;
 import dev.rumor.client.KeyEvent;
+import dev.rumor.client.RecordId;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.KeyEntry;
 import dev.rumor.state.Snapshot;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -58,14 +60,14 @@ public final class KeyWatchers {
     private final CursorCodec cursorCodec;
     private final OldSnapshots oldSnapshots = new OldSnapshots();
     private final SerialExecutor executor = new SerialExecutor("rumor-watchers");
-    private final KeyWaiters waiters = new KeyWaiters(this::snapshot, executor);
+    private final KeyWaiters waiters = new KeyWaiters(this::shown, executor);
 
     /// Only the executor changes the index, and holds the lock while it does so.
     private final PrefixIndex<KeyWatcher> index = new PrefixIndex<>();
 
     // The lock of this object keeps these fields consistent: a watcher that starts at the snapshot gets exactly the
     // later changes.
-    private volatile Snapshot snapshot;
+    private volatile ShownKeys shown;
     private Map<String, KeyEntry> changed = new LinkedHashMap<>();
     private Deque<StateEvent.Conflict> conflicts = new ArrayDeque<>();
     private boolean needsReset;
@@ -75,11 +77,14 @@ public final class KeyWatchers {
     /// The watchers that were created and have not ended.
     private final AtomicInteger count = new AtomicInteger();
 
+    /// The staged values that the watchers have got.
+    private StagedKeys distributed = StagedKeys.NONE;
+
     private int remembered;
     private boolean isClosed;
 
     KeyWatchers(Snapshot snapshot, CursorCodec cursorCodec) {
-        this.snapshot = snapshot;
+        this.shown = new ShownKeys(snapshot, StagedKeys.NONE);
         // A codec belongs to one thread, and the event loop encodes the cursors of record readers.
         this.cursorCodec = new CursorCodec(cursorCodec.cluster());
     }
@@ -89,16 +94,26 @@ public final class KeyWatchers {
     ///
     /// @param after the position of the client; null to send all values
     /// @param follows whether to continue with new changes
-    public KeyWatcher create(String prefix, @Nullable Map<Origin, Long> after, boolean follows) {
+    /// @param isStable whether to ignore staged values
+    public KeyWatcher create(String prefix, @Nullable Map<Origin, Long> after, boolean follows, boolean isStable) {
         count.incrementAndGet();
-        return new KeyWatcher(this, prefix, after == null ? null : new Position(after), follows);
+        return new KeyWatcher(this, prefix, after == null ? null : new Position(after), follows, isStable);
     }
 
     // --- on the event loop
 
     /// @param events all changes since the last call
     synchronized void publish(Snapshot current, List<StateEvent> events) {
-        snapshot = current;
+        publish(current, shown.staged(), events);
+    }
+
+    /// Also replaces the staged values, so that no reader sees the old stable value at the end of a rollout.
+    synchronized void publish(Snapshot current, StagedKeys staged, List<StateEvent> events) {
+        StagedKeys before = shown.staged();
+        shown = new ShownKeys(current, staged);
+        if (staged != before) {
+            Stream.concat(before.without(staged), staged.without(before)).forEach(each -> waiters.wake(each.key()));
+        }
         waiters.changed(events);
         for (StateEvent event : isSuspended ? List.<StateEvent>of() : events) {
             if (event instanceof StateEvent.Changed(KeyEntry _, KeyEntry after) && isWatched(after.key())) {
@@ -141,7 +156,7 @@ public final class KeyWatchers {
     }
 
     private boolean hasEvents() {
-        return needsReset || !changed.isEmpty() || !conflicts.isEmpty();
+        return needsReset || !changed.isEmpty() || !conflicts.isEmpty() || distributed != shown.staged();
     }
 
     private boolean isWatched(String key) {
@@ -163,7 +178,12 @@ public final class KeyWatchers {
 
     /// Any thread can call this method.
     public Snapshot snapshot() {
-        return snapshot;
+        return shown.stable();
+    }
+
+    /// Any thread can call this method.
+    public ShownKeys shown() {
+        return shown;
     }
 
     public KeyWaiters waiters() {
@@ -191,7 +211,7 @@ public final class KeyWatchers {
     /// Passes the waiting changes to the watchers. If that fails, they end, because they may have lost a change.
     ///
     /// @return the map after exactly these changes
-    Snapshot distribute() {
+    ShownKeys distribute() {
         try {
             return passChanges();
         } catch (RuntimeException | Error bug) {
@@ -200,17 +220,20 @@ public final class KeyWatchers {
         }
     }
 
-    private Snapshot passChanges() {
-        Snapshot current;
+    private ShownKeys passChanges() {
+        ShownKeys current;
+        StagedKeys before;
         Map<String, KeyEntry> entries;
         Deque<StateEvent.Conflict> lost;
         boolean isReset;
         synchronized (this) {
-            current = snapshot;
+            current = shown;
             isScheduled = false;
             if (!hasEvents()) {
                 return current;
             }
+            before = distributed;
+            distributed = current.staged();
             isReset = needsReset;
             needsReset = false;
             entries = changed;
@@ -222,15 +245,44 @@ public final class KeyWatchers {
             index.all().forEach(KeyWatcher::reset);
         }
         Position position = new Position(current.cursor());
+        Position stable = current.staged().isEmpty() ? position : new Position(current.stable().cursor());
+        if (before != current.staged()) {
+            passStaged(before, current, position);
+        }
         entries.forEach((key, entry) -> {
             AttributedValue value = KeyMapper.attributed(entry);
-            index.forEachMatch(key, watcher -> watcher.changed(value, position));
+            boolean isStaged = current.staged().find(key) != null;
+            index.forEachMatch(key, watcher -> {
+                if (watcher.isStable() || !isStaged) {
+                    watcher.changed(value, watcher.isStable() ? stable : position);
+                }
+            });
         });
         for (StateEvent.Conflict each : lost) {
             KeyEvent.Conflict conflict = KeyMapper.conflict(each);
-            index.forEachMatch(each.lost().key(), watcher -> watcher.conflicted(conflict, position));
+            index.forEachMatch(
+                    each.lost().key(), watcher -> watcher.conflicted(conflict, watcher.isStable() ? stable : position));
         }
         return current;
+    }
+
+    private void passStaged(StagedKeys before, ShownKeys current, Position position) {
+        Stream.concat(before.without(current.staged()), current.staged().without(before)).forEach(staged -> {
+            AttributedValue next = current.changeAfter(staged);
+            RecordId id = next.value().id();
+            // Until a reset, the Java client drops a value that is older than the last one of the same origin.
+            boolean looksRepeated = id.origin().equals(staged.id().origin()) && id.number() < staged.id().number();
+            index.forEachMatch(staged.key(), watcher -> {
+                if (watcher.isStable()) {
+                    return;
+                }
+                if (looksRepeated) {
+                    watcher.reset();
+                } else {
+                    watcher.changed(next, position);
+                }
+            });
+        });
     }
 
     /// Returns false if the node has stopped.

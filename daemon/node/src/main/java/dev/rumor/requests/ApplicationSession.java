@@ -15,7 +15,6 @@ import dev.rumor.client.RecordId;
 import dev.rumor.client.Wait;
 import dev.rumor.client.protocol.RecordBatch;
 import dev.rumor.client.security.Rights;
-import dev.rumor.host.KeyMapper;
 import dev.rumor.host.LogReader;
 import java.time.Duration;
 import java.util.List;
@@ -73,7 +72,7 @@ final class ApplicationSession extends ClientSession implements EmbeddedSession 
     @Override
     public List<KeyValue> listStored(String prefix) {
         awaitKeys();
-        return parts.keys().map().list(prefix).stream().map(KeyMapper::value).toList();
+        return keys.stream(prefix).toList();
     }
 
     private void awaitKeys() {

@@ -5,10 +5,12 @@ import dev.rumor.api.EncodedBroadcast;
 import dev.rumor.api.History;
 import dev.rumor.api.KeyView;
 import dev.rumor.api.Principal;
+import dev.rumor.api.Rollouts;
 import dev.rumor.api.Services;
 import dev.rumor.api.Session;
 import dev.rumor.api.WriteNote;
 import dev.rumor.client.Acknowledgement;
+import dev.rumor.client.AttributedValue;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
@@ -47,10 +49,14 @@ sealed class ClientSession implements Session permits ApplicationSession {
     private final Duration keyLimit;
 
     ClientSession(NodeRequests parts, Principal client, Duration maxWait) {
+        this(parts, client, maxWait, false);
+    }
+
+    private ClientSession(NodeRequests parts, Principal client, Duration maxWait, boolean isStable) {
         this.parts = parts;
         this.maxWait = maxWait;
         this.keyLimit = maxWait.plusSeconds(1);
-        this.keys = new KeyRequests(parts, client, maxWait);
+        this.keys = new KeyRequests(parts, client, maxWait, isStable);
         this.records = new RecordRequests(parts, client);
         this.members = new MemberRequests(parts, client);
     }
@@ -81,7 +87,17 @@ sealed class ClientSession implements Session permits ApplicationSession {
 
     @Override
     public CompletableFuture<Optional<KeyValue>> get(String key, String after) {
-        return query(answer -> keys.get(key, after, answer), keyLimit);
+        return query(answer -> keys.get(key, after, keys::find, answer), keyLimit);
+    }
+
+    @Override
+    public CompletableFuture<Optional<AttributedValue>> getAttributed(String key, String after) {
+        return query(answer -> keys.get(key, after, keys::findAttributed, answer), keyLimit);
+    }
+
+    @Override
+    public Session stable() {
+        return new ClientSession(parts, keys.client(), maxWait, true);
     }
 
     @Override
@@ -138,6 +154,11 @@ sealed class ClientSession implements Session permits ApplicationSession {
     @Override
     public CompletableFuture<Receipts> receipts(RecordId id) {
         return query(answer -> records.receipts(id, answer, keys), maxWait);
+    }
+
+    @Override
+    public Rollouts rollouts() {
+        throw new UnsupportedOperationException("this node does not run rollouts yet");
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.rumor.api.KeyView;
 import dev.rumor.api.NodeException;
 import dev.rumor.api.Principal;
 import dev.rumor.api.Session.Written;
+import dev.rumor.client.AttributedValue;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
@@ -21,6 +22,8 @@ import dev.rumor.host.KeyValues;
 import dev.rumor.host.KeyWatcher;
 import dev.rumor.host.KeyWatchers;
 import dev.rumor.host.RequestHandler;
+import dev.rumor.host.ShownKeys;
+import dev.rumor.host.StagedKeys;
 import dev.rumor.protocol.log.Origin;
 import java.time.Duration;
 import java.util.Iterator;
@@ -30,11 +33,13 @@ import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// The requests of one client for keys. Reads use the event loop only if they have to wait.
 ///
 /// @param maxWait see [dev.rumor.api.NodeApi#open]
-record KeyRequests(NodeRequests parts, Principal client, Duration maxWait) {
+/// @param isStable whether reads ignore staged values
+record KeyRequests(NodeRequests parts, Principal client, Duration maxWait, boolean isStable) {
 
     private static final String NO_KEYS = "the node has not received the keys of its cluster";
 
@@ -51,22 +56,33 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait) {
 
     // --- reads
 
-    void get(String key, String after, Answer<Optional<KeyValue>> answer) {
+    /// Read this before the map: the end of a rollout changes the map first.
+    private StagedKeys staged() {
+        return isStable ? StagedKeys.NONE : keys().watchers().shown().staged();
+    }
+
+    private ShownKeys shown() {
+        ShownKeys shown = keys().watchers().shown();
+        return isStable ? shown.withoutStaged() : shown;
+    }
+
+    /// @param finder [#find] or [#findAttributed]
+    <T> void get(String key, String after, Function<String, T> finder, Answer<T> answer) {
         checkGet(key);
         if (keys().isOwnWrite(key)
                 && (after.isEmpty() || keys().watchers().snapshot().contains(position(after)))) {
-            answer.succeeded(find(key));
+            answer.succeeded(finder.apply(key));
             return;
         }
         whenReadable(after, answer, () -> {
             checkRight(key); // the rights can change while the request waits
-            answer.succeeded(find(key));
+            answer.succeeded(finder.apply(key));
         });
     }
 
     void view(Answer<KeyView> answer) {
         KeyWatchers watchers = keys().watchers();
-        whenReadable("", answer, () -> answer.succeeded(new SnapshotView(watchers.snapshot(), watchers, client)));
+        whenReadable("", answer, () -> answer.succeeded(new SnapshotView(shown(), watchers, client)));
     }
 
     void ready(Answer<Boolean> answer) {
@@ -85,7 +101,21 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait) {
     }
 
     Optional<KeyValue> find(String key) {
-        return Optional.ofNullable(keys().map().get(key)).map(KeyMapper::value);
+        return staged().isEmpty()
+                ? Optional.ofNullable(keys().map().get(key)).map(KeyMapper::value)
+                : shown().get(key).map(AttributedValue::value);
+    }
+
+    Optional<AttributedValue> findAttributed(String key) {
+        return staged().isEmpty()
+                ? Optional.ofNullable(keys().map().get(key)).map(KeyMapper::attributed)
+                : shown().get(key);
+    }
+
+    Stream<KeyValue> stream(String prefix) {
+        return staged().isEmpty()
+                ? keys().map().stream(prefix).map(KeyMapper::value)
+                : shown().stream(prefix).map(AttributedValue::value);
     }
 
     void history(String key, String after, Answer<List<KeyValue>> answer) {
@@ -115,9 +145,8 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait) {
                 answer,
                 () -> answer.succeeded(keys().watchers()
                         .oldSnapshots()
-                        .limit(keys().map().stream(prefix)
+                        .limit(stream(prefix)
                                 .filter(entry -> client.rights().allows(Rights.Action.GET, entry.key()))
-                                .map(KeyMapper::value)
                                 .iterator())));
     }
 
@@ -214,7 +243,7 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait) {
     void watch(String prefix, String cursor, boolean follows, Answer<Batches<KeyBatch>> answer) {
         Checks.allow(client.rights().watchDenial(prefix));
         Map<Origin, Long> position = cursor.isEmpty() ? Map.of() : cursor(cursor);
-        KeyWatcher watcher = keys().watchers().create(prefix, cursor.isEmpty() ? null : position, follows);
+        KeyWatcher watcher = keys().watchers().create(prefix, cursor.isEmpty() ? null : position, follows, isStable);
         Answer<Boolean> readable = new Answer<>(parts.node());
         ClientStream<KeyBatch> stream = new ClientStream<>(
                 receiver ->
@@ -262,7 +291,8 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait) {
         }
         String first = changes.isEmpty() ? "" : changes.getFirst().key();
         Runnable write = () -> {
-            boolean existed = keys().map().get(first) != null || !rights.allows(Rights.Action.GET, first);
+            refuseStagedConditions(changes);
+            boolean existed = keys().map().get(first) != null || staged().find(first) != null || !rights.allows(Rights.Action.GET, first);
             answer.onCancel(keys().write(
                             changes,
                             attributes,
@@ -284,6 +314,23 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait) {
                 whenWritable(answer, write);
             }
         });
+    }
+
+    /// Otherwise, a client that reads, changes and writes a staged value would publish it on all members.
+    private void refuseStagedConditions(List<KeyChange> changes) {
+        StagedKeys staged = keys().watchers().shown().staged();
+        for (KeyChange change : staged.isEmpty() ? List.<KeyChange>of() : changes) {
+            AttributedValue value = staged.find(change.key());
+            if (value != null && change.expected().filter(id -> isStagedState(id, value.value())).isPresent()) {
+                throw NodeException.staged(change.key(), value.attributes().rollout());
+            }
+        }
+    }
+
+    private boolean isStagedState(String expected, KeyValue staged) {
+        return expected.isEmpty()
+                ? staged.isDeleted() && keys().map().get(staged.key()) != null
+                : expected.equals(staged.id().toString());
     }
 
     private void whenWritable(Answer<?> answer, Runnable write) {

@@ -4,22 +4,22 @@ import dev.rumor.api.KeyView;
 import dev.rumor.api.Principal;
 import dev.rumor.client.AttributedValue;
 import dev.rumor.client.security.Rights;
-import dev.rumor.host.KeyMapper;
 import dev.rumor.host.KeyWatchers;
+import dev.rumor.host.ShownKeys;
 import dev.rumor.state.KeyEntry;
-import dev.rumor.state.Snapshot;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /// Applies the rights of a client to a snapshot of the map.
-record SnapshotView(Snapshot snapshot, KeyWatchers watchers, Principal client) implements KeyView {
+record SnapshotView(ShownKeys snapshot, KeyWatchers watchers, Principal client) implements KeyView {
 
     @Override
     public Optional<AttributedValue> get(String key) {
         Checks.allow(client.rights().denial(Rights.Action.GET, key));
-        return Optional.ofNullable(snapshot.get(key)).map(KeyMapper::attributed);
+        return snapshot.get(key);
     }
 
     @Override
@@ -28,15 +28,18 @@ record SnapshotView(Snapshot snapshot, KeyWatchers watchers, Principal client) i
         return rights.watchDenial(prefix).isPresent()
                 ? Collections.emptyIterator()
                 : snapshot.stream(prefix, from)
-                        .filter(entry -> rights.allows(Rights.Action.GET, entry.key()))
-                        .map(KeyMapper::attributed)
+                        .filter(entry -> rights.allows(Rights.Action.GET, entry.value().key()))
                         .iterator();
     }
 
     @Override
     public Iterator<String> keysToDelete(String prefix) {
         Checks.allow(client.rights().denial(Rights.Action.SET, prefix));
-        return snapshot.stream(prefix).map(KeyEntry::key).iterator();
+        // A staged deletion hides a key that other members still show.
+        Stream<String> onlyStaged = snapshot.staged().stream(prefix, prefix, Stream.empty())
+                .map(each -> each.value().key())
+                .filter(key -> snapshot.stable().get(key) == null);
+        return Stream.concat(snapshot.stable().stream(prefix).map(KeyEntry::key), onlyStaged).iterator();
     }
 
     @Override

@@ -51,7 +51,7 @@ class KeyWatchersTest {
 
         Client(String prefix) {
             this.prefix = prefix;
-            watcher = watchers.create(prefix, null, true);
+            watcher = watchers.create(prefix, null, true, false);
             watcher.start(() -> {});
         }
 

@@ -1,0 +1,65 @@
+package dev.rumor.host;
+
+import dev.rumor.client.AttributedValue;
+import dev.rumor.client.KeyAttributes;
+import dev.rumor.client.KeyValue;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.state.Snapshot;
+import dev.rumor.state.StagedMarks;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/// The keys of one moment as the readers of this member see them. The methods correspond to those of [Snapshot].
+@NullMarked
+public record ShownKeys(Snapshot stable, StagedKeys staged) {
+
+    public ShownKeys withoutStaged() {
+        return new ShownKeys(stable, StagedKeys.NONE);
+    }
+
+    public Optional<AttributedValue> get(String key) {
+        return staged.get(key, stable.get(key));
+    }
+
+    public Stream<AttributedValue> stream(String prefix) {
+        return stream(prefix, prefix);
+    }
+
+    public Stream<AttributedValue> stream(String prefix, String from) {
+        return staged.stream(prefix, from, stable.stream(prefix, from));
+    }
+
+    public long visibleHash() {
+        long hash = stable.visibleHash();
+        for (long mark : staged.marks()) {
+            hash += mark;
+        }
+        return hash;
+    }
+
+    Map<Origin, Long> cursor() {
+        return staged.isEmpty() ? stable.cursor() : StagedMarks.add(stable.cursor(), staged.marks());
+    }
+
+    /// No record describes the staging or the return, so the watcher must have the same staged values.
+    boolean canResume(Map<Origin, Long> cursor) {
+        return StagedMarks.in(cursor).equals(staged.marks()) && stable.canResume(cursor);
+    }
+
+    Stream<AttributedValue> changesSince(Map<Origin, Long> cursor, String prefix) {
+        return staged.unstaged(stable.changesSince(cursor, prefix).stream());
+    }
+
+    /// The event for a key that was staged or has returned.
+    ///
+    /// @param last a staged value of the key, whose id the deletion gets if there is no stable value
+    AttributedValue changeAfter(KeyValue last) {
+        return Optional.ofNullable(staged.find(last.key()))
+                .or(() -> get(last.key()))
+                .orElseGet(() -> new AttributedValue(
+                        new KeyValue(last.key(), null, last.id(), last.time(), Optional.empty(), false),
+                        KeyAttributes.NONE));
+    }
+}
