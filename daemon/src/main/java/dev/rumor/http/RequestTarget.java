@@ -54,6 +54,9 @@ final class RequestTarget {
 
     /// @throws IllegalArgumentException if the percent-encoding is invalid
     Map<String, List<String>> parameters() {
+        if (url.uri().indexOf('%') < 0 && isAscii(url.uri())) {
+            return url.parameters();
+        }
         Map<String, List<String>> parameters = new LinkedHashMap<>();
         url.parameters()
                 .forEach((name, values) -> parameters.put(
