@@ -20,6 +20,7 @@ import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -101,8 +102,11 @@ public final class CheckProbe {
         return new ChannelInitializer<>() {
             @Override
             protected void initChannel(Channel channel) {
-                tls.ifPresent(context -> channel.pipeline()
-                        .addLast(context.newHandler(channel.alloc(), named.getHostString(), named.getPort())));
+                tls.ifPresent(context -> {
+                    SslHandler handler = context.newHandler(channel.alloc(), named.getHostString(), named.getPort());
+                    handler.setHandshakeTimeoutMillis(0); // the timeout of the check applies
+                    channel.pipeline().addLast(handler);
+                });
                 channel.pipeline().addLast(new HttpClientCodec(MAX_HEAD_BYTES, MAX_HEAD_BYTES, MAX_HEAD_BYTES));
                 channel.pipeline().addLast(new ResponseReader(result));
             }

@@ -7,6 +7,7 @@ import dev.rumor.net.CheckProbe;
 import dev.rumor.net.CheckProbe.Result;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -21,6 +22,11 @@ import java.util.function.Consumer;
 /// Runs an HTTP or TCP check once: resolves its host, applies the [TargetPolicy], and tries the addresses in turn.
 final class CheckAttempts {
 
+    /// See [InetAddress#getAllByName].
+    interface Names {
+        InetAddress[] lookUp(String host) throws UnknownHostException;
+    }
+
     /// Targets that hang must not take all file descriptors of the process.
     private static final int MAX_CONNECTIONS = 512;
 
@@ -28,6 +34,7 @@ final class CheckAttempts {
 
     private final TargetPolicy policy;
     private final CheckProbe probe;
+    private final Names names;
     private final Semaphore connections = new Semaphore(MAX_CONNECTIONS, true);
 
     /// A lookup cannot be interrupted, and would block the carrier of a virtual thread.
@@ -39,9 +46,10 @@ final class CheckAttempts {
             new LinkedBlockingQueue<>(),
             Thread.ofPlatform().name("rumor-check-lookup").daemon().factory());
 
-    CheckAttempts(TargetPolicy policy, CheckProbe probe) {
+    CheckAttempts(TargetPolicy policy, CheckProbe probe, Names names) {
         this.policy = policy;
         this.probe = probe;
+        this.names = names;
         resolver.allowCoreThreadTimeOut(true);
     }
 
@@ -89,7 +97,7 @@ final class CheckAttempts {
         if (known.isPresent()) {
             return known.get();
         }
-        FutureTask<InetAddress[]> lookup = new FutureTask<>(() -> InetAddress.getAllByName(host));
+        FutureTask<InetAddress[]> lookup = new FutureTask<>(() -> names.lookUp(host));
         resolver.execute(lookup);
         try {
             return List.of(lookup.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS));

@@ -70,6 +70,15 @@ final class CheckRunner {
         }
     }
 
+    /// A restarted application registers only once, so the failure of its predecessor must not remove its instance.
+    void registeredAgain(Check check) {
+        Running known = running.get(check.id());
+        if (known != null) {
+            known.scheduleRemoval();
+            known.compare();
+        }
+    }
+
     /// The application has reported the status of a TTL check.
     void reported(String id, Result result) {
         Running check = running.get(id);

@@ -10,6 +10,7 @@ import dev.rumor.net.CheckProbe;
 import dev.rumor.protocol.Status;
 import dev.rumor.wire.Registration;
 import dev.rumor.wire.Registration.Check;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -42,7 +43,7 @@ public final class LocalServices {
         this.executor = executor;
         this.policy = new TargetPolicy(options.checkNetworks());
         Timers timers = Timers.on(task -> executor.execute(() -> runUnlessClosed(task)));
-        CheckAttempts attempts = new CheckAttempts(policy, probe);
+        CheckAttempts attempts = new CheckAttempts(policy, probe, InetAddress::getAllByName);
         BackgroundWrite results = new BackgroundWrite(
                 this::writeResults, timers, problem -> log.warn("cannot publish the state of a check: {}", problem));
         this.runner = new CheckRunner(
@@ -97,7 +98,11 @@ public final class LocalServices {
     }
 
     public CompletableFuture<Void> register(Rights rights, ServiceDefinition service, Services.OtherChecks others) {
-        return edit(rights, true, editor -> editor.register(service, others), () -> {});
+        return edit(rights, true, editor -> editor.register(service, others), () -> registered(service.id()));
+    }
+
+    private void registered(String id) {
+        store.stored().get(id).ifPresent(instance -> instance.checks().forEach(runner::registeredAgain));
     }
 
     public CompletableFuture<Boolean> deregister(Rights rights, String id) {

@@ -110,4 +110,19 @@ class CheckRunnerTest {
         runner.writeResults(stored);
         assertThat(stored.get("web")).isEmpty();
     }
+
+    @ParameterizedTest
+    @CsvSource({"59", "60"})
+    void aNewRegistrationRestartsTheTimeUntilRemoval(int criticalSeconds) {
+        register(TCP.withDeregisterAfter(Duration.ofMinutes(1)));
+        advance(criticalSeconds);
+        runner.registeredAgain(stored.check("c").orElseThrow());
+
+        advance(59);
+        runner.writeResults(stored);
+        assertThat(stored.get("web")).isPresent();
+        advance(1);
+        runner.writeResults(stored);
+        assertThat(stored.get("web")).isEmpty();
+    }
 }
