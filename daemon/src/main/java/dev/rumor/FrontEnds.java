@@ -10,8 +10,12 @@ import dev.rumor.http.api.HttpSettings;
 import dev.rumor.net.Sockets;
 import dev.rumor.node.Config;
 import dev.rumor.node.Rumor;
+import dev.rumor.protocol.Effect;
+import dev.rumor.protocol.Event;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +37,11 @@ final class FrontEnds implements AutoCloseable {
     }
 
     private record Bound(Address address, Consumer<Rumor> open, Runnable close) {}
+
+    private record Ports(List<InetSocketAddress> ownPorts) implements NodeObserver {
+        @Override
+        public void observe(Event event, List<Effect> effects) {}
+    }
 
     private final Config config;
     private final Logger log;
@@ -81,15 +90,16 @@ final class FrontEnds implements AutoCloseable {
     }
 
     /// Adds the observer that the front ends need.
-    NodeObserver observerWith(NodeObserver other) {
-        return observer == NodeObserver.NONE ? other : observer.and(other);
+    NodeObserver observerWith(NodeObserver other) throws IOException {
+        List<InetSocketAddress> ports = new ArrayList<>();
+        for (Bound each : bound.values()) {
+            ports.add(Sockets.resolve(each.address()));
+        }
+        return ports.isEmpty() ? other : new Ports(ports).and(observer).and(other);
     }
 
-    /// Starts to answer. All ports are forbidden to health checks before the first one opens.
-    void open(Rumor rumor) throws IOException {
-        for (Bound each : bound.values()) {
-            rumor.host().api().declareOwnPort(Sockets.resolve(each.address()));
-        }
+    /// Starts to answer.
+    void open(Rumor rumor) {
         Services services = ServiceDirectory.servicesOf(rumor.host().api());
         // Without a directory, the services from the files of an earlier start must not remain.
         serviceFiles.ifPresentOrElse(

@@ -1,6 +1,5 @@
 package dev.rumor.api;
 
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -21,7 +20,4 @@ public interface NodeApi {
 
     /// The size of the largest payload or value, so that a front end need not receive a larger one.
     int maxPayload();
-
-    /// Forbids health checks to connect to a listener of a front end, which may trust connections from this host.
-    void declareOwnPort(InetSocketAddress bound);
 }

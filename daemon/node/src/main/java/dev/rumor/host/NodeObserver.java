@@ -7,6 +7,7 @@ import dev.rumor.protocol.message.Message;
 import dev.rumor.storage.DurableStore;
 import dev.rumor.wire.Reply;
 import dev.rumor.wire.Request;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -30,6 +31,12 @@ public interface NodeObserver extends DurableStore.StoreObserver {
     ///
     /// @param catalog empty while the node is not ready; any thread can call it
     default void catalogOpened(Supplier<Optional<Catalog>> catalog) {}
+
+    /// The addresses of front ends, which may trust connections from this host. The node asks before it runs any
+    /// health check, and forbids checks to connect to them.
+    default List<InetSocketAddress> ownPorts() {
+        return List.of();
+    }
 
     void observe(Event event, List<Effect> effects);
 

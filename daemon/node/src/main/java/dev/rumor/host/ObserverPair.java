@@ -6,9 +6,11 @@ import dev.rumor.protocol.Event;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.wire.Reply;
 import dev.rumor.wire.Request;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /// Passes each call to two observers.
@@ -25,6 +27,12 @@ record ObserverPair(NodeObserver first, NodeObserver second) implements NodeObse
     public void catalogOpened(Supplier<Optional<Catalog>> catalog) {
         first.catalogOpened(catalog);
         second.catalogOpened(catalog);
+    }
+
+    @Override
+    public List<InetSocketAddress> ownPorts() {
+        return Stream.concat(first.ownPorts().stream(), second.ownPorts().stream())
+                .toList();
     }
 
     @Override

@@ -11,7 +11,6 @@ import dev.rumor.host.RequestHandler;
 import dev.rumor.host.Subscriptions;
 import dev.rumor.security.NodeSecurity;
 import dev.rumor.services.ServiceEngine;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -41,11 +40,6 @@ public record NodeRequests(
     @Override
     public Optional<Duration> outOfContact() {
         return keys.outOfContact();
-    }
-
-    @Override
-    public void declareOwnPort(InetSocketAddress bound) {
-        services.local().declareOwnPort(bound);
     }
 
     public EmbeddedSession openEmbedded() {

@@ -202,7 +202,8 @@ public final class TcpHost implements NodeLoop {
                     options.maxPayload(),
                     new CommitLag(System::nanoTime),
                     host.log);
-            host.api.declareOwnPort(host.address);
+            host.api.services().local().declareOwnPort(host.address);
+            options.observer().ownPorts().forEach(host.api.services().local()::declareOwnPort);
             host.post(() -> host.startNode(started));
             return host;
         } catch (IOException | RuntimeException failed) {
