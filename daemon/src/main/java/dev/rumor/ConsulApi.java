@@ -7,6 +7,7 @@ import dev.rumor.consul.ConsulRoutes;
 import dev.rumor.consul.ConsulSettings;
 import dev.rumor.http.HttpLimits;
 import dev.rumor.http.HttpServer;
+import dev.rumor.http.api.HttpSettings;
 import dev.rumor.net.Sockets;
 import dev.rumor.node.Config;
 import dev.rumor.node.Rumor;
@@ -47,8 +48,10 @@ final class ConsulApi implements AutoCloseable {
         NodeApi node = rumor.host().api();
         HttpApi.connect(server, node);
         server.setDialect(new ConsulDialect(config.find(ConsulSettings.LOOPBACK_RIGHTS)));
-        ConsulRoutes.Options options =
-                new ConsulRoutes.Options(config.get(ProgramSettings.DATACENTER), config.get(ConsulSettings.LOCAL_CAS));
+        ConsulRoutes.Options options = new ConsulRoutes.Options(
+                config.get(ProgramSettings.DATACENTER),
+                config.get(ConsulSettings.LOCAL_CAS),
+                config.get(HttpSettings.READ_ONLY));
         server.serve(ConsulRoutes.of(node, options, server.loop()), HttpApi.hostNames(config, requestedAddress));
     }
 

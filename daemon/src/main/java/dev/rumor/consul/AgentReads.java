@@ -30,7 +30,7 @@ record AgentReads(String node, Services.Local local, RowSelection selection) {
         });
     }
 
-    private static ApiResponse read(ConsulRequest request, Function<AgentReads, ApiResponse> answer) {
+    static ApiResponse read(ConsulRequest request, Function<AgentReads, ApiResponse> answer) {
         Services services = request.session().services();
         RowSelection selection = RowSelection.of(request);
         return ApiResponse.after(
@@ -48,15 +48,18 @@ record AgentReads(String node, Services.Local local, RowSelection selection) {
     }
 
     private ApiResponse checks() {
+        return byId(CatalogShapes.CHECK, checkRows(), row -> row.state().id());
+    }
+
+    Stream<CheckRow> checkRows() {
         Map<String, ServiceDefinition> owners = new HashMap<>();
         local.services().forEach(service -> owners.put(service.id(), service));
-        Stream<CheckRow> rows = local.checks().stream().map(check -> {
+        return local.checks().stream().map(check -> {
             ServiceDefinition owner = owners.get(check.serviceId());
             return owner == null
                     ? new CheckRow(node, check, "", List.of(), Instant.EPOCH)
                     : new CheckRow(node, check, owner.name(), owner.tags(), Instant.EPOCH);
         });
-        return byId(CatalogShapes.CHECK, rows, row -> row.state().id());
     }
 
     private ApiResponse service() {

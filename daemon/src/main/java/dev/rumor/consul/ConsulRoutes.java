@@ -1,6 +1,7 @@
 package dev.rumor.consul;
 
 import dev.rumor.api.NodeApi;
+import dev.rumor.client.ErrorCode;
 import dev.rumor.http.ApiRequest;
 import dev.rumor.http.ApiResponse;
 import dev.rumor.http.HttpError;
@@ -15,7 +16,14 @@ import java.util.concurrent.ScheduledExecutorService;
 public final class ConsulRoutes {
 
     /// @param allowsLocalCas see [ConsulSettings#LOCAL_CAS]
-    public record Options(String datacenter, boolean allowsLocalCas) {}
+    public record Options(String datacenter, boolean allowsLocalCas, boolean isReadOnly) {
+
+        void requireWritable() {
+            if (isReadOnly) {
+                throw new HttpError(ErrorCode.DENIED, "this node refuses changes over HTTP (--http-read-only)");
+            }
+        }
+    }
 
     /// Like [dev.rumor.http.RouteHandler].
     @FunctionalInterface
@@ -43,13 +51,14 @@ public final class ConsulRoutes {
         ConsulRoutes routes = new ConsulRoutes(node, options);
         BlockingQueries queries = new BlockingQueries(loop);
         // Keys and events
-        new KvEndpoint(options.allowsLocalCas()).addTo(routes, queries);
+        new KvEndpoint(options).addTo(routes, queries);
         new EventEndpoint(node).addTo(routes, queries);
 
         // Services and members
         CatalogRoutes.addTo(routes, queries, options.datacenter());
         AgentWrites.addTo(routes);
         AgentReads.addTo(routes);
+        AgentHealth.addTo(routes);
         MemberRoutes.addTo(routes, options.datacenter());
 
         Unsupported.addTo(routes);
@@ -71,6 +80,14 @@ public final class ConsulRoutes {
     }
 
     void write(String method, String path, int maxBodyBytes, Handler handler) {
+        withBody(method, path, maxBodyBytes, request -> {
+            options.requireWritable();
+            return handler.handle(request);
+        });
+    }
+
+    /// The handler must call [Options#requireWritable] before any change.
+    void withBody(String method, String path, int maxBodyBytes, Handler handler) {
         Handler checked = withoutFilter(handler);
         routes.add(Route.write(method, "/v1" + path, maxBodyBytes, request -> checked.handle(open(path, request))));
     }

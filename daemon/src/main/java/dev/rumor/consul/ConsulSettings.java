@@ -17,8 +17,8 @@ public final class ConsulSettings {
             "",
             text -> Address.parse(text.replaceFirst("^:?([0-9]+)$", "127.0.0.1:$1"), 8500),
             "Address for the HTTP API of Consul. The default host is 127.0.0.1, and the default port is 8500."
-                    + " --http-hosts, --http-max-connections and --http-max-streams also cover this port;"
-                    + " --http-read-only does not."));
+                    + " --http-hosts, --http-read-only, --http-max-connections and --http-max-streams also cover"
+                    + " this port."));
 
     public static final Setting<Rights> LOOPBACK_RIGHTS = GROUP.add(Setting.of(
             "consul-loopback-rights",

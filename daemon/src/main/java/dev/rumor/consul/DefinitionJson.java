@@ -4,6 +4,7 @@ import dev.rumor.client.CheckDefinition;
 import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ServiceDefinition;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
@@ -37,8 +38,13 @@ public final class DefinitionJson {
     }
 
     public static CheckDefinition check(JsonFields json) {
+        for (String name : List.of("SuccessBeforePassing", "FailuresBeforeWarning", "FailuresBeforeCritical")) {
+            if (json.integer(name) < 0 || json.integer(name) > 1) {
+                throw new IllegalArgumentException("the field '" + name + "' must be 0 or 1: Rumor has no thresholds");
+            }
+        }
         json.refuseOthers(
-                "Rumor has HTTP, TCP and TTL checks without thresholds, and runs no scripts",
+                "Rumor has HTTP, TCP and TTL checks, and runs no scripts",
                 ("ID CheckID Name ServiceID Notes Status DeregisterCriticalServiceAfter TTL TCP HTTP Interval Timeout"
                                 + " Method Header Body TLSSkipVerify DisableRedirects OutputMaxSize Token")
                         .split(" "));

@@ -26,7 +26,7 @@ final class KvEndpoint {
     private static final ApiResponse FALSE = ApiResponse.ok(ApiResponse.JSON, "false");
     private static final Duration RETRY_PAUSE = Duration.ofMillis(2);
 
-    private final boolean allowsLocalCas;
+    private final ConsulRoutes.Options options;
 
     /// Transactions with conditions run one at a time, because one can check a key that another one changes.
     private final Semaphore conditionalWrites = new Semaphore(1, true);
@@ -34,8 +34,8 @@ final class KvEndpoint {
     /// Limits the memory for lists of keys and for responses that wait for the disk.
     private final Semaphore otherWrites = new Semaphore(4, true);
 
-    KvEndpoint(boolean allowsLocalCas) {
-        this.allowsLocalCas = allowsLocalCas;
+    KvEndpoint(ConsulRoutes.Options options) {
+        this.options = options;
     }
 
     void addTo(ConsulRoutes routes, BlockingQueries queries) {
@@ -44,7 +44,11 @@ final class KvEndpoint {
         }
         routes.put("/kv/**", this::put);
         routes.write("DELETE", "/kv/**", ConsulRoutes.MAX_BODY_BYTES, this::delete);
-        routes.put("/txn", request -> ApiResponse.encoding(request.body().length, () -> transact(request)));
+        routes.withBody(
+                "PUT",
+                "/txn",
+                ConsulRoutes.MAX_BODY_BYTES,
+                request -> ApiResponse.encoding(request.body().length, () -> transact(request)));
     }
 
     static String key(ConsulRequest request) {
@@ -115,8 +119,11 @@ final class KvEndpoint {
 
     private ApiResponse transact(
             ConsulRequest request, List<KeyOperation> operations, Function<Transaction, ApiResponse> encoder) {
+        if (operations.stream().anyMatch(KeyOperation::isWrite)) {
+            options.requireWritable();
+        }
         boolean isConditional = operations.stream().anyMatch(KeyOperation::isConditional);
-        if (isConditional && !allowsLocalCas) {
+        if (isConditional && !options.allowsLocalCas()) {
             throw Unsupported.error(Unsupported.CAS);
         }
         return inTurn(

@@ -59,7 +59,7 @@ final class Unsupported {
             for (String pattern : List.of(path, path + "/**")) {
                 routes.getFiltered(pattern, refuse);
                 for (String method : List.of("PUT", "POST", "DELETE")) {
-                    routes.write(method, pattern, ConsulRoutes.MAX_BODY_BYTES, refuse);
+                    routes.withBody(method, pattern, ConsulRoutes.MAX_BODY_BYTES, refuse);
                 }
             }
         }

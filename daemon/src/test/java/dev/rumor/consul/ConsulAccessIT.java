@@ -4,6 +4,10 @@ import static dev.rumor.consul.ConsulPort.EVENTUALLY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import dev.rumor.ProgramSettings;
 import dev.rumor.client.security.ClusterSecrets;
 import dev.rumor.client.security.Token;
@@ -18,9 +22,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /// Tokens, rights, and nodes that cannot serve a request.
 class ConsulAccessIT {
@@ -49,7 +55,6 @@ class ConsulAccessIT {
             port.ok("GET kv/app/a?token=" + token.bearer());
             port.ok("GET kv/app/a?token=", HEADER, "", "Authorization", "Bearer " + token.bearer());
             assertThat(port.expect(403, "GET kv/app/a").body()).contains("--consul-loopback-rights");
-            // The log gets the same texts.
             assertThat(port.expect(403, "GET kv/app/a?token=x" + token.bearer()).body())
                     .doesNotContain(token.bearer());
             assertThat(port.expect(403, "GET kv/b?token=" + token.bearer()).body())
@@ -121,6 +126,53 @@ class ConsulAccessIT {
                 port.ok("PUT kv/b 1");
             }
             EVENTUALLY.until(() -> port.send("GET " + query + "&wait=1ms").status() == 404);
+        }
+    }
+
+    @Test
+    void theLogContainsNoToken() throws IOException {
+        Logger log = (Logger) LoggerFactory.getLogger("rumor.logged");
+        ListAppender<ILoggingEvent> lines = new ListAppender<>();
+        lines.list = new CopyOnWriteArrayList<>();
+        lines.start();
+        log.setLevel(Level.TRACE);
+        log.addAppender(lines);
+        try (ConsulPort port = secured(Map.of("name", "logged"))) {
+            String bearer = token.bearer();
+            String[] headers = {HEADER, bearer, "Authorization", "Bearer " + bearer};
+            port.expect(403, "GET kv/app/a?token=x" + bearer, headers);
+            port.expect(403, "GET kv/b?token=" + bearer, headers);
+            port.expect(404, "GET nothing?token=" + bearer, headers);
+            port.expect(400, "PUT agent/service/register {'Token':" + bearer, headers);
+        } finally {
+            log.detachAppender(lines);
+            log.setLevel(null);
+        }
+        assertThat(lines.list)
+                .map(ILoggingEvent::getFormattedMessage)
+                .anyMatch(line -> line.contains("unknown token"))
+                .anyMatch(line -> line.contains("lacks the right"))
+                .noneMatch(line -> line.contains(token.bearer()));
+    }
+
+    @Test
+    void aReadOnlyNodeRefusesAllChanges() throws IOException {
+        try (ConsulPort port = ConsulPort.start("n1", Map.of("http-read-only", "true", "consul-local-cas", "true"))) {
+            port.ready().node().rumor().set("a", new byte[] {'1'}).join();
+            for (String request : List.of(
+                    "PUT kv/a 2",
+                    "PUT kv/b?cas=0 2",
+                    "DELETE kv/?recurse",
+                    "PUT txn [{'KV':{'Verb':'get','Key':'a'}},{'KV':{'Verb':'delete-tree'}}]",
+                    "PUT event/fire/a",
+                    "PUT agent/service/register {'Name':'web'}",
+                    "PUT agent/check/pass/a",
+                    "PUT agent/maintenance?enable=1")) {
+                assertThat(port.expect(403, request).body()).contains("--http-read-only");
+            }
+            port.expect(501, "PUT session/create");
+            port.ok("PUT txn [{'KV':{'Verb':'get','Key':'a'}}]");
+            assertThat(port.ok("GET kv/a?raw").body()).isEqualTo("1");
         }
     }
 }

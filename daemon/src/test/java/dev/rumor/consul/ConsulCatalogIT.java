@@ -1,5 +1,6 @@
 package dev.rumor.consul;
 
+import static dev.rumor.TestCommands.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -8,6 +9,7 @@ import dev.rumor.DaemonNode;
 import dev.rumor.client.security.ClusterSecrets;
 import dev.rumor.client.security.Token;
 import dev.rumor.consul.AgentClient.Answer;
+import dev.rumor.node.Rumor;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.file.Files;
@@ -102,12 +104,17 @@ class ConsulCatalogIT {
         nodes.remove("n3").close();
         follow(first, last, "2");
         assertThat(first.get("health/service/web").each("/Checks/0/Status")).containsExactly("passing", "critical");
+        Rumor node = nodes.get("n1").rumor();
+        assertThat(cli(node, "status")).doesNotContain("isolated");
+        assertThat(cli(node, "status", "--json")).contains("\"isolated\":false");
 
         nodes.remove("n2").close();
         await().until(() -> first.get("agent/members").each("/Status").equals(List.of("1", "4", "4")));
         assertThat(first.get(HEALTH).each("/Service/Port")).contains("2");
         assertThat(first.get(HEALTH).each("/Checks/0/Status")).containsOnly("passing");
         assertThat(first.get("health/state/critical").each("/Node")).containsExactly("n2", "n3");
+        assertThat(cli(node, "status")).containsPattern("isolated +at least half of the members are absent");
+        assertThat(cli(node, "status", "--json")).contains("\"isolated\":true");
     }
 
     @Test
@@ -124,12 +131,14 @@ class ConsulCatalogIT {
         agent.put(REGISTER, "{'Name':'web'}");
 
         String reads = "health/service/hidden health/checks/hidden health/node/n1 health/state/any catalog/services"
-                + " catalog/service/hidden catalog/node/n1 agent/services agent/checks agent/service/hidden";
+                + " catalog/service/hidden catalog/node/n1 agent/services agent/checks agent/service/hidden"
+                + " agent/health/service/id/hidden";
         for (String path : reads.split(" ")) {
             assertThat(agent.get(path + asAdmin).body()).as(path).contains("hidden");
             assertThat(agent.get(path).body()).as(path).doesNotContain("hidden");
         }
         assertThat(agent.get(HEALTH).each("/Service/ID")).containsExactly("web");
+        assertThat(agent.get("agent/health/service/name/hidden").status()).isEqualTo(403);
         String writes = "service/register service/deregister/hidden service/maintenance/hidden?enable=1"
                 + " maintenance?enable=1 check/pass/service:hidden check/deregister/service:hidden";
         for (String path : writes.split(" ")) {

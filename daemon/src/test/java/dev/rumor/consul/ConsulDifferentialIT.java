@@ -113,6 +113,10 @@ class ConsulDifferentialIT {
         // Consul reports an invalid filter as its own failure.
         int status = answer.body().startsWith("Failed to create boolean expression") ? 400 : answer.status();
         boolean hasIndex = (status == 200 || status == 404) && !answer.index().isEmpty();
+        if (request.path().endsWith("format=text")) {
+            // Consul labels the text of its 404 as JSON.
+            return new Essence(status, hasIndex, status == 404 ? "" : answer.body());
+        }
         if (!answer.isJson()) {
             return new Essence(
                     status,

@@ -49,6 +49,8 @@ class DefinitionJsonTest {
         'Check':{'GRPC':'localhost:1'} | 'GRPC' is not supported
         'Check':{'TCP':'localhost:1'} | the interval
         'Check':{'TCP':'localhost:1','TTL':'1s'} | exactly one
+        'Check':{'TTL':'1s','FailuresBeforeCritical':2} | 'FailuresBeforeCritical' must be 0 or 1
+        'Check':{'TTL':'1s','TLSServerName':'a'} | 'TLSServerName' is not supported
         'Check':{'TTL':'10'} | a duration
         'Port':4294967376 | 32 bits
         'Tags':[1] | an array of strings
@@ -60,5 +62,15 @@ class DefinitionJsonTest {
         assertThatThrownBy(() -> read("{'Name':'web'," + fields + "}"))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(problem);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0", "1"})
+    void thresholdsWithoutAnEffectAreAccepted(String count) {
+        String json = """
+            {'Name':'web','Check':{'TCP':'localhost:80','Interval':'10s','TLSServerName':'',
+             'SuccessBeforePassing':#,'FailuresBeforeWarning':#,'failures_before_critical':#}}""";
+
+        assertThat(read(json.replace("#", count)).checks()).containsExactly(CheckDefinition.tcp("localhost:80"));
     }
 }

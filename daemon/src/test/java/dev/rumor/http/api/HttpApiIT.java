@@ -1,31 +1,24 @@
 package dev.rumor.http.api;
 
+import static dev.rumor.TestCommands.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.rumor.client.cli.ClientCommands;
-import dev.rumor.client.cli.CommandLineSetup;
-import dev.rumor.client.cli.Stdio;
 import dev.rumor.metrics.Scrape;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
-import picocli.CommandLine.Model.CommandSpec;
 
 /// Sends HTTP requests to running nodes.
 class HttpApiIT {
@@ -187,18 +180,5 @@ class HttpApiIT {
                         .filter(each -> each.state().equals("active"))
                         .count()
                 == 2;
-    }
-
-    private static String cli(Rumor node, String... arguments) {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        ByteArrayOutputStream err = new ByteArrayOutputStream();
-        Stdio stdio = Stdio.of(new ByteArrayInputStream(new byte[0]), out, err);
-        List<String> all = new ArrayList<>(List.of(arguments));
-        all.addAll(1, List.of("--node", node.address().toString()));
-        CommandLine rumor = new CommandLine(CommandSpec.create().name("rumor"));
-        ClientCommands.of(stdio).forEach((name, command) -> rumor.addSubcommand(name, command.get()));
-        int code = CommandLineSetup.configure(rumor, stdio).execute(all.toArray(String[]::new));
-        assertThat(code).as(err.toString(StandardCharsets.UTF_8)).isZero();
-        return out.toString(StandardCharsets.UTF_8);
     }
 }

@@ -1,0 +1,35 @@
+package dev.rumor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rumor.client.cli.ClientCommands;
+import dev.rumor.client.cli.CommandLineSetup;
+import dev.rumor.client.cli.Stdio;
+import dev.rumor.node.Rumor;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+
+/// Runs client commands in this process.
+public final class TestCommands {
+
+    private TestCommands() {}
+
+    /// Returns the output of a command that must succeed.
+    public static String cli(Rumor node, String... arguments) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        Stdio stdio = Stdio.of(new ByteArrayInputStream(new byte[0]), out, err);
+        List<String> all = new ArrayList<>(List.of(arguments));
+        all.addAll(1, List.of("--node", node.address().toString()));
+        CommandLine rumor = new CommandLine(CommandSpec.create().name("rumor"));
+        ClientCommands.of(stdio).forEach((name, command) -> rumor.addSubcommand(name, command.get()));
+        int code = CommandLineSetup.configure(rumor, stdio).execute(all.toArray(String[]::new));
+        assertThat(code).as(err.toString(StandardCharsets.UTF_8)).isZero();
+        return out.toString(StandardCharsets.UTF_8);
+    }
+}
