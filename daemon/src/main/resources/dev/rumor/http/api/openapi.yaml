@@ -168,6 +168,10 @@ paths:
           in: query
           description: Delete the key after this time, 1ms to 36500d.
           schema: { type: string, examples: [30s, 12h] }
+        - name: flags
+          in: query
+          description: The `Flags` of the Consul API, an unsigned number of 64 bits. The default is 0.
+          schema: { type: string, pattern: "^[0-9]+$" }
         - name: while_up
           in: query
           description: |
@@ -176,6 +180,8 @@ paths:
           schema: { type: boolean, default: false }
         - { $ref: "#/components/parameters/wait" }
         - { $ref: "#/components/parameters/within" }
+        - { $ref: "#/components/parameters/message" }
+        - { $ref: "#/components/parameters/author" }
         - { $ref: "#/components/parameters/ifMatch" }
         - name: If-None-Match
           in: header
@@ -228,6 +234,8 @@ paths:
         - { $ref: "#/components/parameters/key" }
         - { $ref: "#/components/parameters/wait" }
         - { $ref: "#/components/parameters/within" }
+        - { $ref: "#/components/parameters/message" }
+        - { $ref: "#/components/parameters/author" }
         - { $ref: "#/components/parameters/ifMatch" }
       responses:
         "200":
@@ -245,6 +253,162 @@ paths:
         "401": { $ref: "#/components/responses/Problem" }
         "403": { $ref: "#/components/responses/Problem" }
         "412": { $ref: "#/components/responses/ConditionFailed" }
+        "413": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
+  /v1/history:
+    get:
+      operationId: getPrefixHistory
+      tags: [keys]
+      summary: Read the writes of all keys with a prefix.
+      description: The result contains only the keys that the client may get.
+      parameters:
+        - name: prefix
+          in: query
+          description: Only keys that begin with this text.
+          schema: { type: string }
+        - { $ref: "#/components/parameters/historyLimit" }
+        - { $ref: "#/components/parameters/historyPage" }
+      responses:
+        "200":
+          description: One page of the history.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/History" }
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
+  /v1/history/{key}:
+    get:
+      operationId: getKeyHistory
+      tags: [keys]
+      summary: Read the writes of a key.
+      description: Needs the right to get the key. An unknown key has no entries.
+      parameters:
+        - { $ref: "#/components/parameters/key" }
+        - { $ref: "#/components/parameters/historyLimit" }
+        - { $ref: "#/components/parameters/historyPage" }
+        - name: after
+          in: query
+          description: A cursor, or the id of a write, for which the node first waits, at most 5 seconds.
+          schema: { type: string }
+      responses:
+        "200":
+          description: One page of the history.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/History" }
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
+    delete:
+      operationId: purgeKeyHistory
+      tags: [keys]
+      summary: Remove the earlier values of a key from the history of all members.
+      description: Needs the right `admin`. The current value remains.
+      parameters:
+        - { $ref: "#/components/parameters/key" }
+        - { $ref: "#/components/parameters/message" }
+        - { $ref: "#/components/parameters/author" }
+        - { $ref: "#/components/parameters/wait" }
+        - { $ref: "#/components/parameters/within" }
+      responses:
+        "200":
+          description: This node has removed the values.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Acknowledged" }
+        "202":
+          description: As 200, but not all requested members have stored the change in time. They receive it later.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Acknowledged" }
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "413": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
+  /v1/revert:
+    post:
+      operationId: revertPrefix
+      tags: [keys]
+      summary: Restore all keys with a prefix, and delete those that were created later.
+      description: The status is 404 if the history of a key does not reach back far enough.
+      parameters:
+        - name: prefix
+          in: query
+          required: true
+          description: Must not be empty.
+          schema: { type: string }
+        - name: to
+          in: query
+          required: true
+          description: A time such as `2026-01-31T14:30:00Z`, or an age such as `10m`. The default zone is UTC.
+          schema: { type: string }
+        - { $ref: "#/components/parameters/dryRun" }
+        - { $ref: "#/components/parameters/plan" }
+        - { $ref: "#/components/parameters/message" }
+        - { $ref: "#/components/parameters/author" }
+        - { $ref: "#/components/parameters/wait" }
+        - { $ref: "#/components/parameters/within" }
+      responses:
+        "200":
+          description: The changes. Unless `dry_run` is set, this node has written them.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Reverted" }
+        "202":
+          description: As 200, but not all requested members have stored the change in time. They receive it later.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Reverted" }
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "404": { $ref: "#/components/responses/Problem" }
+        "412": { $ref: "#/components/responses/Problem" }
+        "413": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
+  /v1/revert/{key}:
+    post:
+      operationId: revertKey
+      tags: [keys]
+      summary: Write an earlier value of a key again.
+      description: The status is 404 if the history does not contain the value.
+      parameters:
+        - { $ref: "#/components/parameters/key" }
+        - name: to
+          in: query
+          description: The id of a write, or a time as for a prefix. The default is the previous value.
+          schema: { type: string }
+        - { $ref: "#/components/parameters/dryRun" }
+        - { $ref: "#/components/parameters/plan" }
+        - { $ref: "#/components/parameters/message" }
+        - { $ref: "#/components/parameters/author" }
+        - { $ref: "#/components/parameters/wait" }
+        - { $ref: "#/components/parameters/within" }
+      responses:
+        "200":
+          description: The changes. Unless `dry_run` is set, this node has written them.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Reverted" }
+        "202":
+          description: As 200, but not all requested members have stored the change in time. They receive it later.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Reverted" }
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "404": { $ref: "#/components/responses/Problem" }
+        "412": { $ref: "#/components/responses/Problem" }
         "413": { $ref: "#/components/responses/Problem" }
         "421": { $ref: "#/components/responses/Problem" }
         "503": { $ref: "#/components/responses/Problem" }
@@ -897,6 +1061,39 @@ components:
       description: |
         1 to 512 bytes of UTF-8 without control characters. The key can contain slashes, which need no encoding.
       schema: { type: string }
+    message:
+      name: message
+      in: query
+      description: The reason for the change, at most 1,024 bytes. The history shows it.
+      schema: { type: string }
+    author:
+      name: author
+      in: query
+      description: The name of the user, which counts as unverified. The name of a token or certificate replaces it.
+      schema: { type: string }
+    historyLimit:
+      name: limit
+      in: query
+      description: The largest number of entries. A page with large values has fewer.
+      schema: { type: integer, minimum: 1, maximum: 1000, default: 100 }
+    historyPage:
+      name: page
+      in: query
+      description: The field `next` of the previous page from the same node.
+      schema: { type: string }
+    dryRun:
+      name: dry_run
+      in: query
+      description: Return the changes, and write nothing.
+      allowEmptyValue: true
+      schema: { type: boolean, default: false }
+    plan:
+      name: plan
+      in: query
+      description: |
+        The field `plan` of a dry run. The status is 412 if the changes differ by now. Without this parameter, a revert
+        that is not atomic fails with status 413.
+      schema: { type: string }
     ifMatch:
       name: If-Match
       in: header
@@ -1034,6 +1231,64 @@ components:
         - required: [value]
         - required: [value_base64]
         - required: [deleted]
+      additionalProperties: false
+    History:
+      type: object
+      required: [complete, entries]
+      properties:
+        complete: { description: Whether all pages together contain every write of the keys., type: boolean }
+        begins:
+          description: The node has every write after this time, and may lack earlier ones. Absent if `complete` is true.
+          $ref: "#/components/schemas/Time"
+        next: { description: Present if older entries follow. Pass it as `page`., type: string }
+        entries:
+          description: The newest first.
+          type: array
+          items: { $ref: "#/components/schemas/HistoryEntry" }
+      additionalProperties: false
+    HistoryEntry:
+      type: object
+      required: [key, id, node, time]
+      properties:
+        key: { $ref: "#/components/schemas/KeyValue/properties/key" }
+        value: { $ref: "#/components/schemas/KeyValue/properties/value" }
+        value_base64: { $ref: "#/components/schemas/KeyValue/properties/value_base64" }
+        deleted: { $ref: "#/components/schemas/KeyValue/properties/deleted" }
+        id: { $ref: "#/components/schemas/KeyValue/properties/id" }
+        node: { $ref: "#/components/schemas/KeyValue/properties/node" }
+        time: { $ref: "#/components/schemas/KeyValue/properties/time" }
+        expires: { $ref: "#/components/schemas/KeyValue/properties/expires" }
+        while_up: { $ref: "#/components/schemas/KeyValue/properties/while_up" }
+        consul_flags: { type: string, pattern: "^[0-9]+$" }
+        author: { type: string }
+        author_verified: { description: Whether `author` is the name of a token or certificate., type: boolean }
+        message: { type: string }
+        follows_gap: { description: The node may lack writes of this key directly before this one., const: true }
+      additionalProperties: false
+    Reverted:
+      type: object
+      required: [plan, atomic, count, changes]
+      properties:
+        id:
+          description: The last record of the revert. Absent if nothing was written.
+          $ref: "#/components/schemas/Id"
+        reached: { $ref: "#/components/schemas/Acknowledged/properties/reached" }
+        missing: { $ref: "#/components/schemas/Acknowledged/properties/missing" }
+        plan: { description: Identifies these changes., type: string }
+        atomic: { description: Whether all changes become visible at the same time., type: boolean }
+        count: { description: The number of all changes., $ref: "#/components/schemas/Count" }
+        changes:
+          description: The first 1,000 changes, sorted by key.
+          type: array
+          items:
+            type: object
+            required: [key, action]
+            properties:
+              key: { type: string }
+              action: { enum: [add, change, delete] }
+              current: { description: The value that is replaced., $ref: "#/components/schemas/Id" }
+              restored: { description: The write whose value returns., $ref: "#/components/schemas/Id" }
+            additionalProperties: false
       additionalProperties: false
     KeyEvent:
       oneOf:
