@@ -2,7 +2,9 @@ package dev.rumor.http.api;
 
 import dev.rumor.api.NodeException;
 import dev.rumor.api.Session;
+import dev.rumor.api.WriteNote;
 import dev.rumor.client.ErrorCode;
+import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.Wait;
@@ -30,11 +32,11 @@ final class KeyEndpoint {
         this.readOnly = readOnly;
     }
 
-    private static String key(ApiRequest request) {
+    static String key(ApiRequest request) {
         return request.pathParameters().getFirst();
     }
 
-    private static boolean flag(ApiRequest request, String name) {
+    static boolean flag(ApiRequest request, String name) {
         return switch (request.parameter(name).orElse("false")) {
             case "", "true" -> true;
             case "false" -> false;
@@ -104,6 +106,14 @@ final class KeyEndpoint {
                 request, KeyChange.set(key(request), request.body()).ttl(ttl).whileUp(whileUp));
     }
 
+    private static KeyAttributes parseFlags(String text) {
+        try {
+            return KeyAttributes.NONE.withFlags(Long.parseUnsignedLong(text));
+        } catch (NumberFormatException invalid) {
+            throw HttpError.invalid("the parameter 'flags' must be a number from 0 to " + Long.toUnsignedString(-1));
+        }
+    }
+
     private static Duration parseTtl(String text) {
         try {
             return Quantity.parseTtl(text);
@@ -118,11 +128,25 @@ final class KeyEndpoint {
         return write(request, KeyChange.delete(key(request)));
     }
 
-    private ApiResponse write(ApiRequest request, KeyChange change) {
+    static WriteNote note(ApiRequest request) {
+        return new WriteNote(
+                request.parameter("author").orElse(""),
+                request.parameter("message").orElse(""));
+    }
+
+    static void checkWritable(boolean readOnly) {
         if (readOnly) {
             throw new HttpError(ErrorCode.DENIED, "this node refuses changes of keys over HTTP (--http-read-only)");
         }
+    }
+
+    private ApiResponse write(ApiRequest request, KeyChange change) {
+        checkWritable(readOnly);
         Wait wait = BroadcastEndpoint.parseWait(request);
-        return new KeyWrite(sessions.of(request), change, wait, Preconditions.of(request)).start();
+        Map<String, KeyAttributes> attributes = request.parameter("flags")
+                .map(flags -> Map.of(change.key(), parseFlags(flags)))
+                .orElse(Map.of());
+        return new KeyWrite(sessions.of(request), change, attributes, note(request), wait, Preconditions.of(request))
+                .start();
     }
 }

@@ -2,8 +2,10 @@ package dev.rumor.http.api;
 
 import dev.rumor.api.NodeException;
 import dev.rumor.api.Session;
+import dev.rumor.api.WriteNote;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.ErrorCode;
+import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.Wait;
 import dev.rumor.client.text.JsonFormat;
@@ -20,7 +22,13 @@ import org.jspecify.annotations.NullMarked;
 /// conditions allow, the next attempt expects that id. So the check and the write are atomic, and the client needs
 /// no right to read the key.
 @NullMarked
-record KeyWrite(Session session, KeyChange change, Wait quorum, Preconditions conditions) {
+record KeyWrite(
+        Session session,
+        KeyChange change,
+        Map<String, KeyAttributes> attributes,
+        WriteNote note,
+        Wait quorum,
+        Preconditions conditions) {
 
     private static final int MAX_ATTEMPTS = 250;
     private static final int PAUSE_MILLIS = 20;
@@ -38,7 +46,7 @@ record KeyWrite(Session session, KeyChange change, Wait quorum, Preconditions co
                             + " attempts to check the condition");
         }
         KeyChange conditional = new KeyChange(change.key(), change.value(), change.ttl(), change.whileUp(), expected);
-        CompletableFuture<Session.Written> write = session.write(List.of(conditional), quorum);
+        CompletableFuture<Session.Written> write = session.write(List.of(conditional), attributes, note, quorum);
         CompletableFuture<Boolean> conditionFailed = write.handle((written, failure) ->
                 failure != null && NodeException.of(failure).code() == ErrorCode.CONDITION_FAILED);
         // The server cancels only the future that it waits for.

@@ -5,6 +5,7 @@ import dev.rumor.client.Address;
 import dev.rumor.http.Route;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.stream.Stream;
 
 /// All routes of the HTTP interface. `openapi.yaml` describes them for clients.
 public final class Routes {
@@ -61,14 +62,16 @@ public final class Routes {
         HealthEndpoint health = new HealthEndpoint(sessions, daemonMetrics, options.isJoining());
         MetricsEndpoint metrics = new MetricsEndpoint(daemonMetrics);
         StaticPages pages = new StaticPages();
-        return List.of(
+        String[] setParameters = {"ttl", "flags", "while_up", "wait", "within", "message", "author"};
+        List<Route> history = new HistoryEndpoint(sessions, options.isReadOnly()).routes();
+        List<Route> others = List.of(
                 Route.write(
                         "POST", "/v1/broadcast", node.maxPayload(), broadcast::broadcast, "topic", "wait", "within"),
                 Route.write("PUT", "/gossip", MAX_VERSION_BYTES, broadcast::broadcastVersion),
                 Route.get("/v1/keys", keyList::list, "prefix"),
                 Route.get("/v1/keys/**", keys::get, "after", "history"),
-                Route.write("PUT", "/v1/keys/**", node.maxPayload(), keys::set, "ttl", "while_up", "wait", "within"),
-                Route.write("DELETE", "/v1/keys/**", 0, keys::delete, "wait", "within"),
+                Route.write("PUT", "/v1/keys/**", node.maxPayload(), keys::set, setParameters),
+                Route.write("DELETE", "/v1/keys/**", 0, keys::delete, "wait", "within", "message", "author"),
                 Route.get("/v1/records", records::records, "after", "topic", "limit"),
                 Route.get("/v1/records/*/*", records::record),
                 Route.get("/v1/records/*/*/*", records::record), // an id of release 0.1
@@ -85,5 +88,6 @@ public final class Routes {
                 options.hasOpenMetrics()
                         ? Route.probe("/metrics", metrics::scrape).with(Route.Access.OPEN)
                         : Route.probe("/metrics", metrics::scrapeIfAllowed));
+        return Stream.concat(others.stream(), history.stream()).toList();
     }
 }

@@ -45,6 +45,7 @@ class OpenApiIT {
         String id = checkBroadcasts(node);
         checkReads(node, id);
         checkKeys(node);
+        checkHistory(node);
         checkStatus(node, id);
         checkServices(node);
         checkErrors(node);
@@ -116,6 +117,29 @@ class OpenApiIT {
         get(node, path, "/v1/keys/", 400);
     }
 
+    private void checkHistory(Rumor node) {
+        send(node, "PUT", "/v1/keys/{key}", "/v1/keys/h/a?author=ops&message=first&flags=7", "1");
+        assertThat(http.get(node, "/v1/history/h/a").body())
+                .contains("\"consul_flags\":\"7\",\"author\":\"ops\",\"author_verified\":false");
+        checkChange(node, "PUT", "/v1/keys/{key}", "?flags=-1", 400);
+        send(node, "DELETE", "/v1/keys/{key}", "/v1/keys/h/a?message=unused", "");
+        get(node, "/v1/history/{key}", "/v1/history/h/a", 200);
+        get(node, "/v1/history", "/v1/history?prefix=f/&limit=3", 200);
+        get(node, "/v1/history", "/v1/history?limit=many", 400);
+        checkChange(node, "POST", "/v1/revert/{key}", "?wait=all&within=1m", 200);
+        checkChange(node, "POST", "/v1/revert/{key}", "?dry_run", 200);
+        checkChange(node, "POST", "/v1/revert/{key}", "?plan=outdated", 412);
+        checkChange(node, "POST", "/v1/revert", "?prefix=h/&to=0s&dry_run", 200);
+        checkChange(node, "POST", "/v1/revert", "?to=1m", 400);
+        checkChange(node, "DELETE", "/v1/history/{key}", "", 200);
+        checkChange(node, "POST", "/v1/revert/{key}", "", 404);
+    }
+
+    private void checkChange(Rumor node, String method, String path, String query, int status) {
+        HttpResponse<String> response = send(node, method, path, path.replace("{key}", "h/a") + query, "");
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(status);
+    }
+
     private void checkServices(Rumor node) throws Exception {
         change(node, "POST", "/v1/instances", "", "{'name':'web','port':80,'check':{'ttl':'1h'}}");
         change(node, "POST", "/v1/checks", "", "{'name':'disk','ttl':'1h'}");
@@ -180,6 +204,9 @@ class OpenApiIT {
             assertThat(detail).endsWith("known parameters: " + String.join(", ", api.queryParameters(path)));
         }
         Rumor readOnly = nodes.start("n2", Map.of("http-read-only", "true"));
+        checkChange(readOnly, "POST", "/v1/revert/{key}", "", 403);
+        checkChange(readOnly, "POST", "/v1/revert", "?prefix=h/&to=1m", 403);
+        checkChange(readOnly, "DELETE", "/v1/history/{key}", "", 403);
         assertThat(send(readOnly, "POST", "/v1/broadcast", "/v1/broadcast", "").statusCode())
                 .isEqualTo(403);
         assertThat(send(readOnly, "PUT", "/gossip", "/gossip", "1").statusCode())

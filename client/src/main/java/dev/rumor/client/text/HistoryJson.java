@@ -1,0 +1,62 @@
+package dev.rumor.client.text;
+
+import dev.rumor.client.HistoryEntry;
+import dev.rumor.client.HistoryPage;
+import dev.rumor.client.RevertPlan;
+import dev.rumor.client.Reverted;
+import org.jspecify.annotations.NullMarked;
+
+/// The JSON of histories and reverts, for the commands and for HTTP.
+@NullMarked
+public final class HistoryJson {
+
+    private HistoryJson() {}
+
+    public static JsonObject page(HistoryPage page) {
+        JsonObject json = new JsonObject().put("complete", page.isComplete());
+        page.begins().ifPresent(time -> json.put("begins", Timestamps.format(time)));
+        if (!page.next().isEmpty()) {
+            json.put("next", page.next());
+        }
+        return json.put("entries", page.entries().stream().map(HistoryJson::entry).toList());
+    }
+
+    public static JsonObject entry(HistoryEntry entry) {
+        JsonObject json = JsonFormat.value(entry.value());
+        if (entry.attributes().flags() != 0) {
+            json.put("consul_flags", Long.toUnsignedString(entry.attributes().flags()));
+        }
+        entry.author().ifPresent(author -> json.put("author", author.name()).put("author_verified", author.isVerified()));
+        if (!entry.message().isEmpty()) {
+            json.put("message", entry.message());
+        }
+        return entry.followsGap() ? json.put("follows_gap", true) : json;
+    }
+
+    public static JsonObject plan(RevertPlan plan) {
+        return addPlan(new JsonObject(), plan);
+    }
+
+    /// @param waited whether the revert waited for other members
+    public static JsonObject reverted(Reverted result, boolean waited) {
+        JsonObject json = result.acknowledgement()
+                .map(written -> JsonFormat.acknowledgement(written, 0, waited))
+                .orElseGet(JsonObject::new);
+        return addPlan(json, result.plan());
+    }
+
+    private static JsonObject addPlan(JsonObject json, RevertPlan plan) {
+        return json.put("plan", plan.id())
+                .put("atomic", plan.isAtomic())
+                .put("count", plan.changes())
+                .put("changes", plan.steps().stream().map(HistoryJson::step).toList());
+    }
+
+    private static JsonObject step(RevertPlan.Step step) {
+        String action = step.restored().isEmpty() ? "delete" : step.current().isEmpty() ? "add" : "change";
+        JsonObject json = new JsonObject().put("key", step.key()).put("action", action);
+        step.current().ifPresent(id -> json.put("current", id.toString()));
+        step.restored().ifPresent(id -> json.put("restored", id.toString()));
+        return json;
+    }
+}

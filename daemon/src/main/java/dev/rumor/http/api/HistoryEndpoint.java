@@ -1,0 +1,128 @@
+package dev.rumor.http.api;
+
+import dev.rumor.api.History;
+import dev.rumor.client.Acknowledgement;
+import dev.rumor.client.HistoryPage;
+import dev.rumor.client.HistoryQuery;
+import dev.rumor.client.Revert;
+import dev.rumor.client.Reverted;
+import dev.rumor.client.Wait;
+import dev.rumor.client.text.HistoryJson;
+import dev.rumor.client.text.JsonFormat;
+import dev.rumor.client.text.JsonObject;
+import dev.rumor.client.text.RevertTarget;
+import dev.rumor.http.ApiRequest;
+import dev.rumor.http.ApiResponse;
+import dev.rumor.http.HttpError;
+import dev.rumor.http.Route;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/// Reads, restores and purges the earlier values of keys.
+@NullMarked
+final class HistoryEndpoint {
+
+    /// The size of a typical step of a revert.
+    private static final long STEP_BYTES = 200;
+
+    private final Sessions sessions;
+    private final boolean isReadOnly;
+    private final ConcurrencyLimit reads = new ConcurrencyLimit();
+
+    HistoryEndpoint(Sessions sessions, boolean isReadOnly) {
+        this.sessions = sessions;
+        this.isReadOnly = isReadOnly;
+    }
+
+    List<Route> routes() {
+        String[] ofKey = {"to", "dry_run", "plan", "message", "author", "wait", "within"};
+        String[] ofPrefix = Stream.concat(Stream.of("prefix"), Stream.of(ofKey)).toArray(String[]::new);
+        return List.of(
+                Route.get("/v1/history", this::readPrefix, "prefix", "limit", "page"),
+                Route.get("/v1/history/**", this::readKey, "limit", "page", "after"),
+                Route.write("DELETE", "/v1/history/**", 0, this::purge, "message", "author", "wait", "within"),
+                Route.write("POST", "/v1/revert", 0, this::revert, ofPrefix),
+                Route.write("POST", "/v1/revert/**", 0, this::revert, ofKey));
+    }
+
+    private ApiResponse readKey(ApiRequest request) {
+        String key = KeyEndpoint.key(request);
+        String after = request.parameter("after").orElse("");
+        // The request must not occupy the limit while it waits for a write.
+        return ApiResponse.after(
+                sessions.of(request).get(key, after), current -> read(request, HistoryQuery.ofKey(key)));
+    }
+
+    private ApiResponse readPrefix(ApiRequest request) {
+        HistoryQuery query = HistoryQuery.ofPrefix(request.parameter("prefix").orElse(""));
+        return ApiResponse.after(sessions.of(request).ready(), ready -> read(request, query));
+    }
+
+    private ApiResponse read(ApiRequest request, HistoryQuery keys) {
+        int limit = request.parameter("limit").map(HistoryEndpoint::parseLimit).orElse(keys.limit());
+        HistoryQuery query = keys.limit(limit).page(request.parameter("page").orElse(""));
+        return reads.run(
+                request, () -> ApiResponse.after(sessions.of(request).history().read(query, ""), HistoryEndpoint::page));
+    }
+
+    /// The node checks the range.
+    private static int parseLimit(String text) {
+        try {
+            return Integer.parseInt(text);
+        } catch (NumberFormatException invalid) {
+            throw HttpError.invalid("the parameter 'limit' must be a number from 1 to " + HistoryQuery.MAX_LIMIT);
+        }
+    }
+
+    private static ApiResponse page(HistoryPage page) {
+        long bytes = page.entries().stream()
+                .mapToLong(each -> BatchStream.EVENT_BYTES + KeyEndpoint.size(each.value()) + each.message().length())
+                .sum();
+        return ApiResponse.encoding(bytes, () -> ApiResponse.json(HistoryJson.page(page)));
+    }
+
+    private ApiResponse revert(ApiRequest request) {
+        Revert revert = RegistrationEndpoint.valid(HistoryEndpoint::parseRevert, request)
+                .plan(request.parameter("plan").orElse(""));
+        Wait wait = BroadcastEndpoint.parseWait(request);
+        History history = sessions.of(request).history();
+        if (KeyEndpoint.flag(request, "dry_run")) {
+            return ApiResponse.after(history.plan(revert), plan -> reverted(new Reverted(plan, Optional.empty()), wait));
+        }
+        KeyEndpoint.checkWritable(isReadOnly);
+        return ApiResponse.after(
+                history.revert(revert, KeyEndpoint.note(request), wait), result -> reverted(result, wait));
+    }
+
+    private static Revert parseRevert(ApiRequest request) {
+        String target = request.parameter("to").orElse(null);
+        ZonedDateTime now = ZonedDateTime.now(ZoneOffset.UTC);
+        return request.pathParameters().isEmpty()
+                ? RevertTarget.ofPrefix(request.parameter("prefix").orElse(""), target, now)
+                : RevertTarget.ofKey(KeyEndpoint.key(request), target, now);
+    }
+
+    private static ApiResponse reverted(Reverted result, Wait wait) {
+        boolean isReached = result.acknowledgement().map(Acknowledgement::reached).orElse(true);
+        return ApiResponse.encoding(
+                STEP_BYTES * result.plan().steps().size(),
+                () -> written(isReached, HistoryJson.reverted(result, !wait.isLocal())));
+    }
+
+    private ApiResponse purge(ApiRequest request) {
+        KeyEndpoint.checkWritable(isReadOnly);
+        Wait wait = BroadcastEndpoint.parseWait(request);
+        return ApiResponse.after(
+                sessions.of(request).history().purge(KeyEndpoint.key(request), KeyEndpoint.note(request), wait),
+                result -> written(result.reached(), JsonFormat.acknowledgement(result, 0, !wait.isLocal())));
+    }
+
+    private static ApiResponse written(boolean isReached, JsonObject body) {
+        return ApiResponse.of(isReached ? 200 : 202, ApiResponse.JSON, Map.of(), body + "\n");
+    }
+}
