@@ -130,9 +130,7 @@ final class Connection implements AutoCloseable {
 
     private void sendVersion() {
         try {
-            send(List.of(VersionExchange.request()
-                    .setId(VersionExchange.FIRST_REQUEST)
-                    .build()));
+            send(List.of(VersionExchange.firstRequest()));
         } catch (IOException ignored) {
             // A daemon that refuses a connection first sends the reason, which the next read finds.
         }

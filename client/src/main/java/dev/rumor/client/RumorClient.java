@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.rumor.client.protocol.CatalogBatch;
 import dev.rumor.client.protocol.HealthMapper;
+import dev.rumor.client.protocol.HistoryMapper;
 import dev.rumor.client.protocol.ProtobufMapper;
 import dev.rumor.client.protocol.ServiceChange;
 import dev.rumor.client.protocol.ServiceMapper;
@@ -319,16 +320,36 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     /// @param attributes by key; other keys get none
     /// @throws RumorException with [ErrorCode#NEEDS_UPGRADE] if there are attributes, and a member runs release 0.2
     public Acknowledgement write(List<KeyChange> changes, Map<String, KeyAttributes> attributes, Wait wait) {
+        return write(changes, attributes, "", wait);
+    }
+
+    /// Like [#write(List, Wait)], and stores the reason for the write in the history.
+    ///
+    /// @param message at most 1,024 bytes; may be empty
+    /// @throws RumorException with [ErrorCode#NEEDS_UPGRADE] if there is a message, and the daemon runs release 0.2
+    public Acknowledgement write(List<KeyChange> changes, String message, Wait wait) {
+        return write(changes, Map.of(), message, wait);
+    }
+
+    /// Writes keys with both attributes and a message.
+    public Acknowledgement write(
+            List<KeyChange> changes, Map<String, KeyAttributes> attributes, String message, Wait wait) {
+        Arguments.required(message, "message");
         Arguments.required(attributes, "attributes");
         Arguments.allRequired(changes, "changes");
         Arguments.required(wait, "wait");
-        if (!attributes.values().stream().allMatch(KeyAttributes::isEmpty)
-                && versions().daemon().startsWith("0.2.")) {
+        boolean hasFlags = !attributes.values().stream().allMatch(KeyAttributes::isEmpty);
+        if ((hasFlags || !message.isEmpty()) && versions().daemon().startsWith("0.2.")) {
             throw RumorException.of(
-                    ErrorCode.NEEDS_UPGRADE, address + " runs Rumor 0.2, which cannot store flags; upgrade the daemon");
+                    ErrorCode.NEEDS_UPGRADE,
+                    address + " runs Rumor 0.2, which cannot store " + (hasFlags ? "flags" : "messages")
+                            + "; upgrade the daemon");
         }
         ClientRequest.Builder request =
                 ClientRequest.newBuilder().setWrite(ProtobufMapper.toProtobuf(changes, attributes, wait));
+        if (!message.isEmpty()) {
+            request.getWriteBuilder().setMessage(message);
+        }
         return ProtobufMapper.fromProtobuf(
                 request(request, wait.within(), AnsweredCase.WRITE).getWrite().getWritten(), wait);
     }
@@ -354,7 +375,7 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     }
 
     /// Returns the latest writes of a key, the newest first, including deletions and values that were replaced. At
-    /// most one write of each node is available, and only while its record exists.
+    /// most one write of each node is available, and only while its record exists. See also [#readHistory].
     public List<KeyValue> history(String key) {
         Arguments.required(key, "key");
         GetReply reply = get(GetRequest.newBuilder().setKey(key).setHistory(true), Duration.ZERO);
@@ -412,6 +433,60 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     /// @param others other daemons of the same cluster
     public KeyWatch watch(String prefix, String cursor, Address... others) {
         return KeyWatch.open(prefix, cursor, nodes(others), options, message -> {});
+    }
+
+    // --- history
+
+    /// Returns one page of the writes that the daemon has of a key or a prefix, the newest first.
+    public HistoryPage readHistory(HistoryQuery query) {
+        ClientRequest.Builder request =
+                ClientRequest.newBuilder().setHistory(HistoryMapper.toProtobuf(Arguments.required(query, "query")));
+        return HistoryMapper.fromProtobuf(
+                historyRequest(request, Duration.ZERO, AnsweredCase.HISTORY).getHistory());
+    }
+
+    /// Returns the changes that [#revert(Revert)] would make, and writes nothing.
+    public RevertPlan planRevert(Revert revert) {
+        return revert(revert, "", Wait.local(), true).plan();
+    }
+
+    /// Writes earlier values again.
+    ///
+    /// @throws RumorException with [ErrorCode#NOT_KNOWN] if the history does not reach back far enough, and with
+    ///     [ErrorCode#TOO_LARGE] if the revert is not atomic and has no [Revert#plan]
+    public Reverted revert(Revert revert) {
+        return revert(revert, "", Wait.local());
+    }
+
+    /// Like [#revert(Revert)], with a message for the history, which may be empty.
+    public Reverted revert(Revert revert, String message, Wait wait) {
+        return revert(revert, Arguments.required(message, "message"), Arguments.required(wait, "wait"), false);
+    }
+
+    private Reverted revert(Revert revert, String message, Wait wait, boolean isDryRun) {
+        Arguments.required(revert, "revert");
+        ClientRequest.Builder request = ClientRequest.newBuilder()
+                .setRevert(HistoryMapper.toProtobuf(revert, message, wait).setDryRun(isDryRun));
+        return HistoryMapper.fromProtobuf(
+                historyRequest(request, wait.within(), AnsweredCase.REVERT).getRevert(), wait);
+    }
+
+    /// Removes all values of a key except the current one from the history of all members. Needs the right `admin`.
+    public Acknowledgement purgeHistory(String key) {
+        return purgeHistory(key, Wait.local());
+    }
+
+    /// Like [#purgeHistory(String)], and waits until other members have stored the request.
+    public Acknowledgement purgeHistory(String key, Wait wait) {
+        Arguments.required(key, "key");
+        Arguments.required(wait, "wait");
+        ClientRequest.Builder request = ClientRequest.newBuilder().setPurge(HistoryMapper.purgeRequest(key, "", wait));
+        ClientReply reply = historyRequest(request, wait.within(), AnsweredCase.WRITE);
+        return ProtobufMapper.fromProtobuf(reply.getWrite().getWritten(), wait);
+    }
+
+    private ClientReply historyRequest(ClientRequest.Builder request, Duration extraTime, AnsweredCase expected) {
+        return VersionExchange.requiring("a history", address, () -> request(request, extraTime, expected));
     }
 
     // --- services

@@ -1,5 +1,6 @@
 package dev.rumor.client;
 
+import dev.rumor.client.protocol.HistoryMapper;
 import dev.rumor.client.protocol.ProtobufMapper;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest;
@@ -28,6 +29,18 @@ final class VersionExchange {
     static ClientRequest.Builder request() {
         return ClientRequest.newBuilder()
                 .setVersions(VersionsRequest.newBuilder().setClient(RELEASE));
+    }
+
+    /// The first request also states the author of the connection's writes.
+    static ClientRequest firstRequest() {
+        ClientRequest.Builder request = request().setId(FIRST_REQUEST);
+        // Java reports "?" for a user without a name, as in many containers.
+        String user = System.getProperty("user.name", "?");
+        if (!user.equals("?")) {
+            request.getVersionsBuilder()
+                    .setUser(user.substring(0, Math.min(user.length(), HistoryMapper.MAX_USER_CHARACTERS)));
+        }
+        return request.build();
     }
 
     /// @throws RumorException if this client would misread the replies of the daemon

@@ -127,7 +127,7 @@ final class ExampleTerminals implements AutoCloseable {
                 "-u",
                 "XDG_STATE_HOME",
                 "HOME=" + directory,
-                "RUMOR_JAVA_OPTS=-XX:TieredStopAtLevel=1",
+                "RUMOR_JAVA_OPTS=-XX:TieredStopAtLevel=1 -Duser.name=ada",
                 "bash",
                 "-c",
                 "exec 2>&1; " + replaced);

@@ -18,6 +18,8 @@ public final class ClientCommands {
         commands.put("delete", () -> new DeleteCommand(stdio).spec());
         commands.put("list", () -> new ListCommand(stdio).spec());
         commands.put("watch", () -> new WatchCommand(stdio).spec());
+        commands.put("history", () -> new HistoryCommand(stdio).spec());
+        commands.put("revert", () -> new RevertCommand(stdio).spec());
         commands.put("export", () -> new ExportCommand(stdio).spec());
         commands.put("import", () -> new ImportCommand(stdio).spec());
         commands.put("service", () -> ServiceCommand.spec(stdio));

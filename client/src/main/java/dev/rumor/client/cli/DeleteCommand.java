@@ -35,6 +35,7 @@ public final class DeleteCommand implements Callable<Integer> {
     private RecordId expected;
     private boolean json;
     private final WaitOptions waitOptions = new WaitOptions();
+    private final MessageOption message = new MessageOption();
     private final NodeOptions node = new NodeOptions();
     private final Stdio stdio;
 
@@ -63,7 +64,7 @@ public final class DeleteCommand implements Callable<Integer> {
                         PositionalParamSpec.builder().arity("0..1").paramLabel("KEY"),
                         text -> text,
                         text -> key = text);
-        spec = node.addTo(waitOptions.addTo(command));
+        spec = node.addTo(waitOptions.addTo(message.addTo(command)));
         return spec;
     }
 
@@ -90,7 +91,7 @@ public final class DeleteCommand implements Callable<Integer> {
         KeyChange change =
                 expected == null ? KeyChange.delete(key) : KeyChange.delete(key).ifMatch(expected);
         boolean exists = client.get(key).isPresent();
-        int code = report(client.write(List.of(change), wait), wait);
+        int code = report(client.write(List.of(change), message.text(), wait), wait);
         return exists || code != ExitCode.DONE.number() ? code : ExitCode.NOT_FOUND.number();
     }
 
@@ -116,7 +117,7 @@ public final class DeleteCommand implements Callable<Integer> {
             return ExitCode.DONE.number();
         }
         Acknowledgement last = new KeyBatches(client, client.status().limits(), stdio, "deleted")
-                .write(keys, wait)
+                .write(keys, message.text(), wait)
                 .orElseThrow();
         stdio.printError("deleted " + InputKey.count(keys.size()));
         return report(last, wait);

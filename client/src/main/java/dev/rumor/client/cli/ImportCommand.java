@@ -34,6 +34,7 @@ public final class ImportCommand implements Callable<Integer> {
     private boolean force;
     private boolean json;
     private final ImportSource source = new ImportSource();
+    private final MessageOption message = new MessageOption();
     private final NodeOptions node = new NodeOptions();
     private final Stdio stdio;
 
@@ -53,7 +54,7 @@ public final class ImportCommand implements Callable<Integer> {
                         "Prune even more than half of the keys, or on a node that is out of contact.",
                         on -> force = on)
                 .flag("--json", "Print JSON.", on -> json = on);
-        spec = node.addTo(command);
+        spec = node.addTo(message.addTo(command));
         return spec;
     }
 
@@ -101,7 +102,8 @@ public final class ImportCommand implements Callable<Integer> {
             }
             if (!dryRun) {
                 String action = prune ? "imported or pruned" : "imported";
-                new KeyBatches(client, status.limits(), stdio, action).write(plan.changes(), Wait.local());
+                new KeyBatches(client, status.limits(), stdio, action)
+                        .write(plan.changes(), message.text(), Wait.local());
             }
             report(plan, input.size() - own.size());
         }

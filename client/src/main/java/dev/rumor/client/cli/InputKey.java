@@ -91,10 +91,10 @@ record InputKey(
     }
 
     /// Writes the keys in one record.
-    static Acknowledgement write(RumorClient client, List<InputKey> keys, Wait wait) {
+    static Acknowledgement write(RumorClient client, List<InputKey> keys, String message, Wait wait) {
         Map<String, KeyAttributes> attributes = new HashMap<>();
         keys.forEach(each -> attributes.put(each.key(), each.attributes()));
-        return client.write(keys.stream().map(InputKey::withRemainingLifetime).toList(), attributes, wait);
+        return client.write(keys.stream().map(InputKey::withRemainingLifetime).toList(), attributes, message, wait);
     }
 
     /// A long import must not extend a lifetime. At least a millisecond remains, because zero means "no limit".

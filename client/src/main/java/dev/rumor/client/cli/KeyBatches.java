@@ -39,7 +39,7 @@ final class KeyBatches {
     ///
     /// @param wait applies to the last record, because members apply the records of a node in their order
     /// @return the acknowledgement of the last record
-    Optional<Acknowledgement> write(List<InputKey> changes, Wait wait) {
+    Optional<Acknowledgement> write(List<InputKey> changes, String message, Wait wait) {
         Optional<Acknowledgement> last = Optional.empty();
         int start = 0;
         int end = 0;
@@ -47,7 +47,7 @@ final class KeyBatches {
             while (start < changes.size()) {
                 end = endOfBatch(changes, start);
                 List<InputKey> batch = changes.subList(start, end);
-                last = tryWrite(batch, end == changes.size() ? wait : Wait.local());
+                last = tryWrite(batch, message, end == changes.size() ? wait : Wait.local());
                 if (last.isPresent()) {
                     progress.advance(
                             batch.size(),
@@ -84,9 +84,9 @@ final class KeyBatches {
     /// A record also names the earlier writers of each key, so only the node knows its exact size.
     ///
     /// @return nothing if the batch was too large
-    private Optional<Acknowledgement> tryWrite(List<InputKey> batch, Wait wait) {
+    private Optional<Acknowledgement> tryWrite(List<InputKey> batch, String message, Wait wait) {
         try {
-            return Optional.of(InputKey.write(client, batch, wait));
+            return Optional.of(InputKey.write(client, batch, message, wait));
         } catch (RumorException e) {
             if (e.code() != ErrorCode.TOO_LARGE || batch.size() == 1) {
                 throw e;

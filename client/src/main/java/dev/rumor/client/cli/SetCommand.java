@@ -46,6 +46,7 @@ public final class SetCommand implements Callable<Integer> {
     private boolean ifAbsent;
     private boolean json;
     private final WaitOptions waitOptions = new WaitOptions();
+    private final MessageOption message = new MessageOption();
     private final NodeOptions node = new NodeOptions();
     private final Stdio stdio;
 
@@ -100,7 +101,7 @@ public final class SetCommand implements Callable<Integer> {
                                 .description("Put -- before a value that starts with a dash."),
                         text -> text,
                         text -> value = text);
-        spec = node.addTo(waitOptions.addTo(command));
+        spec = node.addTo(waitOptions.addTo(message.addTo(command)));
         return spec;
     }
 
@@ -111,7 +112,9 @@ public final class SetCommand implements Callable<Integer> {
         List<KeyChange> single = batch == null ? List.of(change()) : List.of();
         List<InputKey> lines = batch == null ? List.of() : KeyLines.readAll(batch);
         try (RumorClient client = node.connect()) {
-            Acknowledgement result = batch == null ? client.write(single, wait) : InputKey.write(client, lines, wait);
+            Acknowledgement result = batch == null
+                    ? client.write(single, message.text(), wait)
+                    : InputKey.write(client, lines, message.text(), wait);
             stdio.out().println(json ? JsonFormat.acknowledgement(result, 0, !wait.isLocal()) : result.first());
             stdio.out().flush();
             return MissingReceipts.report(result, wait, stdio);
@@ -122,7 +125,7 @@ public final class SetCommand implements Callable<Integer> {
         if (batch != null
                 && (key != null || file != null || whileUp || expected != null || ifAbsent || !ttl.isZero())) {
             throw new ParameterException(
-                    spec.commandLine(), "--batch can be combined only with --wait, --within and --json");
+                    spec.commandLine(), "--batch can be combined only with --message, --wait, --within and --json");
         }
         if (batch == null && key == null) {
             throw new ParameterException(spec.commandLine(), "set needs KEY");

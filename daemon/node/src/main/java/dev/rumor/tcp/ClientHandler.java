@@ -6,9 +6,11 @@ import dev.rumor.api.NodeApi;
 import dev.rumor.api.NodeException;
 import dev.rumor.api.Principal;
 import dev.rumor.api.Session;
+import dev.rumor.api.WriteNote;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.ReadOptions;
+import dev.rumor.client.Reverted;
 import dev.rumor.client.Wait;
 import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.client.protocol.RecordBatch;
@@ -59,6 +61,9 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
     /// Memory that an unanswered record uses in addition to its bytes.
     private static final int RECORD_OVERHEAD_BYTES = 64;
 
+    /// The request for a revert is small, but its values and its reply can be large.
+    private static final int REVERT_OVERHEAD_BYTES = 1 << 20;
+
     /// Maximum number of unanswered requests of a client, apart from its broadcasts and writes.
     private static final int MAX_UNANSWERED_QUERIES = 4_096;
 
@@ -93,8 +98,11 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
     /// The requests that the node has not answered, to cancel them when the client goes away.
     private final Set<CompletableFuture<?>> unanswered = new HashSet<>();
 
-    /// The last request for the members or the status.
-    private CompletableFuture<Session.Overview> overview;
+    /// The last request whose reply can be large.
+    private CompletableFuture<?> largeQuery;
+
+    /// The name that the client has stated.
+    private String user = "";
 
     /// The start of the oldest read.
     private CompletableFuture<? extends Batches<?>> opening;
@@ -189,7 +197,12 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
                 readQueue.add(this::continueRead);
             }
             case Request.Get get -> get(get);
+            case Request.History read ->
+                answerLarge(id, session.history().read(read.query(), ""), page -> new Reply.HistoryPage(id, page));
+            case Request.Revert revert -> revert(id, revert, bytes);
+            case Request.Purge purge -> purge(id, purge, enqueue(bytes + RECORD_OVERHEAD_BYTES));
             case Request.Versions versions -> {
+                user = versions.user().isEmpty() ? user : versions.user();
                 log.debug("client {} has the release {}", channel.remoteAddress(), versions.client());
                 answer(id, session.versions(), result -> new Reply.Versions(id, result));
             }
@@ -229,8 +242,35 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
         long id = request.id();
         OrderedReply reply = enqueue(request.size() + (long) request.changes().size() * RECORD_OVERHEAD_BYTES);
         await(
-                session.write(request.changes(), request.attributes(), request.waitFor()),
+                session.write(request.changes(), request.attributes(), note(request.message()), request.waitFor()),
                 result -> reply.complete(new Reply.Written(id, result.acknowledgement(), request.waitFor())),
+                failure -> reply.complete(failed(id, failure)));
+    }
+
+    private WriteNote note(String message) {
+        return new WriteNote(user, message);
+    }
+
+    private void revert(long id, Request.Revert request, int bytes) {
+        Wait wait = request.waitFor();
+        if (request.isDryRun()) {
+            answerLarge(
+                    id,
+                    session.history().plan(request.revert()),
+                    plan -> new Reply.Reverted(id, new Reverted(plan, Optional.empty()), wait));
+            return;
+        }
+        OrderedReply reply = enqueue(bytes + REVERT_OVERHEAD_BYTES);
+        await(
+                session.history().revert(request.revert(), note(request.message()), wait),
+                result -> reply.complete(new Reply.Reverted(id, result, wait)),
+                failure -> reply.complete(failed(id, failure)));
+    }
+
+    private void purge(long id, Request.Purge request, OrderedReply reply) {
+        await(
+                session.history().purge(request.key(), note(request.message()), request.waitFor()),
+                result -> reply.complete(new Reply.Written(id, result, request.waitFor())),
                 failure -> reply.complete(failed(id, failure)));
     }
 
@@ -258,10 +298,14 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
         }
     }
 
-    /// The reply can be large, so the next request waits for it.
     private void overview(long id, Function<Session.Overview, Reply> toReply) {
-        overview = session.overview();
-        answer(id, overview, toReply);
+        answerLarge(id, session.overview(), toReply);
+    }
+
+    /// The reply can be large, so the next request waits for it.
+    private <T> void answerLarge(long id, CompletableFuture<T> result, Function<T, Reply> toReply) {
+        largeQuery = result;
+        answer(id, result, toReply);
     }
 
     private <T> void answer(long id, CompletableFuture<T> result, Function<T, Reply> toReply) {
@@ -488,7 +532,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
         long limit = totalUnansweredBytes.get() < MAX_TOTAL_UNANSWERED_BYTES ? MAX_UNANSWERED_BYTES : 1;
         boolean hasCapacity = unansweredBytes < limit && reads.isEmpty() && channel.isWritable();
         boolean waitsForNode =
-                unanswered.contains(overview) || unanswered.size() - orderedReplies.size() >= MAX_UNANSWERED_QUERIES;
+                unanswered.contains(largeQuery) || unanswered.size() - orderedReplies.size() >= MAX_UNANSWERED_QUERIES;
         return closing || hasCapacity && !waitsForNode && !connection.hasReachedFrameLimit();
     }
 

@@ -11,6 +11,7 @@ import dev.rumor.client.KeyValue;
 import dev.rumor.client.Wait;
 import dev.rumor.client.protocol.CatalogMapper;
 import dev.rumor.client.protocol.HealthMapper;
+import dev.rumor.client.protocol.HistoryMapper;
 import dev.rumor.client.protocol.ProtobufMapper;
 import dev.rumor.proto.client.v2.BroadcastRequest;
 import dev.rumor.proto.client.v2.ClientReply;
@@ -73,12 +74,15 @@ public final class ClientCodec {
         return switch (request.getAskedCase()) {
             case BROADCAST -> broadcast(id, request.getBroadcast());
             case READ -> read(id, request.getRead());
-            case VERSIONS -> versions(id, request.getVersions().getClient());
+            case VERSIONS -> versions(id, request.getVersions().getClient(), request.getVersions().getUser());
             case MEMBERS -> new Request.Members(id);
             case STATUS -> new Request.Status(id);
             case RECEIPTS -> receipts(id, request.getReceipts());
             case LEAVE -> leave(id, request.getLeave());
             case EVICT -> evict(id, request.getEvict());
+            case HISTORY -> new Request.History(id, HistoryMapper.fromProtobuf(request.getHistory()));
+            case REVERT -> HistoryCodec.decode(id, request.getRevert());
+            case PURGE -> HistoryCodec.decode(id, request.getPurge());
             case WRITE -> write(id, request.getWrite());
             case GET ->
                 new Request.Get(
@@ -99,7 +103,7 @@ public final class ClientCodec {
                         id,
                         Reply.Failed.Code.UNSUPPORTED,
                         "unknown request: this node supports broadcast, read, members, status, receipts, leave, evict,"
-                                + " write, get, watch, versions, service and catalog",
+                                + " write, get, watch, history, revert, purge, versions, service and catalog",
                         0));
         };
     }
@@ -163,15 +167,18 @@ public final class ClientCodec {
                 }
             }
             Wait wait = request.hasWait() ? ProtobufMapper.fromProtobuf(request.getWait()) : Wait.local();
-            return new Request.Write(id, changes, attributes, wait);
+            return new Request.Write(id, changes, attributes, request.getMessage(), wait);
         } catch (IllegalArgumentException invalid) {
             return invalid(id, invalid.getMessage(), changes.size());
         }
     }
 
-    private static Request versions(long id, String client) {
+    private static Request versions(long id, String client, String user) {
+        if (user.length() > HistoryMapper.MAX_USER_CHARACTERS) {
+            return invalid(id, "a user name has at most " + HistoryMapper.MAX_USER_CHARACTERS + " characters", 0);
+        }
         return client.length() <= MAX_VERSION_CHARACTERS && MalformedException.isPrintable(client)
-                ? new Request.Versions(id, client)
+                ? new Request.Versions(id, client, user)
                 : invalid(id, "a version has at most " + MAX_VERSION_CHARACTERS + " printable characters", 0);
     }
 
@@ -266,6 +273,9 @@ public final class ClientCodec {
             case Reply.Value value ->
                 message.setGet(values(value.value().stream().toList()));
             case Reply.History history -> message.setGet(values(history.writes()));
+            case Reply.HistoryPage page -> message.setHistory(HistoryMapper.toProtobuf(page.page()));
+            case Reply.Reverted reverted ->
+                message.setRevert(HistoryMapper.toProtobuf(reverted.result(), reverted.waitFor()));
             case Reply.Keys keys -> message.setWatch(ProtobufMapper.toProtobuf(keys.batch()));
             case Reply.Service service ->
                 message.setService(ServiceReply.newBuilder().setExisted(service.existed()));

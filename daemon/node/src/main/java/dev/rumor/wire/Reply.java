@@ -80,6 +80,11 @@ public sealed interface Reply {
     /// The latest writes of a key, the newest first.
     record History(long id, List<KeyValue> writes) implements Reply {}
 
+    record HistoryPage(long id, dev.rumor.client.HistoryPage page) implements Reply {}
+
+    /// The result of a revert or of its dry run.
+    record Reverted(long id, dev.rumor.client.Reverted result, Wait waitFor) implements Reply {}
+
     /// A part of the answer to a watch.
     record Keys(long id, KeyBatch batch) implements Reply {}
 

@@ -1,6 +1,7 @@
 package dev.rumor.wire;
 
 import dev.rumor.api.EncodedBroadcast;
+import dev.rumor.client.HistoryQuery;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.RecordId;
@@ -60,12 +61,12 @@ public sealed interface Request {
     record Read(long id, String from, Optional<String> topic, long limit, boolean follows) implements Request {}
 
     /// Write keys.
-    record Write(long id, List<KeyChange> changes, Map<String, KeyAttributes> attributes, Wait waitFor)
+    record Write(long id, List<KeyChange> changes, Map<String, KeyAttributes> attributes, String message, Wait waitFor)
             implements Request {
 
-        /// The size of all keys and values.
+        /// The size of all keys and values, and of the message.
         public long size() {
-            long sum = 0;
+            long sum = message.length();
             for (KeyChange change : changes) {
                 sum += change.key().length() + (change.value() == null ? 0 : change.value().length);
             }
@@ -84,6 +85,16 @@ public sealed interface Request {
     /// @param follows whether to continue with new changes
     record Watch(long id, String prefix, String after, boolean follows) implements Request {}
 
+    /// Return one page of earlier values.
+    record History(long id, HistoryQuery query) implements Request {}
+
+    /// Write earlier values again.
+    record Revert(long id, dev.rumor.client.Revert revert, boolean isDryRun, String message, Wait waitFor)
+            implements Request {}
+
+    /// Remove the earlier values of a key on all members.
+    record Purge(long id, String key, String message, Wait waitFor) implements Request {}
+
     /// Change an instance or a check of this member.
     record Service(long id, ServiceChange change) implements Request {}
 
@@ -94,7 +105,8 @@ public sealed interface Request {
     record Catalog(long id, String service, boolean listsMembers, boolean follows) implements Request {}
 
     /// @param client the release of the client, as it has stated it
-    record Versions(long id, String client) implements Request {}
+    /// @param user the unverified author of later writes; empty to keep the current one
+    record Versions(long id, String client, String user) implements Request {}
 
     record Members(long id) implements Request {}
 

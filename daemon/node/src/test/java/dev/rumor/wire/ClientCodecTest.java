@@ -222,7 +222,7 @@ class ClientCodecTest {
                         ID,
                         Reply.Failed.Code.UNSUPPORTED,
                         "unknown request: this node supports broadcast, read, members, status, receipts, leave, evict,"
-                                + " write, get, watch, versions, service and catalog",
+                                + " write, get, watch, history, revert, purge, versions, service and catalog",
                         0)));
     }
 

@@ -3,9 +3,13 @@ package dev.rumor.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.client.Acknowledgement;
+import dev.rumor.client.Author;
 import dev.rumor.client.CatalogMember;
 import dev.rumor.client.CheckState;
 import dev.rumor.client.CheckStatus;
+import dev.rumor.client.HistoryEntry;
+import dev.rumor.client.HistoryPage;
+import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.Member;
@@ -13,6 +17,8 @@ import dev.rumor.client.Receipts;
 import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RecordRange;
+import dev.rumor.client.RevertPlan;
+import dev.rumor.client.Reverted;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceInstance;
 import dev.rumor.client.Status;
@@ -77,6 +83,8 @@ class ReplyTest {
                 new Reply.Written(9, new Acknowledgement(ID, 1, false, Optional.of(RECEIPTS)), WAIT),
                 new Reply.Value(10, Optional.of(value)),
                 new Reply.History(11, List.of(value, deleted)),
+                new Reply.HistoryPage(40, historyPage(value)),
+                new Reply.Reverted(41, reverted(), WAIT),
                 new Reply.Keys(12, new KeyBatch(events, true)),
                 new Reply.Receipts(6, RECEIPTS),
                 new Reply.Records(3, batch),
@@ -92,6 +100,18 @@ class ReplyTest {
         Map<String, byte[]> frames = new LinkedHashMap<>();
         replies.forEach(reply -> frames.put(reply.getClass().getSimpleName(), ClientCodec.encode(reply)));
         Golden.check("client-replies.txt", frames);
+    }
+
+    private static HistoryPage historyPage(KeyValue value) {
+        Optional<Author> author = Optional.of(new Author("ops", true));
+        HistoryEntry entry = new HistoryEntry(value, KeyAttributes.NONE.withFlags(7), author, "why", true);
+        return new HistoryPage(List.of(entry), "next", Optional.of(TIME));
+    }
+
+    private static Reverted reverted() {
+        RevertPlan.Step step = new RevertPlan.Step("k", Optional.of(ID), Optional.of(ID));
+        Acknowledgement written = new Acknowledgement(ID, 1, true, Optional.empty());
+        return new Reverted(new RevertPlan("plan", List.of(step), 3, 2), Optional.of(written));
     }
 
     private static CatalogBatch catalog() {

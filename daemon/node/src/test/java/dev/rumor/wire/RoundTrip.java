@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.rumor.client.protocol.HistoryMapper;
 import dev.rumor.client.protocol.ProtobufMapper;
 import dev.rumor.client.protocol.ServiceMapper;
 import dev.rumor.proto.client.v2.BroadcastRequest;
@@ -106,7 +107,7 @@ public final class RoundTrip {
                 request.setRead(encoded);
             }
             case Request.Versions versions ->
-                request.setVersions(VersionsRequest.newBuilder().setClient(versions.client()));
+                request.setVersions(VersionsRequest.newBuilder().setClient(versions.client()).setUser(versions.user()));
             case Request.Service service -> request.setService(ServiceMapper.toProtobuf(service.change()));
             case Request.Catalog catalog ->
                 request.setCatalog(CatalogRequest.newBuilder()
@@ -128,7 +129,16 @@ public final class RoundTrip {
                         .setForce(evict.force())
                         .setApproval(ByteString.copyFrom(Base64.getDecoder().decode(evict.approval())))
                         .setPreview(evict.isPreview()));
-            case Request.Write write -> request.setWrite(ProtobufMapper.toProtobuf(write.changes(), write.waitFor()));
+            case Request.History history -> request.setHistory(HistoryMapper.toProtobuf(history.query()));
+            case Request.Revert revert ->
+                request.setRevert(HistoryMapper.toProtobuf(revert.revert(), revert.message(), revert.waitFor())
+                        .setDryRun(revert.isDryRun()));
+            case Request.Purge purge ->
+                request.setPurge(HistoryMapper.purgeRequest(purge.key(), purge.message(), purge.waitFor()));
+            case Request.Write write ->
+                request.setWrite(
+                        ProtobufMapper.toProtobuf(write.changes(), write.attributes(), write.waitFor()).toBuilder()
+                                .setMessage(write.message()));
             case Request.Get get ->
                 request.setGet(GetRequest.newBuilder()
                         .setKey(get.key())

@@ -1,0 +1,148 @@
+package dev.rumor.client.cli;
+
+import dev.rumor.client.Acknowledgement;
+import dev.rumor.client.HistoryQuery;
+import dev.rumor.client.RumorClient;
+import dev.rumor.client.Wait;
+import dev.rumor.client.text.HistoryJson;
+import dev.rumor.client.text.JsonFormat;
+import dev.rumor.client.text.JsonObject;
+import dev.rumor.client.text.Timestamps;
+import java.io.IOException;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+
+@NullMarked
+final class HistoryCommand implements Callable<Integer> {
+
+    private static final String[] DESCRIPTION = {
+        "Print the earlier values of a key, with their authors.",
+        "",
+        "Prints the time, id, author, message and value of each write that the node has, the newest first. The table "
+                + "shortens long texts; --json prints them completely. An author is unverified unless it is the name "
+                + "of a token or certificate.",
+        "",
+        "If the node may lack older writes, the command states where its history begins. If the key was never "
+                + "written, it exits with code 5.",
+        ""
+    };
+
+    private @Nullable String key;
+    private @Nullable String prefix;
+    private long limit = Long.MAX_VALUE;
+    private boolean diff;
+    private boolean purge;
+    private boolean yes;
+    private boolean json;
+    private final CommandBuilder command = new CommandBuilder("history", this, DESCRIPTION);
+    private final WaitOptions waitOptions = new WaitOptions();
+    private final NodeOptions node = new NodeOptions();
+    private final Stdio stdio;
+
+    HistoryCommand(Stdio stdio) {
+        this.stdio = stdio;
+    }
+
+    CommandSpec spec() {
+        command.option(
+                        CommandBuilder.named("--prefix", "PREFIX", "Print all keys that begin with this text."),
+                        text -> text,
+                        text -> prefix = text)
+                .option(
+                        CommandBuilder.named("--limit", "N", "Print only the newest N writes."),
+                        HistoryCommand::parseLimit,
+                        number -> limit = number)
+                .flag("--diff", "Print the lines that each write has changed.", on -> diff = on)
+                .flag("--json", "Print JSON: one object per line.", on -> json = on)
+                .flag(
+                        "--purge",
+                        "Remove the earlier values of KEY from the history of all members. Needs the right admin.",
+                        on -> purge = on)
+                .flag("--yes", "With --purge: do not ask for confirmation.", on -> yes = on)
+                .parameter(
+                        CommandBuilder.positional(0, "KEY", false, "An existing or deleted key."),
+                        text -> text,
+                        text -> key = text);
+        return node.addTo(waitOptions.addTo(command));
+    }
+
+    private static long parseLimit(String text) {
+        if (!text.matches("[1-9][0-9]{0,17}")) {
+            throw new IllegalArgumentException("'" + text + "' is not a number of 1 or more");
+        }
+        return Long.parseLong(text);
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        Wait wait = waitOptions.toWait(command.spec());
+        require((key == null) != (prefix == null), "history needs either KEY or --prefix");
+        require(!diff || !json, "--diff and --json cannot be combined");
+        require(purge || !yes && wait.isLocal(), "--yes and --wait need --purge");
+        require(!purge || key != null && !diff && limit == Long.MAX_VALUE, "--purge excludes --prefix, --diff and --limit");
+        HistoryQuery query = key != null ? HistoryQuery.ofKey(key) : HistoryQuery.ofPrefix(Objects.requireNonNull(prefix));
+        if (purge && !yes) {
+            require(stdio.isInteractive(), "not a terminal; use --yes to confirm");
+            if (!stdio.confirm("Remove the earlier values of '" + key + "' on all members? This cannot be undone.")) {
+                stdio.printError("nothing was purged");
+                return ExitCode.FAILED.number();
+            }
+        }
+        try (RumorClient client = node.connect()) {
+            return purge ? reportPurge(client.purgeHistory(query.key(), wait), wait) : print(client, query);
+        } finally {
+            stdio.out().flush();
+        }
+    }
+
+    private void require(boolean condition, String problem) {
+        if (!condition) {
+            throw new ParameterException(command.spec().commandLine(), problem);
+        }
+    }
+
+    private int print(RumorClient client, HistoryQuery query) {
+        HistoryReader entries = new HistoryReader(client, query);
+        if (!entries.hasNext()) {
+            boolean isFolder = !query.isPrefix() && query.key().endsWith("/");
+            stdio.printError("this node has no history of '" + query.key() + "'"
+                    + (isFolder ? "; for the keys below it, use --prefix" : ""));
+            if (!query.isPrefix() && entries.begins().isEmpty()) {
+                return ExitCode.NOT_FOUND.number();
+            }
+        }
+        HistoryPrinter printer = new HistoryPrinter(stdio.out(), query.isPrefix());
+        for (long count = 0; count < limit && entries.hasNext(); count++) {
+            if (json) {
+                stdio.out().println(HistoryJson.entry(entries.next()));
+            } else if (diff) {
+                printer.printDifference(entries.next(), client);
+            } else {
+                printer.addRow(entries.next());
+            }
+        }
+        printer.printRows();
+        entries.begins().map(Timestamps::format).ifPresent(this::printBeginning);
+        return ExitCode.DONE.number();
+    }
+
+    private void printBeginning(String time) {
+        if (json) {
+            stdio.out().println(new JsonObject().put("begins", time));
+        } else {
+            stdio.out().flush();
+            stdio.printError("the history of this node begins at " + time + "; earlier writes can be missing");
+        }
+    }
+
+    private int reportPurge(Acknowledgement result, Wait wait) {
+        stdio.printError("purged the history; the record log and the saved keys of each member can contain the values "
+                + "until they are trimmed or saved again");
+        stdio.out().println(json ? JsonFormat.acknowledgement(result, 0, !wait.isLocal()) : result.first());
+        return MissingReceipts.report(result, wait, stdio);
+    }
+}

@@ -1,0 +1,159 @@
+package dev.rumor.client.cli;
+
+import dev.rumor.client.Health;
+import dev.rumor.client.HistoryQuery;
+import dev.rumor.client.KeyChange;
+import dev.rumor.client.KeyValue;
+import dev.rumor.client.Revert;
+import dev.rumor.client.RevertPlan;
+import dev.rumor.client.Reverted;
+import dev.rumor.client.RumorClient;
+import dev.rumor.client.Wait;
+import dev.rumor.client.text.HistoryJson;
+import dev.rumor.client.text.Quantity;
+import dev.rumor.client.text.RevertTarget;
+import dev.rumor.client.text.TerminalText;
+import dev.rumor.client.text.Timestamps;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+
+@NullMarked
+final class RevertCommand implements Callable<Integer> {
+
+    private static final String[] DESCRIPTION = {
+        "Restore an earlier value of a key, or of all keys with a prefix.",
+        "",
+        "A revert is a new write with an old value, so a second revert undoes the first. Without --to, the key gets "
+                + "its previous value, also if it was deleted. Prints the id of the write.",
+        "",
+        "With --prefix, the command also deletes the keys that were created after the time. All changes become "
+                + "visible together, unless the command first says that they do not fit into one record. If the "
+                + "history of a key is too short, it names the key and changes nothing.",
+        ""
+    };
+
+    private @Nullable String key;
+    private @Nullable String prefix;
+    private @Nullable String target;
+    private boolean dryRun;
+    private boolean json;
+    private final CommandBuilder command = new CommandBuilder("revert", this, DESCRIPTION);
+    private final MessageOption message = new MessageOption();
+    private final WaitOptions waitOptions = new WaitOptions();
+    private final NodeOptions node = new NodeOptions();
+    private final Stdio stdio;
+
+    RevertCommand(Stdio stdio) {
+        this.stdio = stdio;
+    }
+
+    CommandSpec spec() {
+        command.option(
+                        CommandBuilder.named(
+                                "--to",
+                                "ID|TIME",
+                                "The id of a write, an age such as 10m, or a time such as 14:30, '2026-01-31 14:30' "
+                                        + "or 2026-01-31T14:30:00Z. A time without a zone is local time."),
+                        text -> text,
+                        text -> target = text)
+                .option(
+                        CommandBuilder.named(
+                                "--prefix", "PREFIX", "Restore all keys that begin with this text. Needs --to TIME."),
+                        text -> text,
+                        text -> prefix = text)
+                .flag("--dry-run", "Print the differences, and write nothing.", on -> dryRun = on)
+                .flag("--json", "Print JSON.", on -> json = on)
+                .parameter(
+                        CommandBuilder.positional(0, "KEY", false, "An existing or deleted key."),
+                        text -> text,
+                        text -> key = text);
+        return node.addTo(waitOptions.addTo(message.addTo(command)));
+    }
+
+    @Override
+    public Integer call() {
+        Revert revert = parse();
+        Wait wait = waitOptions.toWait(command.spec());
+        try (RumorClient client = node.connect()) {
+            RevertPlan plan = client.planRevert(revert);
+            if (client.health().flatMap(Health::outOfContact).isPresent()) {
+                stdio.printError("the node is out of contact, so other nodes can have newer writes");
+            }
+            if (!plan.isAtomic()) {
+                stdio.printError("this revert is not atomic: it needs " + Quantity.records(plan.records())
+                        + ", so readers can see a part of the changes");
+            }
+            if (dryRun) {
+                print(plan, client);
+                summarise("would revert ", plan, revert);
+                return ExitCode.DONE.number();
+            }
+            Reverted result = client.revert(revert.plan(plan.id()), message.text(), wait);
+            if (json) {
+                stdio.out().println(HistoryJson.reverted(result, !wait.isLocal()));
+            } else {
+                result.acknowledgement().ifPresent(written -> stdio.out().println(written.first()));
+            }
+            summarise("reverted ", result.plan(), revert);
+            return result.acknowledgement()
+                    .map(written -> MissingReceipts.report(written, wait, stdio))
+                    .orElse(ExitCode.DONE.number());
+        }
+    }
+
+    private Revert parse() {
+        ZonedDateTime now = ZonedDateTime.now(ZoneId.systemDefault());
+        try {
+            if (key != null && prefix == null) {
+                return RevertTarget.ofKey(key, target, now);
+            } else if (key == null && prefix != null && target != null) {
+                return RevertTarget.ofPrefix(prefix, target, now);
+            }
+        } catch (IllegalArgumentException invalid) {
+            throw new ParameterException(command.spec().commandLine(), invalid.getMessage());
+        }
+        throw new ParameterException(command.spec().commandLine(), "revert needs either KEY, or --prefix and --to");
+    }
+
+    /// Repeats the time in UTC, so that the user sees how the command has understood it.
+    private void summarise(String action, RevertPlan plan, Revert revert) {
+        stdio.out().flush();
+        String time = revert.time().map(each -> " to " + Timestamps.format(each)).orElse("");
+        stdio.printError(
+                plan.changes() == 0
+                        ? "nothing to revert" + time + ": no value differs"
+                        : action + InputKey.count(plan.changes()) + time);
+    }
+
+    private void print(RevertPlan plan, RumorClient client) {
+        if (json) {
+            stdio.out().println(HistoryJson.plan(plan));
+            return;
+        }
+        plan.steps().forEach(step -> print(step, client));
+        if (plan.changes() > plan.steps().size()) {
+            stdio.out().println("... and " + Quantity.number(plan.changes() - plan.steps().size()) + " more");
+        }
+    }
+
+    private void print(RevertPlan.Step step, RumorClient client) {
+        HistoryReader history = new HistoryReader(client, HistoryQuery.ofKey(step.key()));
+        Optional<KeyValue> current = step.current().flatMap(history::skipTo);
+        Optional<KeyValue> restored = step.restored().flatMap(history::skipTo);
+        if (current.isPresent() == step.current().isPresent() && restored.isPresent() == step.restored().isPresent()) {
+            KeyChange change = restored.map(value -> KeyChange.set(step.key(), value.value()))
+                    .orElseGet(() -> KeyChange.delete(step.key()));
+            new KeyDiff(stdio.out(), false).print(change, current.orElse(null));
+        } else {
+            // The history has dropped one of the values.
+            String result = step.restored().map(id -> "gets the value of " + id).orElse("is deleted");
+            stdio.out().println(TerminalText.escape("~ " + step.key() + "  (" + result + ")"));
+        }
+    }
+}
