@@ -51,6 +51,9 @@ final class ClusterClock {
         /// Whether this node takes the time of this member if there is no majority.
         private boolean isLeading;
 
+        /// When this node has sent the last request that the member has answered.
+        private long answered = Long.MIN_VALUE;
+
         private Peer(String name) {
             this.name = name;
         }
@@ -232,6 +235,24 @@ final class ClusterClock {
         peers.remove(link);
     }
 
+    /// Sends a request to all connected members, see [#answersSince].
+    void probe() {
+        List.copyOf(peers.keySet()).forEach(link -> send(link, monotonic(), false));
+    }
+
+    /// The number of connected members that have answered a request from this time or later.
+    int answersSince(long nanos) {
+        return (int) peers.values().stream()
+                .filter(peer -> peer.answered >= nanos / 1_000_000)
+                .map(peer -> peer.name)
+                .distinct()
+                .count();
+    }
+
+    int linkedMembers() {
+        return (int) peers.values().stream().map(peer -> peer.name).distinct().count();
+    }
+
     private void send(long link, long number, boolean isAnswer) {
         host.send(link, new SyncMessage.Time(number, isAnswer, host.wallMillis(), correction).encode());
     }
@@ -245,6 +266,7 @@ final class ClusterClock {
         }
         long base = time.wallMillis() - monotonic();
         long roundTrip = monotonic() - time.number();
+        peer.answered = time.isAnswer() && roundTrip >= 0 ? Math.max(peer.answered, time.number()) : peer.answered;
         if (!time.isAnswer()) {
             // The first request arrives before any record, so a new member never applies one with its own clock.
             peer.base = peer.hasSample ? peer.base : base;
@@ -269,7 +291,7 @@ final class ClusterClock {
     private void announceChange() {
         if (hasChanged) {
             hasChanged = false;
-            List.copyOf(peers.keySet()).forEach(link -> send(link, monotonic(), false));
+            probe();
         }
     }
 

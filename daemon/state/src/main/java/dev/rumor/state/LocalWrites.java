@@ -88,7 +88,10 @@ public final class LocalWrites {
     }
 
     private String findProblem(Draft draft, Attributes ofRecord) {
-        boolean isLimited = draft.value() != null && !SystemKeys.isOwned(draft.key());
+        boolean isLimited = draft.value() != null
+                && !SystemKeys.isOwned(draft.key())
+                && !RolloutKeys.contains(draft.key())
+                && draft.attributes().rank() == null;
         if (isLimited && draft.value().length > limits.maxValueBytes()) {
             return "the value of '" + draft.key() + "' has " + draft.value().length + " bytes, the limit is "
                     + limits.maxValueBytes();

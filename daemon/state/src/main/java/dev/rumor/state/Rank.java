@@ -28,6 +28,10 @@ record Rank(long timestamp, long step, String rollout) {
         return new Rank(timestamp, step + 1, rollout);
     }
 
+    boolean isUndo() {
+        return step > 0 && step % 2 == 0;
+    }
+
     boolean isFinalWriteOf(String id) {
         return step % 2 == 1 && rollout.equals(id);
     }

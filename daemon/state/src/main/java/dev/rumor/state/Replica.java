@@ -150,6 +150,7 @@ public final class Replica {
     private final PendingChanges pending;
     private final ReturningValues returning;
     private final MemoryShortage shortage;
+    private final RolloutEngine rollouts;
 
     /// The records of this node that the map has not applied yet, by timestamp.
     private final TreeMap<Long, StateRecord> unapplied = new TreeMap<>();
@@ -204,6 +205,16 @@ public final class Replica {
         this.pending = new PendingChanges(host, map, follower);
         this.shortage = new MemoryShortage(host, map, limits, follower, writes.limits());
         this.tombstones = new TombstoneRetention(map, limits, shortage, follower);
+        this.rollouts = new RolloutEngine(host, this, clock);
+    }
+
+    public RolloutEngine rollouts() {
+        return rollouts;
+    }
+
+    /// The rollouts do not wait for the other conditions of [#isReady], so they are ready before clients can read.
+    private void updateRollouts() {
+        rollouts.setReady(isLoaded && !shortage.isTooSmall() ? own : null);
     }
 
     public StateMap map() {
@@ -291,6 +302,7 @@ public final class Replica {
             start(started);
         } else if (event instanceof Event.Disconnected disconnected) {
             copier.unlinked(disconnected.link());
+            rollouts.contactChanged();
             proceed();
         } else if (event instanceof Event.SeedsReached) {
             proceed();
@@ -459,7 +471,9 @@ public final class Replica {
             if (events.stream().anyMatch(Retirement::changesChain)) {
                 nextUpdate = Math.min(nextUpdate, host.nanos() + RETRY_NANOS);
             }
+            rollouts.changed(events);
             host.changed(events);
+            rollouts.announce();
         }
     }
 
@@ -482,6 +496,10 @@ public final class Replica {
 
     /// @param attributes those of all changes
     public Preparation prepare(List<Draft> drafts, Attributes attributes) {
+        String problem = rollouts.findProblem(drafts);
+        if (!problem.isEmpty()) {
+            return new Preparation.Rejected(Preparation.Rejected.Kind.INVALID, problem);
+        }
         Preparation result = writes.prepare(drafts, attributes, host.wallMillis());
         if (result instanceof Preparation.Ready(StateRecord record)) {
             unapplied.put(record.timestamp(), record);
@@ -495,9 +513,13 @@ public final class Replica {
         return writes.limits().findProblemOfCapacity(drafts);
     }
 
-    /// See [MemoryShortage#isRelievedBy].
+    boolean isWriting(String key) {
+        return writes.isWriting(key);
+    }
+
+    /// Whether a full log must accept this record, see [MemoryShortage#isRelievedBy] and [RolloutKeys#isUrgent].
     public boolean freesSpace(StateRecord record) {
-        return shortage.isRelievedBy(record);
+        return shortage.isRelievedBy(record) || RolloutKeys.isUrgent(record);
     }
 
     /// The record was not written to the log.
@@ -533,6 +555,7 @@ public final class Replica {
                 }
                 case SyncMessage.Time time -> {
                     contact.received(link, time);
+                    rollouts.contactChanged();
                     expire();
                 }
             }
@@ -572,7 +595,7 @@ public final class Replica {
 
     /// When the host must call [#wake], in the time of [Host#nanos].
     public long alarm() {
-        long next = Math.min(nextUpdate, clock.alarm());
+        long next = Math.min(nextUpdate, Math.min(clock.alarm(), rollouts.alarm()));
         if (copier.isCopying()) {
             next = Math.min(next, copier.deadline());
         } else if (verifier.isWaiting()) {
@@ -592,6 +615,7 @@ public final class Replica {
             update();
         }
         proceed();
+        rollouts.wake();
     }
 
     /// Updates everything that depends on the members.
@@ -602,6 +626,7 @@ public final class Replica {
             expire();
             publish(members.update(status));
             contact.update(status);
+            rollouts.update(status);
             follower.readNext();
             follower.reportStoppedLogs();
             if (isComplete() && !needsCopy()) {
@@ -671,9 +696,11 @@ public final class Replica {
         // Without a link, the node cannot fill an old gap. It serves the keys that precede the gap.
         if (!isLoaded && follower.isCaughtUp(!copier.hasLinks()) && !follower.isPaused()) {
             isLoaded = true;
+            updateRollouts();
             publish(members.update(host.status()));
         }
         contact.checkForNewCluster(own.name());
+        updateRollouts();
         pending.reportProgress();
         if (isComplete() && map.takeMissedValue()) {
             repeat(List.of(RepairNotice.draft()));

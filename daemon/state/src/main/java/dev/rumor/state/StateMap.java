@@ -634,6 +634,10 @@ public final class StateMap {
                         && id.number() < each.first().number());
     }
 
+    boolean hasApplied(WriteVersion write) {
+        return progress.includes(write);
+    }
+
     boolean hasApplied(Writes writes) {
         return writes.newest().stream().allMatch(progress::includes);
     }

@@ -58,14 +58,15 @@ final class WriteLimits {
     }
 
     /// Returns an empty string if the changes are allowed. Changes that do not enlarge the map are always allowed,
-    /// and so are [SystemKeys].
+    /// and so are [SystemKeys] and the undo of a rollout.
     String findProblem(Collection<Change> changes, Attributes ofRecord) {
         Entries entries = map.entries();
         Growth growth = Growth.NONE;
         long ofUnknownKeys = 0;
         for (Change change : changes) {
             KeyEntry entry = entries.get(change.key());
-            if (SystemKeys.contains(change.key())) {
+            Rank rank = change.attributes().rank();
+            if (SystemKeys.contains(change.key()) || rank != null && rank.isUndo()) {
                 continue;
             }
             if (entry == null && change.value() == null) {

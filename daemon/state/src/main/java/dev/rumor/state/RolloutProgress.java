@@ -14,7 +14,7 @@ import org.jspecify.annotations.NullMarked;
 /// @param advancer the name of the member that begins the next stage
 /// @param endedMillis milliseconds since 1970, or 0
 @NullMarked
-public record RolloutStatus(
+public record RolloutProgress(
         String id,
         Phase phase,
         String reason,

@@ -1,0 +1,260 @@
+package dev.rumor.state;
+
+import dev.rumor.protocol.Status;
+import dev.rumor.protocol.Status.MemberStatus;
+import dev.rumor.protocol.Status.Reachability;
+import dev.rumor.protocol.log.Origin;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// Reads one rollout from the map. Its entries come from different members, so they can arrive in any order.
+@NullMarked
+final class Rollout {
+
+    /// How the stable entry of a key relates to the one that the rollout replaces.
+    enum Base {
+        SAME,
+        /// The map lacks earlier records, which can contain the base or the end of the rollout.
+        UNDECIDED,
+        REPLACED
+    }
+
+    final String id;
+    final KeyEntry entry;
+    final RolloutDefinition definition;
+    final List<String> keys;
+
+    /// The entries that selected members show, in the order of the items. They have the id of the definition.
+    final List<KeyEntry> staged;
+
+    private final StateMap map;
+    private int stage;
+    private long stageNanos;
+    private RolloutEnd.@Nullable Cause cause;
+
+    /// The id of a later rollout of one of the keys, or an empty string.
+    private String rival = "";
+
+    Rollout(KeyEntry entry, StateMap map, long nanos) throws InvalidStateException {
+        this.id = RolloutKeys.idOf(entry.key());
+        if (!isId(id)) {
+            throw new InvalidStateException("its id is invalid");
+        }
+        this.entry = entry;
+        this.map = map;
+        this.stageNanos = nanos;
+        this.definition = RolloutDefinition.decode(entry.value());
+        this.keys = definition.items().stream().map(RolloutDefinition.Item::key).toList();
+        this.staged = definition.items().stream().map(this::stagedEntry).toList();
+    }
+
+    static boolean isId(String text) {
+        return text.matches("[A-Za-z0-9_-]{1,40}");
+    }
+
+    static Set<Origin> presentMembers(Status status) {
+        Set<Origin> present = new TreeSet<>();
+        for (MemberStatus each : status.members()) {
+            if (each.reachability() != Reachability.ABSENT) {
+                present.add(each.member().origin());
+            }
+        }
+        return present;
+    }
+
+    private KeyEntry stagedEntry(RolloutDefinition.Item item) {
+        return new KeyEntry(
+                item.key(),
+                entry.version(),
+                entry.wallMillis(),
+                item.value(),
+                Lifetime.PERMANENT,
+                false,
+                entry.writes(),
+                entry.attributes().with(item.attributes()).withRank(finalRank(item)));
+    }
+
+    Rank finalRank(RolloutDefinition.Item item) {
+        return Rank.of(item.base()).finalWrite(id);
+    }
+
+    /// Call this after an entry of any rollout has changed.
+    void update(Collection<Rollout> all, long nanos) {
+        for (int k = definition.stages().size() - 1; k > stage; k--) {
+            if (visible(RolloutKeys.stage(id, k)) != null) {
+                stage = k;
+                stageNanos = nanos;
+            }
+        }
+        cause = Stream.of(RolloutEnd.Cause.values())
+                .filter(each -> visible(RolloutKeys.end(id, each)) != null)
+                .findFirst()
+                .orElse(cause);
+        if (cause == null && rival.isEmpty()) {
+            all.stream().filter(this::yieldsTo).findFirst().ifPresent(later -> rival = later.id);
+        }
+    }
+
+    private boolean yieldsTo(Rollout other) {
+        if (other.entry.version().compareTo(entry.version()) <= 0) {
+            return false;
+        }
+        Set<String> own = new TreeSet<>(keys);
+        return other.definition.items().stream()
+                .anyMatch(each -> own.contains(each.key()) && !Rank.of(each.base()).isFinalWriteOf(id));
+    }
+
+    private @Nullable KeyEntry visible(String key) {
+        KeyEntry found = map.find(key);
+        return found != null && found.isVisible() ? found : null;
+    }
+
+    // --- progress
+
+    int stage() {
+        return stage;
+    }
+
+    /// When this process has learned of the current stage.
+    long stageNanos() {
+        return stageNanos;
+    }
+
+    /// The position of the member among those of the stages that have begun, or -1.
+    int position(Origin member) {
+        List<RolloutDefinition.Target> targets = definition.targets();
+        for (int k = 0; k < targets.size() && targets.get(k).stage() <= stage; k++) {
+            if (targets.get(k).origin().equals(member)) {
+                return k;
+            }
+        }
+        return -1;
+    }
+
+    String advancer() {
+        KeyEntry takeover = visible(RolloutKeys.takeover(id));
+        return takeover == null
+                ? definition.starter()
+                : takeover.version().id().origin().name();
+    }
+
+    int tolerated() {
+        KeyEntry takeover = visible(RolloutKeys.takeover(id));
+        try {
+            return takeover == null
+                    ? definition.tolerated()
+                    : (int) new Decoder(takeover.value()).number("tolerance", Integer.MAX_VALUE);
+        } catch (InvalidStateException invalid) {
+            return 0;
+        }
+    }
+
+    /// An invalid report counts as silence.
+    @Nullable
+    RolloutNote report(Origin member) {
+        KeyEntry reports = visible(RolloutKeys.reports(member.name()));
+        try {
+            return reports == null ? null : RolloutNote.decode(reports.value()).get(id);
+        } catch (InvalidStateException invalid) {
+            return null;
+        }
+    }
+
+    // --- the end
+
+    /// Null until a member has written an end.
+    RolloutEnd.@Nullable Cause cause() {
+        return cause;
+    }
+
+    @Nullable
+    KeyEntry endEntry() {
+        return cause == null ? null : visible(RolloutKeys.end(id, cause));
+    }
+
+    boolean isRunning() {
+        return cause == null && whySuperseded().isEmpty();
+    }
+
+    /// Whether a copy of another map has brought the end, and can still bring the final values.
+    boolean isCompleting() {
+        KeyEntry end = endEntry();
+        return cause == RolloutEnd.Cause.COMPLETED && end != null && !map.hasApplied(end.version());
+    }
+
+    /// Returns an empty string if nothing else has changed the keys.
+    String whySuperseded() {
+        for (RolloutDefinition.Item item : definition.items()) {
+            if (base(item) == Base.REPLACED) {
+                return "another write has changed '" + item.key() + "'";
+            }
+        }
+        return rival.isEmpty() ? "" : "the later rollout " + rival + " changes the same key";
+    }
+
+    boolean hasAllBases() {
+        return definition.items().stream().allMatch(each -> base(each) == Base.SAME);
+    }
+
+    Base base(RolloutDefinition.Item item) {
+        KeyEntry base = item.base();
+        KeyEntry current = map.find(item.key());
+        if (current == null) {
+            return base.isTombstone() ? Base.SAME : map.hasApplied(base.version()) ? Base.REPLACED : Base.UNDECIDED;
+        }
+        if (base.isTombstone() && current.isTombstone() && Rank.of(current).compare(Rank.of(base)) <= 0) {
+            return Base.SAME;
+        }
+        if (current.version().isSameWrite(base.version())) {
+            return current.isTombstone() ? Base.REPLACED : Base.SAME;
+        }
+        boolean mayFollowFinalWrite = current.writes().newest().stream()
+                .anyMatch(each -> each.timestamp() > entry.version().timestamp()
+                        && !each.equals(current.version())
+                        && !map.hasApplied(each));
+        return current.compareOrder(base) < 0 || Rank.of(current).isFinalWriteOf(id) || mayFollowFinalWrite
+                ? Base.UNDECIDED
+                : Base.REPLACED;
+    }
+
+    /// Whether a write that precedes the final write has won against it. A copy of a map reports no conflict.
+    boolean hasLostToEarlierWrite() {
+        KeyEntry end = endEntry();
+        return end != null && staged.stream().anyMatch(each -> hasLost(each, end.version()));
+    }
+
+    private boolean hasLost(KeyEntry value, WriteVersion finalWrite) {
+        KeyEntry current = map.find(value.key());
+        return current != null
+                && current.attributes().rank() == null
+                && current.compareOrder(value) > 0
+                && current.version().compareTo(finalWrite) < 0
+                && !Arrays.equals(current.value(), value.value());
+    }
+
+    /// The writes that restore the keys which still have the final values.
+    List<Draft> undo() {
+        List<Draft> drafts = new ArrayList<>();
+        for (RolloutDefinition.Item item : definition.items()) {
+            KeyEntry current = map.find(item.key());
+            // A comparison of maps deletes a value under its own version.
+            if (current != null
+                    && Rank.of(current).isFinalWriteOf(id)
+                    && current.isTombstone() == (item.value() == null)) {
+                Attributes attributes = Attributes.NONE
+                        .withFlags(item.base().attributes().flags())
+                        .withMessage("undo of the rollout " + id)
+                        .withRank(finalRank(item).undo());
+                drafts.add(new Draft(item.key(), item.base().value(), Lifetime.PERMANENT, null, attributes));
+            }
+        }
+        return drafts;
+    }
+}
