@@ -105,6 +105,7 @@ final class HttpApi implements AutoCloseable {
                 body -> DefinitionJson.check(JsonFields.parse(body)));
         List<Route> routes = new ArrayList<>(Routes.of(node, options, metrics, spreads, server.loop()));
         routes.addAll(Routes.ofServices(node, options, metrics, reader, address()));
+        routes.addAll(Routes.ofRollouts(node, options, metrics, RolloutPlanJson::parse));
         // Peers refuse a long detail. The member's own address replaces the wildcard.
         boolean fits = (Details.HTTP + "=" + address()).length() <= Details.MAX_PAIR_CHARACTERS;
         rumor.host()

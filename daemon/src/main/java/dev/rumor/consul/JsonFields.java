@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -42,12 +43,16 @@ public final class JsonFields {
     private JsonFields() {}
 
     public static JsonFields parse(byte[] bytes) {
-        return (JsonFields) parse(JsonBytes.JSON, bytes, JsonToken.START_OBJECT, "object");
+        return parse(JsonBytes.JSON, bytes);
+    }
+
+    public static JsonFields parse(JsonFactory syntax, byte[] bytes) {
+        return (JsonFields) parse(syntax, bytes, JsonToken.START_OBJECT, "object");
     }
 
     /// Also accepts comments and trailing commas, because people write these files.
     public static JsonFields parseFile(byte[] bytes) {
-        return (JsonFields) parse(FILES, bytes, JsonToken.START_OBJECT, "object");
+        return parse(FILES, bytes);
     }
 
     static List<JsonFields> parseArray(byte[] bytes) {
@@ -64,6 +69,8 @@ public final class JsonFields {
                 }
             }
             throw new IllegalArgumentException("expected exactly one JSON " + kind);
+        } catch (StreamConstraintsException e) {
+            throw new IllegalArgumentException("invalid JSON: " + e.getOriginalMessage(), e);
         } catch (IOException e) {
             JsonLocation at = e instanceof JsonProcessingException invalid ? invalid.getLocation() : null;
             String place = at == null ? "" : " in line " + at.getLineNr() + ", column " + at.getColumnNr();
@@ -133,7 +140,7 @@ public final class JsonFields {
     }
 
     /// Go allows line ends and requires padding, without which plain text such as `on` would count as Base64.
-    byte[] bytes(String name) {
+    public byte[] bytes(String name) {
         String text = text(name).replace("\r", "").replace("\n", "");
         if (text.length() % 4 != 0 || !text.matches("[A-Za-z0-9+/]*+={0,2}")) {
             throw invalid(name, "must be Base64 with padding");

@@ -3,6 +3,7 @@ package dev.rumor.http.api;
 import dev.rumor.api.NodeException;
 import dev.rumor.api.Session;
 import dev.rumor.api.WriteNote;
+import dev.rumor.client.AttributedValue;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
@@ -10,6 +11,7 @@ import dev.rumor.client.KeyValue;
 import dev.rumor.client.Wait;
 import dev.rumor.client.text.JsonFormat;
 import dev.rumor.client.text.Quantity;
+import dev.rumor.client.text.RolloutJson;
 import dev.rumor.http.ApiRequest;
 import dev.rumor.http.ApiResponse;
 import dev.rumor.http.HttpError;
@@ -50,13 +52,18 @@ final class KeyEndpoint {
 
     // --- reading
 
+    /// With the parameter `stable`, a read ignores rollouts.
+    static Session reading(ApiRequest request, Session session) {
+        return flag(request, "stable") ? session.stable() : session;
+    }
+
     ApiResponse get(ApiRequest request) {
         String key = key(request);
         String after = request.parameter("after").orElse("");
         boolean wantsHistory = flag(request, "history");
-        Session session = sessions.of(request);
+        Session session = reading(request, sessions.of(request));
         // A request for the history also waits here, so that it does not occupy the limit while it waits.
-        return ApiResponse.after(session.get(key, after), value -> {
+        return ApiResponse.after(session.getAttributed(key, after), value -> {
             if (wantsHistory) {
                 return histories.run(request, () -> ApiResponse.after(session.history(key, ""), KeyEndpoint::history));
             }
@@ -67,20 +74,24 @@ final class KeyEndpoint {
         });
     }
 
-    private static ApiResponse value(ApiRequest request, KeyValue value) {
+    private static ApiResponse value(ApiRequest request, AttributedValue attributed) {
+        KeyValue value = attributed.value();
+        KeyAttributes attributes = attributed.attributes();
         String id = value.id().toString();
         Preconditions conditions = Preconditions.of(request);
         if (!conditions.passesIfMatch(id)) {
             throw NodeException.conditionFailed(
                     "the current value of the key '" + value.key() + "' has the id " + id + conditions.hint(), id);
         }
-        Map<String, String> headers = ApiResponse.tagHeader(id);
+        Map<String, String> headers = attributes.isStaged()
+                ? Map.of("etag", '"' + id + '"', "rumor-rollout", attributes.rollout())
+                : ApiResponse.tagHeader(id);
         // A response with status 304 has the same headers, but the server omits the body.
         int status = conditions.passesIfNoneMatch(id) ? 200 : 304;
         return request.prefers(ApiResponse.JSON, BYTES)
                 ? ApiResponse.encoding(
                         size(value),
-                        () -> ApiResponse.of(status, ApiResponse.JSON, headers, JsonFormat.value(value) + "\n"))
+                        () -> ApiResponse.of(status, ApiResponse.JSON, headers, RolloutJson.value(value, attributes) + "\n"))
                 : new ApiResponse.Full(status, BYTES, headers, value.value());
     }
 

@@ -5,6 +5,8 @@ import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.client.text.JsonFormat;
+import dev.rumor.client.text.JsonObject;
+import dev.rumor.client.text.RolloutJson;
 import dev.rumor.http.ApiRequest;
 import dev.rumor.http.ApiResponse;
 import dev.rumor.http.StreamedBody;
@@ -41,12 +43,12 @@ final class KeyListEndpoint {
         String prefix = request.parameter("prefix").orElse("");
         if (!request.prefers(ApiResponse.EVENT_STREAM, ApiResponse.JSON_LINES)) {
             return ApiResponse.after(
-                    sessions.of(request, MAX_LIST_WAIT).list(prefix),
+                    KeyEndpoint.reading(request, sessions.of(request, MAX_LIST_WAIT)).list(prefix),
                     values -> new ApiResponse.Streamed(ApiResponse.JSON_LINES, lines(values)));
         }
         String cursor = request.header("last-event-id").orElse("");
         return ApiResponse.after(
-                sessions.of(request).watch(prefix, cursor, true),
+                KeyEndpoint.reading(request, sessions.of(request)).watch(prefix, cursor, true),
                 batches -> new ApiResponse.Streamed(ApiResponse.EVENT_STREAM, events(batches, cursor.isEmpty())));
     }
 
@@ -91,7 +93,7 @@ final class KeyListEndpoint {
     private static KeyBatch withReset(KeyBatch batch) {
         List<KeyEvent> events = new ArrayList<>(List.of(new KeyEvent.Reset()));
         events.addAll(batch.events());
-        return new KeyBatch(events, batch.isLast());
+        return new KeyBatch(events, batch.isLast(), batch.attributes());
     }
 
     /// @param clearsCursor whether the first event has an empty id, so that a browser reconnects without a cursor
@@ -106,7 +108,7 @@ final class KeyListEndpoint {
         long bytes = 0;
         for (KeyEvent event : batch.events()) {
             String id = clearsCursor && pieces.isEmpty() ? "id: \n" : "";
-            pieces.add(new Piece(size(event), () -> id + text(event)));
+            pieces.add(new Piece(size(event), () -> id + text(event, batch)));
             bytes += BatchStream.EVENT_BYTES + size(event);
         }
         // The pieces keep their JSON for the other watchers, which doubles the size.
@@ -125,13 +127,16 @@ final class KeyListEndpoint {
     }
 
     /// Only values have no event name, because `EventSource.onmessage` receives only events without a name.
-    private static String text(KeyEvent event) {
+    private static String text(KeyEvent event, KeyBatch batch) {
         String fields = switch (event) {
             case KeyEvent.Changed changed -> "";
             case KeyEvent.Conflict conflict -> "event: conflict\n";
             case KeyEvent.Reset reset -> "event: reset\n";
             case KeyEvent.Live live -> "id: " + live.cursor() + "\nevent: live\n";
         };
-        return fields + "data: " + JsonFormat.event(event) + "\n\n";
+        JsonObject data = event instanceof KeyEvent.Changed(KeyValue value)
+                ? RolloutJson.value(value, batch.attributesOf(value))
+                : JsonFormat.event(event);
+        return fields + "data: " + data + "\n\n";
     }
 }

@@ -2,9 +2,12 @@ package dev.rumor.http.api;
 
 import dev.rumor.api.NodeApi;
 import dev.rumor.client.Address;
+import dev.rumor.client.RolloutPlan;
+import dev.rumor.client.RumorClient;
 import dev.rumor.http.Route;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// All routes of the HTTP interface. `openapi.yaml` describes them for clients.
@@ -19,6 +22,21 @@ public final class Routes {
     /// @param hasOpenMetrics see [HttpSettings#METRICS_OPEN]
     /// @param isJoining whether the node must catch up with another node before it is ready
     public record Options(boolean isReadOnly, boolean hasOpenMetrics, boolean isJoining) {}
+
+    /// @param reader parses the JSON of a plan, or throws an [IllegalArgumentException] for the user
+    public static List<Route> ofRollouts(
+            NodeApi node, Options options, Metrics daemonMetrics, Function<byte[], RolloutPlan> reader) {
+        RolloutEndpoint rollouts = new RolloutEndpoint(new Sessions(node, daemonMetrics), reader, options.isReadOnly());
+        // Base64 and the escapes of JSON make a value larger.
+        int maxBody = Math.min(2 * node.maxPayload() + (64 << 10), RumorClient.MAX_PAYLOAD_BYTES);
+        return List.of(
+                Route.get("/v1/rollouts", rollouts::list),
+                Route.write("POST", "/v1/rollouts", maxBody, rollouts::start, "author"),
+                Route.get("/v1/rollouts/*", rollouts::status, "values", "wait"),
+                Route.write("POST", "/v1/rollouts/*/abort", 0, rollouts::abort, "author"),
+                Route.write("POST", "/v1/rollouts/*/resume", 0, rollouts::resume, "author"),
+                Route.write("POST", "/v1/rollouts/*/promote", 0, rollouts::promote, "author"));
+    }
 
     /// The routes for services and their discovery.
     ///
@@ -68,8 +86,8 @@ public final class Routes {
                 Route.write(
                         "POST", "/v1/broadcast", node.maxPayload(), broadcast::broadcast, "topic", "wait", "within"),
                 Route.write("PUT", "/gossip", MAX_VERSION_BYTES, broadcast::broadcastVersion),
-                Route.get("/v1/keys", keyList::list, "prefix"),
-                Route.get("/v1/keys/**", keys::get, "after", "history"),
+                Route.get("/v1/keys", keyList::list, "prefix", "stable"),
+                Route.get("/v1/keys/**", keys::get, "after", "history", "stable"),
                 Route.write("PUT", "/v1/keys/**", node.maxPayload(), keys::set, setParameters),
                 Route.write("DELETE", "/v1/keys/**", 0, keys::delete, "wait", "within", "message", "author"),
                 Route.get("/v1/records", records::records, "after", "topic", "limit"),

@@ -26,6 +26,7 @@ tags:
   - name: records
   - name: keys
   - name: services
+  - name: rollouts
   - name: cluster
   - name: health
 security:
@@ -93,6 +94,7 @@ paths:
           in: query
           description: Only return keys that begin with this text.
           schema: { type: string, default: "" }
+        - { $ref: "#/components/parameters/stable" }
         - name: Last-Event-ID
           in: header
           description: The cursor to continue after, at most 32 KiB. Only for server-sent events.
@@ -122,6 +124,7 @@ paths:
           description: |
             A cursor, or the id of a write. The node first waits until it has all changes up to there, at most 5 seconds.
           schema: { type: string }
+        - { $ref: "#/components/parameters/stable" }
         - name: history
           in: query
           description: Return the latest write of each node, the newest first, while their records exist.
@@ -136,7 +139,7 @@ paths:
         "200":
           description: |
             The value without changes, or a JSON object with the header `Accept: application/json`. With `history`, JSON
-            lines without an `ETag`.
+            lines without an `ETag`. For a staged value, the header `Rumor-Rollout` contains the id of its rollout.
           headers:
             ETag: { $ref: "#/components/headers/ETag" }
           content:
@@ -875,6 +878,121 @@ paths:
         "403": { $ref: "#/components/responses/Problem" }
         "421": { $ref: "#/components/responses/Problem" }
         "503": { $ref: "#/components/responses/Problem" }
+  /v1/rollouts:
+    get:
+      operationId: rollouts
+      tags: [rollouts]
+      summary: List the open rollouts and those that have ended recently.
+      responses:
+        "200":
+          description: The rollouts without their hosts, the newest first.
+          content:
+            application/json:
+              schema:
+                type: array
+                items: { $ref: "#/components/schemas/Rollout" }
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
+    post:
+      operationId: startRollout
+      tags: [rollouts]
+      summary: Change keys in stages. This node advances the rollout.
+      parameters:
+        - { $ref: "#/components/parameters/author" }
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/RolloutPlan" }
+      responses:
+        "201": { $ref: "#/components/responses/Rollout" }
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "412": { $ref: "#/components/responses/Problem" }
+        "413": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
+  /v1/rollouts/{rollout}:
+    get:
+      operationId: getRollout
+      tags: [rollouts]
+      summary: Read the state of a rollout and of its hosts.
+      parameters:
+        - { $ref: "#/components/parameters/rollout" }
+        - name: values
+          in: query
+          description: Also return the new values.
+          allowEmptyValue: true
+          schema: { type: boolean, default: false }
+        - name: wait
+          in: query
+          description: Answer when the rollout has ended, or after this time, for example `10m`. At most `24h`.
+          schema: { type: string }
+      responses:
+        "200": { $ref: "#/components/responses/Rollout" }
+        "304":
+          description: The header `If-None-Match` contains the `ETag` of the current state.
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "404": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
+  /v1/rollouts/{rollout}/abort:
+    post:
+      operationId: abortRollout
+      tags: [rollouts]
+      summary: End a rollout. All members show the stable values.
+      parameters:
+        - { $ref: "#/components/parameters/rollout" }
+        - { $ref: "#/components/parameters/author" }
+      responses:
+        "200": { $ref: "#/components/responses/Rollout" }
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "404": { $ref: "#/components/responses/Problem" }
+        "412": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
+  /v1/rollouts/{rollout}/resume:
+    post:
+      operationId: resumeRollout
+      tags: [rollouts]
+      summary: Continue a paused rollout. This node then advances it.
+      parameters:
+        - { $ref: "#/components/parameters/rollout" }
+        - { $ref: "#/components/parameters/author" }
+      responses:
+        "200": { $ref: "#/components/responses/Rollout" }
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "404": { $ref: "#/components/responses/Problem" }
+        "412": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
+  /v1/rollouts/{rollout}/promote:
+    post:
+      operationId: promoteRollout
+      tags: [rollouts]
+      summary: Make the new values stable without the remaining stages.
+      parameters:
+        - { $ref: "#/components/parameters/rollout" }
+        - { $ref: "#/components/parameters/author" }
+      responses:
+        "200": { $ref: "#/components/responses/Rollout" }
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "404": { $ref: "#/components/responses/Problem" }
+        "412": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
   /v1/watch:
     get:
       operationId: watch
@@ -1014,6 +1132,18 @@ components:
       in: query
       description: Selects the instances with this tag.
       schema: { type: string }
+    rollout:
+      name: rollout
+      in: path
+      required: true
+      description: The id of a rollout.
+      schema: { type: string }
+    stable:
+      name: stable
+      in: query
+      description: Return stable values, even if a rollout has staged others on this node.
+      allowEmptyValue: true
+      schema: { type: boolean, default: false }
     healthy:
       name: healthy
       in: query
@@ -1129,6 +1259,11 @@ components:
       description: The id of the write that has set the value, in double quotes.
       schema: { type: string }
   responses:
+    Rollout:
+      description: The rollout as this node sees it.
+      content:
+        application/json:
+          schema: { $ref: "#/components/schemas/Rollout" }
     Stored:
       description: This node has stored the change.
       content:
@@ -1227,6 +1362,10 @@ components:
         while_up:
           description: Whether the value is hidden while the node that has written it is out of contact.
           const: true
+        staged:
+          description: A rollout shows this value instead of the stable one. Lists in JSON lines omit this field.
+          const: true
+        rollout: { type: string, description: The id of that rollout. }
       oneOf:
         - required: [value]
         - required: [value_base64]
@@ -1482,6 +1621,84 @@ components:
           targets: { type: array, items: { type: string } }
           labels: { $ref: "#/components/schemas/Pairs" }
         additionalProperties: false
+    RolloutChange:
+      type: object
+      required: [key]
+      properties:
+        key: { type: string }
+        value: { type: string }
+        value_base64: { type: string, contentEncoding: base64 }
+        deleted: { const: true }
+        if_match: { type: string, description: Start only if the stable value has this id. }
+        if_absent: { type: boolean, description: Start only if the key does not exist. }
+      oneOf:
+        - required: [value]
+        - required: [value_base64]
+        - required: [deleted]
+      additionalProperties: false
+    RolloutPlan:
+      type: object
+      required: [changes]
+      properties:
+        changes:
+          type: array
+          minItems: 1
+          items: { $ref: "#/components/schemas/RolloutChange" }
+        stages:
+          description: Numbers of members, percentages, `tag:NAME`, `tag:NAME=VALUE` or `all`, separated by commas.
+          type: string
+          default: 1,10%,all
+        soak: { type: string, default: 1m, description: For how long the gates of each member must hold. }
+        tolerate: { type: integer, default: 0, description: How many members may stay silent without a pause. }
+        message: { type: string }
+      additionalProperties: false
+    Rollout:
+      type: object
+      required: [id, state, reason, author, author_verified, message, advancing_member, started, keys, hidden_keys,
+        soak_ms, tolerate, has_gates, stage, stages]
+      properties:
+        id: { type: string }
+        state:
+          description: Only `completed` means that the new values have become stable.
+          enum: [running, paused, completed, failed, aborted, superseded]
+        reason: { type: string, description: Why the rollout is paused or has ended. }
+        author: { type: string }
+        author_verified: { type: boolean }
+        message: { type: string }
+        advancing_member: { type: string }
+        started: { $ref: "#/components/schemas/Time" }
+        ended: { $ref: "#/components/schemas/Time" }
+        keys: { type: array, items: { type: string } }
+        hidden_keys: { type: integer, description: The number of further keys that the client may not read. }
+        soak_ms: { type: integer }
+        tolerate: { type: integer }
+        has_gates: { type: boolean, description: Whether a selected member is known to have a gate. }
+        stage: { type: integer, minimum: 1, description: The current or last stage. }
+        stages:
+          type: array
+          items:
+            description: Counts the members that the stage adds to the earlier ones.
+            type: object
+            required: [selector, members, waiting, soaking, healthy, failed, silent]
+            properties:
+              selector: { type: string }
+            additionalProperties: { type: integer }
+        hosts:
+          type: array
+          items:
+            type: object
+            required: [name, stage, state, reason]
+            properties:
+              name: { type: string }
+              stage: { type: integer, minimum: 1 }
+              state: { enum: [waiting, soaking, healthy, failed, silent] }
+              reason: { type: string }
+            additionalProperties: false
+        changes:
+          description: Only with the parameter `values`.
+          type: array
+          items: { $ref: "#/components/schemas/RolloutChange" }
+      additionalProperties: false
     MemberState:
       description: A new member is `joining` until it has received the existing records.
       enum: [joining, active]

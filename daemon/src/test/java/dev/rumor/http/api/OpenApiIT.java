@@ -48,6 +48,7 @@ class OpenApiIT {
         checkHistory(node);
         checkStatus(node, id);
         checkServices(node);
+        checkRollouts(node);
         checkErrors(node);
         assertThat(api.checked().stream()
                         .map(each -> each.replaceAll(" [0-9]+$", ""))
@@ -159,6 +160,26 @@ class OpenApiIT {
         change(node, "DELETE", "/v1/maintenance/{id}", "web", "");
         change(node, "DELETE", "/v1/checks/{id}", "disk", "");
         change(node, "DELETE", "/v1/instances/{id}", "web", "");
+    }
+
+    private void checkRollouts(Rumor node) throws Exception {
+        String path = "/v1/rollouts/{rollout}";
+        String plan = "{'changes':[{'key':'r/a','value':'1'}],'soak':'1h'}".replace('\'', '"');
+        for (String end : List.of("/abort", "/promote")) {
+            HttpResponse<String> started = send(node, "POST", "/v1/rollouts", "/v1/rollouts", plan);
+            assertThat(started.statusCode()).as(started.body()).isEqualTo(201);
+            String location = started.headers().firstValue("location").orElseThrow();
+            await().until(() -> http.get(node, "/v1/keys/r/a").statusCode() == 200);
+            checkEvents(node, "/v1/keys", "/v1/keys?prefix=r/", 3);
+            get(node, path, location + "?values", 200);
+            assertThat(send(node, "POST", path + end, location + end, "").statusCode())
+                    .isEqualTo(200);
+            assertThat(send(node, "POST", path + "/resume", location + "/resume", "")
+                            .statusCode())
+                    .isEqualTo(412);
+        }
+        get(node, "/v1/rollouts", "/v1/rollouts", 200);
+        get(node, path, "/v1/rollouts/unknown", 404);
     }
 
     private void change(Rumor node, String method, String path, String id, String body) {

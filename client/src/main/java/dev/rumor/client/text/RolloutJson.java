@@ -1,0 +1,85 @@
+package dev.rumor.client.text;
+
+import dev.rumor.client.KeyAttributes;
+import dev.rumor.client.KeyChange;
+import dev.rumor.client.KeyValue;
+import dev.rumor.client.RolloutStage;
+import dev.rumor.client.RolloutStatus;
+import java.util.Base64;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.NullMarked;
+
+/// The JSON of rollouts, for the commands and the HTTP interface. Stages count from 1, as in messages.
+@NullMarked
+public final class RolloutJson {
+
+    private RolloutJson() {}
+
+    /// Contains neither values nor hosts.
+    public static JsonObject summary(RolloutStatus status) {
+        JsonObject json = new JsonObject()
+                .put("id", status.id())
+                .put("state", status.state().label())
+                .put("reason", status.reason())
+                .put("author", status.author())
+                .put("author_verified", status.isAuthorVerified())
+                .put("message", status.message())
+                .put("advancing_member", status.advancingMember())
+                .put("started", Timestamps.format(status.started()));
+        status.ended().ifPresent(time -> json.put("ended", Timestamps.format(time)));
+        List<JsonObject> stages = IntStream.range(0, status.stages().size())
+                .mapToObj(index -> stage(status.stages().get(index), status.hostsOf(index)))
+                .toList();
+        return json.put("keys", status.changes().stream().map(KeyChange::key).toList())
+                .put("hidden_keys", status.hiddenKeys())
+                .put("soak_ms", status.soak().toMillis())
+                .put("tolerate", status.tolerated())
+                .put("has_gates", status.hasGates())
+                .put("stage", status.stage() + 1)
+                .put("stages", stages);
+    }
+
+    public static JsonObject status(RolloutStatus status) {
+        List<JsonObject> hosts = status.hosts().stream().map(RolloutJson::host).toList();
+        return summary(status).put("hosts", hosts);
+    }
+
+    public static JsonObject withValues(RolloutStatus status) {
+        return status(status)
+                .put("changes", status.changes().stream().map(RolloutJson::change).toList());
+    }
+
+    /// A staged value names its rollout.
+    public static JsonObject value(KeyValue value, KeyAttributes attributes) {
+        JsonObject json = JsonFormat.value(value);
+        return attributes.isStaged() ? json.put("staged", true).put("rollout", attributes.rollout()) : json;
+    }
+
+    private static JsonObject stage(RolloutStage stage, List<RolloutStatus.Host> hosts) {
+        JsonObject json = new JsonObject().put("selector", stage.toString()).put("members", hosts.size());
+        for (RolloutStatus.HostState state : RolloutStatus.HostState.values()) {
+            long count = hosts.stream().filter(host -> host.state() == state).count();
+            json.put(state.label(), count);
+        }
+        return json;
+    }
+
+    private static JsonObject host(RolloutStatus.Host host) {
+        return new JsonObject()
+                .put("name", host.name())
+                .put("stage", host.stage() + 1)
+                .put("state", host.state().label())
+                .put("reason", host.reason());
+    }
+
+    private static JsonObject change(KeyChange change) {
+        JsonObject json = new JsonObject().put("key", change.key());
+        if (change.value() == null) {
+            return json.put("deleted", true);
+        }
+        return Utf8.decode(change.value())
+                .map(text -> json.put("value", text))
+                .orElseGet(() -> json.put("value_base64", Base64.getEncoder().encodeToString(change.value())));
+    }
+}
