@@ -9,6 +9,7 @@ import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.LoggedRecord;
+import dev.rumor.state.RolloutKeys;
 import dev.rumor.state.StateRecord;
 import dev.rumor.state.SystemKeys;
 import java.nio.charset.StandardCharsets;
@@ -82,8 +83,8 @@ public final class RecordCodec {
                 .build());
         // Release 0.2 skips a larger payload.
         ClusterVersion forSize = payload.length > Settings.MAX_PAYLOAD ? ClusterVersion.V0_3 : ClusterVersion.V0_2;
-        boolean isInternal = !record.changes().isEmpty()
-                && SystemKeys.isOwned(record.changes().getFirst().key());
+        String firstKey = record.changes().isEmpty() ? "" : record.changes().getFirst().key();
+        boolean isInternal = SystemKeys.isOwned(firstKey) || RolloutKeys.contains(firstKey);
         return new Run.Draft(List.of(encoded), record.clusterVersion().max(forSize), false, isInternal);
     }
 
