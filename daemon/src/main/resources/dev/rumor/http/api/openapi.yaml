@@ -1092,6 +1092,117 @@ paths:
             application/yaml:
               schema: { type: string, pattern: "^openapi: 3.1" }
         "421": { $ref: "#/components/responses/Problem" }
+  /v1/folders:
+    get:
+      operationId: listFolder
+      tags: [keys]
+      summary: List one page of the keys and subfolders of a prefix, without values.
+      parameters:
+        - name: prefix
+          in: query
+          description: Keys that have a `/` after this prefix are combined into folders.
+          schema: { type: string, default: "" }
+        - name: from
+          in: query
+          description: The field `next` of the previous page.
+          schema: { type: string }
+        - name: limit
+          in: query
+          schema: { type: integer, minimum: 1, maximum: 1000, default: 100 }
+        - name: stable
+          in: query
+          description: Ignore the staged values of rollouts.
+          allowEmptyValue: true
+          schema: { type: boolean, default: false }
+        - name: preview
+          in: query
+          description: Add this many characters of each value that is text.
+          schema: { type: integer, minimum: 1, maximum: 1000 }
+      responses:
+        "200":
+          description: The entries that the client may get, sorted by name.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [entries]
+                properties:
+                  next: { type: string, description: Absent on the last page. }
+                  entries:
+                    type: array
+                    items:
+                      oneOf:
+                        - type: object
+                          required: [folder]
+                          properties:
+                            folder: { type: string, pattern: "/$" }
+                        - type: object
+                          required: [key, size, id, node, time]
+                          additionalProperties: false
+                          properties:
+                            key: { type: string }
+                            size: { type: integer, description: The bytes of the value. }
+                            id: { type: string }
+                            node: { type: string }
+                            time: { type: string, format: date-time }
+                            expires: { type: string, format: date-time }
+                            while_up: { const: true }
+                            flags: { type: string, description: The flags of the Consul API as a decimal number. }
+                            staged: { const: true, description: This node shows the value of a rollout. }
+                            preview: { type: string }
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
+  /v1/access:
+    get:
+      operationId: access
+      tags: [cluster]
+      summary: Show the name and the rights of the client.
+      responses:
+        "200":
+          description: Without security, every client has the right `admin`.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [name, secured, read_only, max_payload, rights]
+                properties:
+                  name: { type: string }
+                  secured: { type: boolean }
+                  read_only: { type: boolean, description: Whether the node uses `--http-read-only`. }
+                  max_payload: { type: integer, description: The bytes of the largest value. }
+                  rights:
+                    type: array
+                    items:
+                      type: object
+                      required: [action, subject, prefix]
+                      properties:
+                        action: { type: string }
+                        subject: { type: string }
+                        prefix: { type: boolean, description: Whether the subject is a prefix. }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+  /ui/{file}:
+    get:
+      operationId: pageFile
+      security: []
+      tags: [cluster]
+      summary: Load a file of the dashboard. The names can change in any release.
+      parameters:
+        - { name: file, in: path, required: true, schema: { type: string } }
+      responses:
+        "200":
+          description: A module or a style sheet.
+          content:
+            text/javascript; charset=utf-8:
+              schema: { type: string }
+            text/css; charset=utf-8:
+              schema: { type: string }
+        "404": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
   /:
     get:
       operationId: page
