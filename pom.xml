@@ -45,6 +45,9 @@
     <micrometer.version>1.18.1</micrometer.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <re2j.version>1.8</re2j.version>
+    <preact.version>10.28.0</preact.version>
+    <htm.version>3.1.1</htm.version>
+    <jsdiff.version>5.1.0</jsdiff.version>
     <jgroups.version>5.5.7.Final</jgroups.version>
     <jnats.version>2.26.4</jnats.version>
     <jmh.version>1.37</jmh.version>
@@ -180,6 +183,21 @@
         <groupId>com.google.re2j</groupId>
         <artifactId>re2j</artifactId>
         <version>${re2j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.webjars.npm</groupId>
+        <artifactId>preact</artifactId>
+        <version>${preact.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.mvnpm</groupId>
+        <artifactId>htm</artifactId>
+        <version>${htm.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.webjars.npm</groupId>
+        <artifactId>diff</artifactId>
+        <version>${jsdiff.version}</version>
       </dependency>
       <dependency>
         <groupId>org.jgroups</groupId>

@@ -74,6 +74,7 @@ public final class Routes {
         BroadcastEndpoint broadcast = new BroadcastEndpoint(sessions, options.isReadOnly());
         KeyEndpoint keys = new KeyEndpoint(sessions, options.isReadOnly());
         KeyListEndpoint keyList = new KeyListEndpoint(sessions);
+        FolderEndpoint folders = new FolderEndpoint(sessions);
         RecordEndpoint records = new RecordEndpoint(sessions);
         StatusEndpoint status = new StatusEndpoint(sessions);
         DashboardStream dashboard = new DashboardStream(sessions, spreads, daemonMetrics, options.isReadOnly(), loop);
@@ -99,6 +100,9 @@ public final class Routes {
                 Route.get("/v1/status/*/*/*", status::receipts), // an id of release 0.1
                 Route.get("/v1/members", status::members),
                 Route.get("/v1/watch", dashboard::watch),
+                Route.get("/v1/folders", folders::list, "prefix", "from", "limit", "preview", "stable"),
+                Route.get("/v1/access", new AccessEndpoint(node, options.isReadOnly())::describe),
+                Route.get("/ui/*", new DashboardFiles()::file).with(Route.Access.OPEN),
                 Route.get("/", pages::dashboard).with(Route.Access.ENCRYPTED),
                 Route.get("/openapi.yaml", pages::openApi).with(Route.Access.OPEN),
                 Route.probe("/live", health::live).with(Route.Access.OPEN),

@@ -17,7 +17,7 @@ final class StaticPages {
 
     /// The JVM initializes this class at the first request, so a node whose pages nobody opens does not load them.
     private static final class Pages {
-        private static final ApiResponse DASHBOARD = page(resource("dashboard.html"));
+        private static final ApiResponse DASHBOARD = page(resource("ui/index.html"));
         private static final ApiResponse OPEN_API = ApiResponse.ok("application/yaml", resource("openapi.yaml"));
     }
 
@@ -34,16 +34,18 @@ final class StaticPages {
                 200, "text/html; charset=utf-8", Map.of("content-security-policy", contentSecurityPolicy(html)), html);
     }
 
-    /// Allows only the inline script and style of the page, and connections to this node.
+    /// Allows only the import map of the page, the files of this node, and connections to it. Trusted types forbid
+    /// scripts to insert text as markup.
     private static String contentSecurityPolicy(String html) {
-        return "default-src 'none'; script-src " + hash(html, "script") + "; style-src " + hash(html, "style")
+        return "default-src 'none'; script-src 'self' " + importMapHash(html)
+                + "; require-trusted-types-for 'script'; style-src 'self'"
                 + "; img-src data:; connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
     }
 
-    private static String hash(String html, String element) {
-        String openingTag = "<" + element + ">";
+    private static String importMapHash(String html) {
+        String openingTag = "<script type=\"importmap\">";
         int start = html.indexOf(openingTag) + openingTag.length();
-        String content = html.substring(start, html.indexOf("</" + element + ">", start));
+        String content = html.substring(start, html.indexOf("</script>", start));
         try {
             byte[] digest = MessageDigest.getInstance("SHA-256").digest(content.getBytes(UTF_8));
             return "'sha256-" + Base64.getEncoder().encodeToString(digest) + "'";

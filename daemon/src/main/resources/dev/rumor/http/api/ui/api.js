@@ -1,0 +1,81 @@
+// Requests to the node. All URLs are relative, because a proxy can serve the page below a path.
+
+const RECONNECT_MS = 2000;
+const TIMEOUT_MS = 60_000;
+
+// The token is not a cookie, because a browser would send a cookie to all ports of this host.
+export const token = sessionStorage.getItem("token");
+
+let clockOffset = 0;
+
+// The time of the node, to about a second. The clock of the browser can be wrong.
+export const nodeTime = () => Date.now() + clockOffset;
+
+// Omits empty parameters.
+export function url(path, parameters = {}) {
+  const query = new URLSearchParams(Object.entries(parameters).filter(([, value]) => value)).toString();
+  return query ? `${path}?${query}` : path;
+}
+
+// A browser, or a proxy that rewrites paths, would normalise some keys and thus address another key.
+export function keyUrl(route, key, parameters) {
+  const isProxied = location.pathname !== "/";
+  if (/^\.\.?$/.test(key) || isProxied && /\/\/|\/\.\.?(\/|$)/.test(`/${key}`)) {
+    throw new Error("This key cannot be part of a URL here. Use the command line for it.");
+  }
+  return url(`v1/${route}/${encodeURIComponent(key)}`, parameters);
+}
+
+// Throws an error with a sentence for the user, and with `status` and `code` if the node has answered.
+async function request(target, options) {
+  const headers = { accept: "application/json", ...options.headers, ...(token && { authorization: `Bearer ${token}` }) };
+  const doubt = options.method ? " It may or may not have stored the change." : "";
+  const answer = await fetch(target, { signal: AbortSignal.timeout(TIMEOUT_MS), ...options, headers }).catch(() => {
+    throw new Error(`The node does not respond.${doubt}`);
+  });
+  clockOffset = Date.parse(answer.headers.get("date")) - Date.now() || clockOffset;
+  if (answer.ok) return answer;
+  const { detail = `The response has status ${answer.status}.${doubt}`, code } = await answer.json().catch(() => ({}));
+  if (answer.status === 401) dispatchEvent(new CustomEvent("unauthorized", { detail: token ? detail : "" }));
+  throw Object.assign(new Error(detail), { status: answer.status, code });
+}
+
+export const call = async (target, options = {}) => (await request(target, options)).json();
+
+// Returns null if the key does not exist.
+export async function readKey(key, parameters) {
+  try {
+    return await call(keyUrl("keys", key, parameters));
+  } catch (error) {
+    if (error.code === "not_known") return null;
+    throw error;
+  }
+}
+
+// Replaces EventSource, which cannot send a token. `handlers` has a function for each event name, and `refused`
+// for an error that ends the stream.
+export async function follow(target, handlers, signal) {
+  let lastId = "";
+  while (!signal.aborted) {
+    try {
+      const headers = { accept: "text/event-stream", ...(lastId && { "last-event-id": lastId }) };
+      for await (const { id, event = "message", data } of events(await request(target, { headers, signal }))) {
+        lastId = id ?? lastId;
+        if (data) handlers[event]?.(JSON.parse(data), lastId);
+      }
+    } catch (error) {
+      if (error.status < 500) return handlers.refused?.(error);
+    }
+    await new Promise(resume => setTimeout(resume, RECONNECT_MS));
+  }
+}
+
+async function* events(answer) {
+  const reader = answer.body.pipeThrough(new TextDecoderStream()).getReader();
+  let rest = "";
+  for (let chunk = await reader.read(); !chunk.done; chunk = await reader.read()) {
+    const texts = (rest + chunk.value).split("\n\n");
+    rest = texts.pop();
+    for (const text of texts) yield Object.fromEntries(text.split("\n").map(line => line.split(/: (.*)/s)));
+  }
+}

@@ -1,0 +1,92 @@
+// The frame of the page. The fragment of the URL selects a view, as in `#/key?name=limits/rate`.
+import { render } from "preact";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import { Access, Account, SignIn } from "./access.js";
+import { call } from "./api.js";
+import { clusterSummary, useCluster, useClusterStream } from "./cluster.js";
+import { Folder } from "./folder.js";
+import { FolderHistory } from "./folder-history.js";
+import { useEvent, usePoll } from "./hooks.js";
+import { Key, NewKey } from "./key.js";
+import { Members } from "./members.js";
+import { Overview } from "./overview.js";
+import { Rollout, Rollouts } from "./rollouts.js";
+import { Service, Services } from "./services.js";
+import { Pending, html, link } from "./widgets.js";
+
+const ACCESS_MS = 10_000;
+
+// A tab opens the first of its views.
+const TABS = Object.entries({
+  Overview: { "": Overview },
+  Keys: { keys: Folder, key: Key, new: NewKey, history: FolderHistory },
+  Rollouts: { rollouts: Rollouts, rollout: Rollout },
+  Services: { services: Services, service: Service },
+  Members: { members: Members },
+});
+
+function Header({ tab, access }) {
+  const cluster = useCluster(), [summary, tone] = clusterSummary();
+  useClusterStream();
+  useLayoutEffect(() => { document.title = [tab, cluster?.name, "rumor"].filter(Boolean).join(" · "); }, [tab, cluster?.name]);
+  return html`
+    <header>
+      <div class="title">
+        <h1>rumor</h1>
+        ${cluster && html`
+          <p class="where">cluster <b>${cluster.cluster}</b>, seen from <b id="self">${cluster.name}</b>, version ${cluster.version}</p>`}
+        <${Account} access=${access} />
+      </div>
+      <p id="summary" class=${tone} role="status">${summary}</p>
+      <nav class="tabs">
+        ${TABS.map(([name, views], k) => html`
+          <a href=${link(Object.keys(views)[0])} aria-current=${name === tab ? "page" : null} aria-keyshortcuts=${k + 1}>${name}</a>`)}
+      </nav>
+    </header>`;
+}
+
+// An element declares its key with `aria-keyshortcuts`.
+function onShortcut(event) {
+  const isField = element => element.matches("input, textarea, select");
+  if (event.key === "Escape" && isField(event.target)) event.target.blur();
+  if (event.ctrlKey || event.metaKey || event.altKey || isField(event.target)) return;
+  const element = document.querySelector(`[aria-keyshortcuts="${CSS.escape(event.key)}"]`);
+  if (!element) return;
+  event.preventDefault();
+  if (isField(element)) element.focus(); else element.click();
+}
+
+function Dashboard() {
+  const [{ hash, visit }, setPlace] = useState({ hash: location.hash, visit: 0 });
+  const access = usePoll(() => call("v1/access"), [], { every: ACCESS_MS });
+  const main = useRef();
+  useEvent("keydown", onShortcut);
+  useEvent("hashchange", () => {
+    main.current.focus();
+    scrollTo(0, 0);
+    setPlace({ hash: location.hash, visit: visit + 1 });
+  });
+  const [path, query] = hash.slice(2).split(/\?(.*)/s);
+  const [tab, views] = TABS.find(([, each]) => Object.hasOwn(each, path)) ?? [];
+  const view = views
+    ? html`<${views[path]} key=${visit} query=${Object.fromEntries(new URLSearchParams(query))} />`
+    : html`<p class="empty">This page does not exist.</p>`;
+  return html`
+    <${Header} tab=${tab} access=${access.data} />
+    <main ref=${main} tabindex="-1">
+      ${access.data ? html`<${Access.Provider} value=${access.data}>${view}<//>` : html`<${Pending} of=${access} />`}
+    </main>`;
+}
+
+function App() {
+  const [refusal, setRefusal] = useState(null);
+  useEvent("unauthorized", event => {
+    // A late refusal must not remove a token that the user has entered in the meantime.
+    if (refusal !== null) return;
+    sessionStorage.removeItem("token");
+    setRefusal(event.detail);
+  });
+  return refusal === null ? html`<${Dashboard} />` : html`<${SignIn} refusal=${refusal} />`;
+}
+
+render(html`<${App} />`, document.getElementById("app"));

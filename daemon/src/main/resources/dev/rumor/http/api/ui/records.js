@@ -1,0 +1,91 @@
+// Broadcasts records, and lists the latest ones.
+import { useRef, useState } from "preact/hooks";
+import { call, url } from "./api.js";
+import { activity, missingMembers, redraw, spreads, useCluster } from "./cluster.js";
+import { formatDuration, list, plural, shorten } from "./format.js";
+import { useAction, useStream } from "./hooks.js";
+import { Card, html } from "./widgets.js";
+
+const MAX_LISTED = 200;
+
+function progress(sent) {
+  const spread = spreads.get(sent.id);
+  if (!spread) return `is stored on this node${sent.missing?.length ? `, but not yet by ${list(sent.missing)}` : ""}`;
+  const times = Object.values(spread.stored_after_ms), missing = missingMembers(spread);
+  return missing.length
+    ? `is stored by ${plural(times.length, "member")}, but not yet by ${list(missing)}`
+    : `is stored by all ${plural(times.length, "member")} after ${formatDuration(Math.max(0, ...times))}`;
+}
+
+function submitOnEnter(event) {
+  if (event.key !== "Enter" || event.shiftKey || event.isComposing) return;
+  event.preventDefault();
+  event.target.form.requestSubmit();
+}
+
+export function Broadcast() {
+  useCluster();
+  const action = useAction(), [sent, setSent] = useState();
+  async function send(event) {
+    const { payload, topic, wait } = event.target.elements;
+    const target = url("v1/broadcast", { topic: topic.value, wait: wait.value !== "local" && wait.value });
+    setSent(await call(target, { method: "POST", body: payload.value, headers: { "content-type": "application/octet-stream" } }));
+    payload.value = "";
+  }
+  return html`
+    <${Card} id="broadcast-form" title="Broadcast a record"
+        aside=${html`<p class="shortcuts"><kbd>b</kbd> to write, <kbd>Enter</kbd> to send</p>`}>
+      <form onSubmit=${action.handle(send)}>
+        <textarea id="payload" aria-label="Text" aria-keyshortcuts="b" rows="1" placeholder="hello" spellcheck=${false}
+          onKeyDown=${submitOnEnter} />
+        <div class="row">
+          <input id="topic" aria-label="Topic" placeholder="topic" maxlength="255" spellcheck=${false} autocomplete="off" />
+          <select id="wait" aria-label="Members that must have stored the record">
+            <option value="majority">wait for a majority</option>
+            <option value="local">wait for this node</option>
+            <option value="all">wait for all members</option>
+          </select>
+          <button class="main" disabled=${action.isBusy}>Broadcast</button>
+        </div>
+      </form>
+      <p id="result" class=${action.error && "bad"} role="status">
+        ${action.error?.message ?? (sent && html`<b>${sent.id}</b> ${progress(sent)}`)}
+      </p>
+    <//>`;
+}
+
+function item({ gap, id, time, topic, payload, payload_base64 }) {
+  if (gap) return html`<li key=${gap.from}><time /><span class="text warm">records from ${gap.from} to ${gap.to} are not available</span></li>`;
+  return html`
+    <li key=${id} class="fresh">
+      <time datetime=${time} title=${time}>${new Date(time).toTimeString().slice(0, 8)}</time>
+      <span class="text">
+        ${topic && html`<span class="topic">${topic}</span>`}
+        ${payload === undefined ? `${payload_base64.slice(0, 60)} (not text)` : shorten(payload)}
+      </span>
+      <span class="id">${id}</span>
+    </li>`;
+}
+
+// Shows all records if there are few, and otherwise only new ones.
+export function Records({ count }) {
+  const tail = useRef({ items: [], cursor: count <= MAX_LISTED ? "start" : "now" }).current;
+  const [frozen, setFrozen] = useState(null), [refusal, refused] = useState();
+  function add(record, cursor) {
+    tail.cursor = cursor || tail.cursor;
+    if (tail.items.unshift(item(record)) > MAX_LISTED) tail.items.pop();
+    activity.set(record.node, performance.now());
+    redraw();
+  }
+  useStream(() => url("v1/stream", { from: tail.cursor }), { message: add, gap: add, refused }, []);
+  const items = frozen ?? [...tail.items];
+  const pause = html`
+    <p><kbd class="shortcuts">p</kbd> <button class="quiet" id="pause" aria-keyshortcuts="p" aria-pressed=${Boolean(frozen)}
+      onClick=${() => setFrozen(frozen ? null : items)}>${frozen ? "Resume" : "Pause"}</button></p>`;
+  return html`
+    <${Card} id="tail" title="Records" aside=${pause}>
+      <ol aria-label="Records, newest first" tabindex="0">
+        ${refusal || !items.length ? html`<li class="empty">${refusal?.message ?? "No records yet."}</li>` : items}
+      </ol>
+    <//>`;
+}

@@ -1,0 +1,79 @@
+// Shows the effect of a draft, and saves it at once or starts a rollout.
+import { useState } from "preact/hooks";
+import { useNote } from "./access.js";
+import { formatTime } from "./format.js";
+import { Diff } from "./value.js";
+import { Card, Confirm, Field, html, link } from "./widgets.js";
+import { readBase, startRollout, write } from "./writes.js";
+
+const LABELS = { set: "Save", delete: "Delete key", revert: "Revert" };
+const DEFAULT_PLAN = { stages: "1,10%,all", soak: "1m", tolerate: "0" };
+
+// Sentences about the lifetime and the flags, which the diff does not show.
+function effects({ kind, base, content, ttl, keepsLifetime }, isRollout) {
+  if (content.deleted) return [];
+  const hasLifetime = [base, content].some(each => each?.expires || each?.while_up);
+  if (isRollout) {
+    return [
+      (hasLifetime || ttl) && "A rollout has no lifetime: the value becomes permanent.",
+      base?.flags && `A rollout removes the flags ${base.flags}.`,
+    ];
+  }
+  if (kind === "revert") return [(hasLifetime || base?.flags) && "The value gets its earlier flags and lifetime. A TTL starts anew."];
+  return [
+    ttl ? `The value expires after ${ttl}.` : keepsLifetime && base?.expires && `The value still expires at ${formatTime(base.expires)}.`,
+    keepsLifetime && base?.while_up && `The value exists while this node is up; so far it depends on ${base.node}.`,
+    !keepsLifetime && hasLifetime && "The previous lifetime is removed.",
+    base?.flags && `The flags stay ${base.flags}.`,
+  ];
+}
+
+function Plan({ plan, setPlan }) {
+  const field = name => ({ required: true, value: plan[name], onValue: value => setPlan({ ...plan, [name]: value }) });
+  return html`
+    <label><input type="checkbox" checked=${Boolean(plan)} onChange=${() => setPlan(plan ? null : DEFAULT_PLAN)} /> Roll out in stages</label>
+    ${plan ? html`
+      <div class="row">
+        <${Field} label="Stages, such as tag:canary,10%,all" ...${field("stages")} />
+        <${Field} label="Soak time of each stage" ...${field("soak")} />
+        <${Field} label="Tolerated silent hosts" type="number" min="0" ...${field("tolerate")} />
+      </div>`
+    : html`<p class="soft small">Without stages, all hosts get the change at once.</p>`}`;
+}
+
+export function Review({ draft, update, close, isShown, onSaved }) {
+  const { kind, key, base, content } = draft;
+  const [note, noteFields] = useNote(), [plan, setPlan] = useState(null);
+  const [showsDiff, setShowsDiff] = useState(isShown || kind !== "delete");
+  const [hasConflict, setConflict] = useState(false);
+  async function save() {
+    try {
+      const { id } = await (plan ? startRollout(draft, note, plan) : write(draft, note));
+      close(plan ? () => location.assign(link("rollout", { id })) : onSaved);
+    } catch (error) {
+      const current = error.status === 412 ? await readBase(key) : base;
+      if (current?.id === base?.id) throw error;
+      // A second Enter must not overwrite the other change unseen.
+      document.activeElement.blur();
+      setConflict(true);
+      update({ base: current });
+    }
+  }
+  return html`
+    <${Card} id="review" title="Review" aside=${html`<p class="mono">${key}</p>`}>
+      <${Confirm} label=${(plan ? "Start rollout" : LABELS[kind]) + (hasConflict ? " anyway" : "")} onConfirm=${save}
+          isDangerous=${hasConflict || content.deleted} cancelLabel=${kind === "set" ? "Back" : "Cancel"}
+          onCancel=${() => kind === "set" ? update({ content: null }) : close()}>
+        ${hasConflict && html`
+          <p class="notice bad" role="alert">
+            Conflict: the key ${base ? `was written on ${base.node} at ${formatTime(base.time)}` : "was deleted or has expired"}.${" "}
+            Your change was not saved. The diff now compares it with the current state.
+          </p>`}
+        ${showsDiff ? html`<${Diff} before=${base} after=${content} />` : html`
+          <p>The key will be deleted. <button type="button" class="quiet" onClick=${() => setShowsDiff(true)}>Show its value</button></p>`}
+        ${effects(draft, plan).map(sentence => sentence && html`<p class="notice warm">${sentence}</p>`)}
+        ${noteFields}
+        <${Plan} plan=${plan} setPlan=${setPlan} />
+      <//>
+    <//>`;
+}

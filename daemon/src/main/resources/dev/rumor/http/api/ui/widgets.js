@@ -1,0 +1,106 @@
+// The parts that several views use. Preact inserts every interpolated string as text, never as markup.
+import htm from "htm";
+import { h } from "preact";
+import { useState } from "preact/hooks";
+import { url } from "./api.js";
+import { formatAge, formatTime, number, plural } from "./format.js";
+import { useAction, useFocus } from "./hooks.js";
+
+const PAGE_ROWS = 100;
+
+const TONES = {
+  passing: "good", healthy: "good", completed: "good", connected: "good", "this node": "good",
+  running: "new", soaking: "new", staged: "new", joining: "new",
+  warning: "warm", paused: "warm", silent: "warm", "catching up": "warm",
+  critical: "bad", failed: "bad", absent: "bad", deleted: "bad",
+};
+const SYMBOLS = { good: "✓", new: "◐", warm: "?", bad: "✕", soft: "○" };
+
+export const html = htm.bind(h);
+
+export const link = (view, parameters) => url(`#/${view}`, parameters).replaceAll("%2F", "/");
+
+export const tone = state => TONES[state] ?? "soft";
+
+export const Card = ({ id, title, aside, wide, children }) => html`
+  <section id=${id} class=${wide && "wide"} aria-label=${title}>
+    <div class="head"><h2>${title}</h2>${aside}</div>
+    ${children}
+  </section>`;
+
+export const Badge = ({ state, count }) => html`<span class="badge ${tone(state)}">${count} ${state}</span>`;
+
+export const Tags = ({ tags }) => tags.map(tag => html`<span class="badge soft">${tag}</span>`);
+
+export const Age = ({ time }) => html`<time datetime=${time} title=${formatTime(time)}>${formatAge(time)}</time>`;
+
+export const Author = ({ of }) => of.author
+  ? html`<bdi>${of.author}</bdi>${!of.author_verified && html`<span class="soft"> (unverified)</span>`}`
+  : html`<span class="soft">unknown author</span>`;
+
+export const Problem = ({ error }) => error && html`<p class="notice bad" role="alert">${error.message}</p>`;
+
+// The error of a `usePoll`, or that it has no result yet.
+export const Pending = ({ of }) => of.error
+  ? html`<${Problem} error=${of.error} />`
+  : of.data === undefined && html`<p class="empty loading">Loading …</p>`;
+
+export const Field = ({ label, onValue, ...input }) => html`
+  <label class="field">
+    <span>${label}</span>
+    <input autocomplete="off" autocapitalize="off" spellcheck=${false} onInput=${e => onValue(e.target.value)} ...${input} />
+  </label>`;
+
+export const Search = ({ label, onValue, ...input }) => html`
+  <input type="search" aria-label=${label} placeholder=${label} aria-keyshortcuts="/" autocomplete="off"
+    autocapitalize="off" spellcheck=${false} onInput=${e => onValue(e.target.value)} ...${input} />`;
+
+export const Facts = ({ facts }) => html`
+  <dl class="facts">
+    ${Object.entries(facts).map(([name, value]) => value && html`<div key=${name}><dt>${name}</dt><dd>${value}</dd></div>`)}
+  </dl>`;
+
+export const Table = ({ columns, children }) => html`
+  <table>
+    <thead><tr>${columns.map(name => name && html`<th scope="col">${name}</th>`)}</tr></thead>
+    <tbody>${children}</tbody>
+  </table>`;
+
+// A table with a filter and pages. `words` returns the texts of an item that the filter searches.
+export function Listing({ items, noun, columns, words, row }) {
+  const [filter, setFilter] = useState("");
+  const [wanted, setStart] = useState(0);
+  const found = items.filter(item => words(item).join(" ").toLowerCase().includes(filter.trim().toLowerCase()));
+  const start = wanted < found.length ? wanted : 0, end = Math.min(found.length, start + PAGE_ROWS);
+  return html`
+    ${(items.length > 5 || filter) && html`
+      <${Search} label=${`Filter ${noun}s`} value=${filter} onValue=${text => { setFilter(text); setStart(0); }} />`}
+    ${found.length ? html`<${Table} columns=${columns}>${found.slice(start, end).map(row)}<//>` : html`<p class="empty">No ${noun}s.</p>`}
+    ${found.length > PAGE_ROWS && html`
+      <div class="row">
+        <button type="button" disabled=${!start} onClick=${() => setStart(start - PAGE_ROWS)}>Previous</button>
+        <button type="button" disabled=${end === found.length} onClick=${() => setStart(end)}>Next</button>
+        <p class="soft small">${number.format(start + 1)} to ${number.format(end)} of ${plural(found.length, noun)}</p>
+      </div>`}`;
+}
+
+// A picture of hosts. Symbols and shapes repeat the meaning of the colours.
+export const Tiles = ({ hosts, isDense }) => html`
+  <div class="tiles ${isDense ? "dense" : ""}" role="img" aria-label=${plural(hosts.length, "host")}>
+    ${hosts.map(({ name, state }) => html`
+      <span class="tile ${tone(state)}" title="${name}: ${state}">${!isDense && `${SYMBOLS[tone(state)]} ${name}`}</span>`)}
+  </div>`;
+
+// The last step before a change.
+export function Confirm({ label, isDangerous, onConfirm, onCancel, cancelLabel = "Cancel", children }) {
+  const action = useAction();
+  return html`
+    <form ref=${useFocus()} onSubmit=${action.handle(onConfirm)} onKeyDown=${e => e.key === "Escape" && onCancel()}>
+      ${children}
+      <${Problem} error=${action.error} />
+      <div class="row">
+        <button class="main ${isDangerous ? "danger" : ""}" disabled=${action.isBusy}>${label}</button>
+        <button type="button" onClick=${onCancel}>${cancelLabel}</button>
+      </div>
+    </form>`;
+}
