@@ -2,25 +2,12 @@
 // Arguments: the URL of the dashboard, and the directory for the screenshots.
 import assert from "node:assert/strict";
 import { browser } from "./chromium.mjs";
+import { open as openAt, press, shows } from "./dashboard.mjs";
 
 const [, , url, screenshots] = process.argv;
 
-async function open(options, check) {
-  const context = await browser.newContext(options);
-  const page = await context.newPage();
-  const errors = [];
-  page.setDefaultTimeout(60_000);
-  page.on("pageerror", error => errors.push(error.stack));
-  page.on("console", message => message.type() === "error" && errors.push(message.text()));
-  page.on("request", request => new URL(request.url()).host !== new URL(url).host && errors.push(`requested ${request.url()}`));
-  await page.goto(url);
-  await check(page);
-  assert.deepEqual(errors, []);
-  await context.close();
-}
-
+const open = (options, check) => openAt(url, options, check);
 const text = (page, selector) => page.locator(selector).innerText();
-const shows = (page, selector, words) => page.locator(selector).filter({ hasText: words }).first().waitFor();
 
 await open({ viewport: { width: 1280, height: 900 } }, async page => {
   await shows(page, "#self", "n1");
@@ -29,7 +16,6 @@ await open({ viewport: { width: 1280, height: 900 } }, async page => {
   assert.equal(await page.locator(".node.absent").count(), 1);
   assert.equal(await page.locator(".link").count(), 4);
   assert.match(await page.locator("#map svg").getAttribute("aria-label"), /n5: absent/);
-  assert.match(await text(page, "#members"), /n5\s+active\s+absent/);
 
   // Most programs receive events with `onmessage`.
   assert.equal(await page.evaluate(() => new Promise(received => {
@@ -59,24 +45,6 @@ await open({ viewport: { width: 1280, height: 900 } }, async page => {
   await page.keyboard.press("Enter");
   await shows(page, "#tail li .topic", "news");
 
-  // The page shows the first 1,000 keys, and those with a prefix. Values are text too.
-  await page.locator("#keys").scrollIntoViewIfNeeded();
-  await shows(page, "#key-count", "first 1,000 keys");
-  await page.fill("#prefix", "flags/");
-  await shows(page, "#key-count", "2 keys");
-  assert.match(await text(page, "#keys tbody"), /^flags\/a\s+<i>on<\/i>\s+.*\s+n1\s/);
-  await shows(page, "#keys .hosts", "4 of 5 hosts, not n5");
-  await page.evaluate(() => fetch("/v1/keys/flags/b", { method: "PUT", body: "changed" }));
-  await shows(page, "#keys tr.fresh .text", "changed");
-  await page.evaluate(() => {
-    const value = keys.get("flags/b").value;
-    const data = JSON.stringify({ conflict: value, lost: { ...value, value: "lost", node: "n2" } });
-    keyStream.dispatchEvent(new MessageEvent("conflict", { data }));
-  });
-  await shows(page, "#keys .lost", "replaced lost from n2");
-  await page.evaluate(() => fetch("/v1/keys/flags/b", { method: "DELETE" }));
-  await shows(page, "#key-count", "1 key");
-
   await page.locator("h1").click();
   await page.keyboard.press("p");
   await page.locator("#pause[aria-pressed=true]").waitFor();
@@ -87,13 +55,37 @@ await open({ viewport: { width: 1280, height: 900 } }, async page => {
   await shows(page, "#rate-now", /^0 now$/);
   await shows(page, "#summary", "n5 is absent");
 
-  // An unchanged state does not clear the selected text.
-  assert.equal(await page.evaluate(() => {
-    getSelection().selectAllChildren(document.querySelector("#members td"));
-    onCluster(structuredClone(cluster));
-    return getSelection().toString();
-  }), "n1");
   await page.screenshot({ path: `${screenshots}/wide.png`, fullPage: true });
+
+  // An unchanged state does not clear the selected text.
+  await page.keyboard.press("5");
+  await shows(page, "#members tr", /n5\s*active\s*absent.*127\.0\.0\.1/);
+  await page.evaluate(() => getSelection().selectAllChildren(document.querySelector("#members td")));
+  await (await page.waitForResponse("**/v1/members")).finished();
+  await page.evaluate(() => new Promise(requestAnimationFrame));
+  assert.equal(await page.evaluate(() => getSelection().toString()), "n1");
+
+  await page.keyboard.press("2");
+  await shows(page, "#key-count", "2 folders");
+  await page.getByRole("link", { name: "hosts/" }).click();
+  await press(page, "Next");
+  await shows(page, "#key-count", "100 keys on page 2");
+  await page.fill("#prefix", "flags/");
+  await shows(page, "#key-count", "2 keys");
+  assert.match(await text(page, "#keys tbody"), /^a\s+9 B\s/);
+  await press(page, "Show values");
+  await shows(page, "#keys .text", "<i>on</i>");
+  await shows(page, "#keys .hosts", "4 of 5 hosts, not n5");
+  const { id } = await (await page.request.put(`${url}v1/keys/flags/b`, { data: "changed" })).json();
+  await shows(page, "#keys .text", "changed");
+
+  // A real lost write needs a partition, so this event is mocked.
+  const event = { conflict: { key: "flags/b", id }, lost: { key: "flags/b", value: "lost", node: "n2" } };
+  await page.route(/v1\/keys\?prefix/, route => route.fulfill({ body: `event: conflict\ndata: ${JSON.stringify(event)}\n\n` }));
+  await page.fill("#prefix", "flags/b");
+  await shows(page, "#keys .lost", "replaced lost from n2");
+  await page.request.delete(`${url}v1/keys/flags/b`);
+  await shows(page, "#key-count", "No keys");
 });
 
 await open({ viewport: { width: 1280, height: 900 }, colorScheme: "dark" }, async page => {
@@ -106,14 +98,14 @@ await open({ viewport: { width: 375, height: 740 }, deviceScaleFactor: 2, isMobi
   await shows(page, "#summary", "n5 is absent");
   const [pageWidth, screenWidth] = await page.evaluate(() => [document.documentElement.scrollWidth, innerWidth]);
   assert.ok(pageWidth <= screenWidth, `the page is ${pageWidth} pixels wide, the screen ${screenWidth}`);
-  await page.locator("#keys").scrollIntoViewIfNeeded();
-  await page.fill("#prefix", "flags/");
-  await shows(page, "#key-count", "1 key");
-  await shows(page, "#keys .hosts", "4 of 5 hosts, not n5");
   await page.fill("#payload", "from a phone");
   await page.tap("#broadcast-form button");
   await shows(page, "#tail li .text", "from a phone");
   await page.screenshot({ path: `${screenshots}/phone.png`, fullPage: true });
+  await page.getByRole("link", { name: "Keys" }).tap();
+  await page.fill("#prefix", "flags/");
+  await shows(page, "#key-count", "1 key");
+  await shows(page, "#keys .hosts", "4 of 5 hosts, not n5");
 });
 
 await browser.close();

@@ -3,11 +3,11 @@
 // proxy_pass, and the documented script that follows keys.
 import assert from "node:assert/strict";
 import { browser } from "./chromium.mjs";
+import { press, shows } from "./dashboard.mjs";
 
 const [, , documentedUrl, screenshots, plainUrl, example] = process.argv;
 const context = await browser.newContext({ viewport: { width: 1280, height: 900 }, reducedMotion: "reduce" });
 context.setDefaultTimeout(60_000);
-const shows = (page, selector, words) => page.locator(selector).filter({ hasText: words }).first().waitFor();
 const strayRequests = [];
 
 async function openAndBroadcast(url, payload) {
@@ -50,8 +50,10 @@ assert.deepEqual(await own.evaluate(() => payloads), ["below a path", "through n
 await own.close();
 for (const page of [plain, documented]) {
   await shows(page, "#tail li .text", "during the restart");
-  await page.locator("#keys").scrollIntoViewIfNeeded();
-  await shows(page, "#keys .text", "zürich");
+  for (const name of ["Keys", "flags/", "new"]) await page.getByRole("link", { name, exact: true }).click();
+  await shows(page, "#key", "hidden");
+  await press(page, "Show values");
+  await shows(page, "#key .value", "zürich");
 }
 assert.deepEqual(strayRequests, []);
 await documented.screenshot({ path: `${screenshots}/nginx.png`, fullPage: true });

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { browser } from "./chromium.mjs";
+import { press } from "./dashboard.mjs";
 
 const [, , url, screenshots, token] = process.argv;
 
@@ -25,8 +26,21 @@ await signIn(token);
 await shows("#self", "n1");
 await page.reload();
 await shows("#tail", "lacks the right 'read'");
-await shows("#key-count", "2 keys");
-await shows("#service-count", "discover");
+assert.equal(await page.locator("#broadcast-form").count(), 0);
+await page.goto(`${url}#/services`);
+await shows("#services", "discover");
+await page.goto(`${url}#/keys`);
+await shows("#key-count", /^1 folder$/);
+await page.goto(`${url}#/key?name=hosts/web-1`);
+await shows("#key", "lacks the right 'get'");
+await page.goto(`${url}#/key?name=flags/a`);
+await shows("#history li", "n1");
+assert.deepEqual(await page.locator("main button").allInnerTexts(), ["Show values"]);
+await page.goto(`${url}#/key?name=flags/b`);
+await press(page, "Edit");
+await page.fill("textarea", "on");
+await press(page, "Review", "Save");
+await shows("#history li", "viewer on n1");
 await page.screenshot({ path: join(screenshots, "signed-in.png") });
 await page.click("#sign-out");
 await shows("#sign-in", "requires a token");

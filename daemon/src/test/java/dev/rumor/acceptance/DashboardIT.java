@@ -25,8 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Tests the dashboard in a browser, with five nodes of which one is absent. The screenshots are in
-/// `target/page`.
+/// Tests the dashboard in a browser. The screenshots are in `target/page`.
 @Tag("slow")
 class DashboardIT {
 
@@ -57,7 +56,7 @@ class DashboardIT {
         await().until(() ->
                 first.members().stream().anyMatch(each -> each.reachability().equals("absent")));
         Files.createDirectories(SCREENSHOTS);
-        browser.check("page.mjs", "http://" + server.httpAddress().orElseThrow() + "/", SCREENSHOTS);
+        browser.check("page.mjs", url(server), SCREENSHOTS);
     }
 
     @Test
@@ -65,7 +64,8 @@ class DashboardIT {
         Browser browser = Browser.required();
         Token token = Token.generate("viewer", Token.Trust.ofKeys(List.of()));
         Path secret = Files.writeString(directory.resolve("secret"), ClusterSecrets.generate());
-        Path access = Files.writeString(directory.resolve("access"), "viewer get flags/\nviewer token " + token.id());
+        Path access = Files.writeString(
+                directory.resolve("access"), "viewer get flags/ set flags/b\nviewer token " + token.id());
         DaemonNode server = start(
                 "n1",
                 Map.of("http", "127.0.0.1:0", "secret-file", secret.toString(), "access-file", access.toString()));
@@ -74,6 +74,21 @@ class DashboardIT {
         Files.createDirectories(SCREENSHOTS);
         browser.check(
                 "sign-in.mjs", "https://" + server.httpAddress().orElseThrow() + "/", SCREENSHOTS, token.encode());
+    }
+
+    @Test
+    void anOperatorEditsRevertsAndRollsOutKeys() throws Exception {
+        Browser browser = Browser.required();
+        DaemonNode server = start("n1", Map.of("http", "127.0.0.1:0", "tag", "host=n1"));
+        String seed = server.rumor().address().toString();
+        DaemonNode readOnly = start("n2", Map.of("seeds", seed, "http", "127.0.0.1:0", "http-read-only", "true"));
+        await().until(() -> nodes.stream().allMatch(each -> TestNodes.seesCompleteCluster(each.rumor(), 2)));
+        Files.createDirectories(SCREENSHOTS);
+        browser.check("operate.mjs", url(server), SCREENSHOTS, url(readOnly));
+    }
+
+    private static String url(DaemonNode node) {
+        return "http://" + node.httpAddress().orElseThrow() + "/";
     }
 
     private static void setKeys(Rumor node) {

@@ -96,6 +96,9 @@ class OpenApiIT {
         http.send(http.request(node, "/v1/keys/f/b")
                 .PUT(BodyPublishers.ofByteArray(new byte[] {(byte) 0xff}))
                 .build());
+        get(node, "/v1/folders", "/v1/folders", 200);
+        get(node, "/v1/folders", "/v1/folders?prefix=f/&limit=1&preview=9", 200);
+        get(node, "/v1/folders", "/v1/folders?limit=1001", 400);
         get(node, path, "/v1/keys/f/a", 200);
         HttpResponse<String> json = http.send(http.request(node, "/v1/keys/f/a")
                 .header("Accept", "application/json")
@@ -191,6 +194,12 @@ class OpenApiIT {
         for (String each : List.of("/v1/status", "/v1/members", "/live", "/ready", "/metrics", "/openapi.yaml", "/")) {
             get(node, each, each, 200);
         }
+        get(node, "/v1/access", "/v1/access", 200);
+        for (String file : List.of("app.js", "base.css", "preact.js", "preact-hooks.js", "htm.js", "diff.js")) {
+            get(node, "/ui/{file}", "/ui/" + file, 200);
+        }
+        get(node, "/ui/{file}", "/ui/missing.js", 404);
+        get(node, "/ui/{file}", "/ui/index.html", 404);
         get(node, "/v1/status/{origin}/{number}", "/v1/status/" + id, 200);
     }
 

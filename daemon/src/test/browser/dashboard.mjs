@@ -1,0 +1,30 @@
+// The steps that the tests of the dashboard share.
+import assert from "node:assert/strict";
+import { browser } from "./chromium.mjs";
+
+export const shows = (page, selector, words) => page.locator(selector).filter({ hasText: words }).first().waitFor();
+
+export async function press(page, ...buttons) {
+  for (const name of buttons) await page.getByRole("button", { name, exact: true }).first().click();
+}
+
+// Fails if the page reports an error or contacts another host. The API answers 404 and 412 in normal use.
+export async function open(url, options, check) {
+  const context = await browser.newContext(options);
+  const page = await context.newPage();
+  const errors = [];
+  const isExpected = message => message.location().url.includes("/v1/") && /status of (404|412)/.test(message.text());
+  page.setDefaultTimeout(60_000);
+  page.on("pageerror", error => errors.push(error.stack));
+  page.on("console", message => message.type() === "error" && !isExpected(message) && errors.push(message.text()));
+  page.on("request", request => new URL(request.url()).origin !== new URL(url).origin && errors.push(`requested ${request.url()}`));
+  await page.goto(url);
+  try {
+    await check(page);
+  } catch (failure) {
+    console.error(failure.message, errors, (await page.innerText("body")).slice(0, 2000));
+    throw failure;
+  }
+  assert.deepEqual(errors, []);
+  await context.close();
+}

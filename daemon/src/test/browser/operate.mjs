@@ -1,0 +1,204 @@
+// Changes keys in the dashboard of a cluster of two nodes. DashboardIT starts the nodes and runs this script.
+// Arguments: the URL of n1, the directory for the screenshots, and the URL of n2, which is read-only.
+import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
+import { browser } from "./chromium.mjs";
+import { open, press, shows } from "./dashboard.mjs";
+
+const [, , url, screenshots, readOnlyUrl] = process.argv;
+const MARKUP = "<img src=x><u>&amp;</u>";
+
+async function api(method, path, body) {
+  const answer = await fetch(`${url}v1/${path}`, { method, body, headers: { connection: "close" } });
+  const bytes = Buffer.from(await answer.arrayBuffer());
+  assert.ok(answer.ok, String(bytes));
+  return bytes;
+}
+
+const stored = async key => String(await api("GET", `keys/${encodeURIComponent(key)}?stable`));
+const entries = async prefix => JSON.parse(await api("GET", `folders?prefix=${prefix}`)).entries;
+
+async function visit(page, key) {
+  await page.goto(`${url}#/key?name=${key}`);
+  await shows(page, ".heading", key.split("/").at(-1));
+  await shows(page, "#key", "Size");
+}
+
+async function review(page, text) {
+  await press(page, "Edit");
+  await page.fill("textarea", text);
+  await press(page, "Review");
+}
+
+async function save(page, label = "Save") {
+  await press(page, label);
+  await page.locator("#history li").first().waitFor();
+}
+
+async function theKeyboardCreatesAKeyAndMarkupStaysText(page) {
+  const key = "<img src=x> ?#%+&ü";
+  await shows(page, "#self", "n1");
+  for (const [shortcut, selector] of [["2", "#keys"], ["n", "#editor"]]) {
+    await page.keyboard.press(shortcut);
+    await page.waitForSelector(selector);
+  }
+  for (const [text, next] of [[key, "Tab"], [MARKUP, "Control+Enter"], [`why ${MARKUP}`, "Tab"], ["<u>who</u>", "Enter"]]) {
+    await page.keyboard.insertText(text);
+    await page.keyboard.press(next);
+  }
+  await shows(page, "#history li", `why ${MARKUP}`);
+  await shows(page, "#history li", "<u>who</u> (unverified)");
+  await shows(page, ".heading", key);
+  assert.equal(await page.locator("pre").count(), 0, "values are hidden");
+  await page.keyboard.press("v");
+  await shows(page, "#key pre", MARKUP);
+  assert.equal(await page.locator("img, u").count(), 0);
+  assert.equal(await stored(key), MARKUP);
+}
+
+async function anEditKeepsLineEndingsFlagsAndLifetime(page) {
+  await api("PUT", "keys/ini?ttl=1d&while_up&flags=18446744073709551615", "\uFEFFa=1\r\nb=2\r\n");
+  const [before] = await entries("ini");
+  await visit(page, "ini");
+  await review(page, "a=1\nb=3\n");
+  assert.deepEqual(await page.locator("del, ins").allInnerTexts(), ["- b=2␍", "+ b=3␍"]);
+  await save(page);
+  const [after] = await entries("ini");
+  assert.equal(await stored("ini"), "\uFEFFa=1\r\nb=3\r\n");
+  assert.deepEqual([after.flags, after.while_up], ["18446744073709551615", true]);
+  assert.ok(Math.abs(Date.parse(after.expires) - Date.parse(before.expires)) < 120_000, after.expires);
+}
+
+async function binaryValuesAndMixedLineEndingsStayIntact(page) {
+  const buffer = Buffer.from([0xff, 0, 13, 10]);
+  await api("PUT", "keys/blob", "a\r\nb\nc\r");
+  await visit(page, "blob");
+  await press(page, "Edit", "Review");
+  await shows(page, "#review", "unchanged");
+  await press(page, "Back");
+  await page.fill("textarea", "not base64!");
+  await press(page, "Review");
+  await shows(page, "[role=alert]", "not valid Base64");
+  await page.setInputFiles("[type=file]", { name: "blob", mimeType: "application/octet-stream", buffer });
+  await page.getByRole("alert").waitFor({ state: "detached" });
+  await page.locator("#editor button.main:enabled").waitFor();
+  await press(page, "Review");
+  await save(page);
+  await press(page, "Show values");
+  await shows(page, "#key pre", "ff 00 0d 0a");
+  const [download] = await Promise.all([page.waitForEvent("download"), press(page, "Download")]);
+  assert.deepEqual(await readFile(await download.path()), buffer);
+}
+
+async function aLargeValueIsShownInParts(page) {
+  await api("PUT", "keys/large", Array.from({ length: 1000 }, (_, k) => `line ${k}`.padEnd(60, ".")).join("\n"));
+  await visit(page, "large");
+  await press(page, "Show values");
+  await page.locator("#key").getByText("Show more").click();
+  await shows(page, "#key pre", "line 999");
+  await review(page, "small");
+  await shows(page, "#review", "too many lines differ");
+  await press(page, "Back", "Discard");
+}
+
+async function aConflictKeepsTheDraftAndTheOtherWrite(page) {
+  await api("PUT", "keys/limits/rate?message=first", "100");
+  await visit(page, "limits/rate");
+  await review(page, "mine");
+  await api("PUT", "keys/limits/rate?message=faster", "theirs");
+  await page.goBack();
+  await page.goForward();
+  await press(page, "Save");
+  await shows(page, "[role=alert]", "Conflict");
+  assert.deepEqual(await page.locator("del, ins").allInnerTexts(), ["- theirs", "+ mine"]);
+  assert.equal(await stored("limits/rate"), "theirs");
+  await page.screenshot({ path: `${screenshots}/conflict.png` });
+  await save(page, "Save anyway");
+  assert.equal(await stored("limits/rate"), "mine");
+}
+
+async function aRevertRestoresADeletedKeyOrAFolder(page) {
+  const revertTo = message => page.locator("#history li", { hasText: message }).getByRole("button").click();
+  await press(page, "Delete", "Delete key");
+  await shows(page, "#key", "does not exist");
+  await revertTo("faster");
+  await save(page, "Revert");
+  assert.equal(await stored("limits/rate"), "theirs");
+  await api("PUT", "keys/limits/burst", "5");
+  await page.goto(`${url}#/history?prefix=limits/`);
+  await shows(page, "#history", "limits/burst");
+  await revertTo("first");
+  await save(page, "Revert 2 keys");
+  assert.equal(await stored("limits/rate"), "100");
+  assert.equal((await entries("limits/")).length, 1);
+}
+
+async function rollOut(page, value) {
+  await visit(page, "limits/rate");
+  await review(page, value);
+  await page.getByLabel("Message").fill(MARKUP);
+  await page.getByLabel("Roll out in stages").check();
+  await page.getByLabel("Stages, such as").fill("tag:host=n1,all");
+  await page.getByLabel("Soak time").fill("1h");
+  await press(page, "Start rollout");
+  await shows(page, "#rollout", MARKUP);
+}
+
+async function aRolloutIsShownAbortedAndPromoted(page) {
+  await page.goto(`${url}#/members`);
+  await shows(page, "#members tr", "host=n1");
+  await rollOut(page, "200");
+  await page.getByTitle("n1: soaking").waitFor();
+  await page.getByTitle("n2: waiting").waitFor();
+  await shows(page, "#rollout", "a bad value can pass");
+  await press(page, "Show values");
+  await shows(page, "#changes del", "100");
+  await page.screenshot({ path: `${screenshots}/rollout.png` });
+  await visit(page, "limits/rate");
+  await shows(page, "#key .badge", "staged");
+  await press(page, "Edit");
+  assert.equal(await page.inputValue("textarea"), "100", "the editor begins with the stable value");
+  await press(page, "Discard");
+  await page.getByRole("link", { name: "rollout", exact: true }).click();
+  await press(page, "Abort", "Abort rollout");
+  await shows(page, "#rollout .badge", "aborted");
+  assert.equal(await stored("limits/rate"), "100");
+  await rollOut(page, "300");
+  await press(page, "Promote", "Promote rollout");
+  await shows(page, "#rollout .badge", "completed");
+  assert.equal(await stored("limits/rate"), "300");
+}
+
+async function aFailingCheckEndsARollout(page) {
+  await api("POST", "instances", JSON.stringify({ name: "web", port: 80, check: { ttl: "1h", status: "passing" } }));
+  await rollOut(page, "oops");
+  await visit(page, "limits/rate");
+  await shows(page, "#key .badge", "staged");
+  await page.goBack();
+  await api("PUT", "checks/service:web?status=critical", MARKUP);
+  await shows(page, "#hosts tr", /n1.*failed.*web/);
+  await page.goto(`${url}#/services`);
+  await shows(page, "#failing", MARKUP);
+  await page.getByRole("link", { name: "web" }).click();
+  await shows(page, "#instances", MARKUP);
+}
+
+await open(url, { viewport: { width: 1100, height: 800 } }, async page => {
+  await theKeyboardCreatesAKeyAndMarkupStaysText(page);
+  await anEditKeepsLineEndingsFlagsAndLifetime(page);
+  await binaryValuesAndMixedLineEndingsStayIntact(page);
+  await aLargeValueIsShownInParts(page);
+  await aConflictKeepsTheDraftAndTheOtherWrite(page);
+  await aRevertRestoresADeletedKeyOrAFolder(page);
+  await aRolloutIsShownAbortedAndPromoted(page);
+  await aFailingCheckEndsARollout(page);
+});
+
+await open(`${readOnlyUrl}#/key?name=limits/rate`, { viewport: { width: 375, height: 740 } }, async page => {
+  await shows(page, "header", "read-only");
+  await shows(page, "#history li", "n1");
+  assert.deepEqual(await page.locator("main button").allInnerTexts(), ["Show values"]);
+  assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 375);
+});
+
+await browser.close();
