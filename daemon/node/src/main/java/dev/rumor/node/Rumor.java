@@ -6,6 +6,7 @@ import dev.rumor.api.Callbacks;
 import dev.rumor.api.EmbeddedSession;
 import dev.rumor.api.NodeException;
 import dev.rumor.api.Session;
+import dev.rumor.api.WriteNote;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.Address;
 import dev.rumor.client.CatalogMember;
@@ -13,6 +14,8 @@ import dev.rumor.client.CheckDefinition;
 import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Health;
+import dev.rumor.client.HistoryPage;
+import dev.rumor.client.HistoryQuery;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
@@ -24,6 +27,9 @@ import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RecordRange;
 import dev.rumor.client.RecordView;
+import dev.rumor.client.Revert;
+import dev.rumor.client.RevertPlan;
+import dev.rumor.client.Reverted;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceInstance;
@@ -36,6 +42,7 @@ import dev.rumor.tcp.TcpHost;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -253,8 +260,20 @@ public final class Rumor implements AutoCloseable {
     /// `wait` have stored them. It completes with a [RumorException] of the kind
     /// [RumorException.Kind#CONDITION_FAILED] if a key does not have the expected value.
     public CompletableFuture<Acknowledgement> write(List<KeyChange> changes, Wait wait) {
-        return forApplication(session.write(requireNonNull(changes, "changes"), requireNonNull(wait, "wait"))
+        return write(changes, "", wait);
+    }
+
+    /// Like [#write(List, Wait)], with a message for the history, which needs the cluster version 0.3.
+    public CompletableFuture<Acknowledgement> write(List<KeyChange> changes, String message, Wait wait) {
+        requireNonNull(changes, "changes");
+        return forApplication(session.write(changes, Map.of(), note(message), requireNonNull(wait, "wait"))
                 .thenApply(Session.Written::acknowledgement));
+    }
+
+    /// Java reports a user without a name as `?`.
+    private static WriteNote note(String message) {
+        String user = System.getProperty("user.name", "?");
+        return new WriteNote(user.equals("?") ? "" : user, requireNonNull(message, "message"));
     }
 
     /// Returns the value of a key. This method only reads memory, and needs no lock. After the start, it waits
@@ -290,6 +309,34 @@ public final class Rumor implements AutoCloseable {
                 await(session.watch(requireNonNull(prefix, "prefix"), cursor == null ? "" : cursor, true)),
                 session.callbacks(),
                 listener);
+    }
+
+    // --- history
+
+    /// Returns the writes of a key or a prefix, the newest first.
+    public CompletableFuture<HistoryPage> readHistory(HistoryQuery query) {
+        return forApplication(session.history().read(requireNonNull(query, "query"), ""));
+    }
+
+    /// Returns the changes of a revert without making them.
+    public CompletableFuture<RevertPlan> planRevert(Revert revert) {
+        return forApplication(session.history().plan(requireNonNull(revert, "revert")));
+    }
+
+    /// Writes earlier values again. Fails if the history is too short, or if a key changes meanwhile.
+    public CompletableFuture<Reverted> revert(Revert revert) {
+        return revert(revert, "", Wait.local());
+    }
+
+    /// Like [#revert(Revert)], with a message for the history, and with members to wait for.
+    public CompletableFuture<Reverted> revert(Revert revert, String message, Wait wait) {
+        requireNonNull(revert, "revert");
+        return forApplication(session.history().revert(revert, note(message), requireNonNull(wait, "wait")));
+    }
+
+    /// Removes the earlier values of a key from the history of all members, but not from their record logs.
+    public CompletableFuture<Acknowledgement> purgeHistory(String key) {
+        return forApplication(session.history().purge(requireNonNull(key, "key"), note(""), Wait.local()));
     }
 
     // --- services

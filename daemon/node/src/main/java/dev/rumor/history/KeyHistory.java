@@ -1,0 +1,286 @@
+package dev.rumor.history;
+
+import dev.rumor.protocol.Event;
+import dev.rumor.protocol.log.Hash;
+import dev.rumor.protocol.log.Run;
+import dev.rumor.state.Change;
+import dev.rumor.state.KeyEntry;
+import dev.rumor.state.LoggedRecord;
+import dev.rumor.state.Snapshot;
+import dev.rumor.state.StateEvent;
+import dev.rumor.state.StateMap;
+import dev.rumor.state.StateRecord;
+import dev.rumor.state.StateRecordId;
+import dev.rumor.state.HistorySource;
+import dev.rumor.state.SystemKeys;
+import dev.rumor.state.WriteVersion;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+/// Collects the writes that the map applies, and the values that they replace. The methods belong to the event loop.
+///
+/// The revisions remain in memory until they fill a batch or the map is saved. They need no sync, because a starting
+/// node applies the records after its saved map again. A *checkpoint* shows that the files have all earlier ones.
+public final class KeyHistory {
+
+    private static final long MAX_BATCH_MEMORY = Math.min(8 << 20, Runtime.getRuntime().maxMemory() / 128);
+    private static final int MAX_WAITING_BATCHES = 3;
+    private static final int LINE_MEMORY = 512;
+
+    /// Runs on the thread of the history, and again if it has met a damaged file.
+    public interface Query<T> {
+        T run(HistoryView view) throws IOException;
+    }
+
+    private final HistoryOptions options;
+    private final StateMap map;
+    private final Purges purges = new Purges();
+    private final ChangeLines lines = new ChangeLines();
+    private final HistoryStore store;
+    private final HistoryWorker worker;
+    private final Semaphore largeRevert = new Semaphore(1);
+
+    private Map<String, Revisions> batch = new HashMap<>();
+    private long batchMemory;
+    private long horizon;
+
+    /// Whether the next events of the map come from records that this class has seen.
+    private boolean isApplyingRecords;
+
+    /// Reads the disk, so do not call it on the event loop.
+    ///
+    /// @param map the saved map, without any later records
+    /// @param joins whether the cluster can be older than this node
+    /// @param progressed runs when [#isBehind] may have changed
+    public KeyHistory(
+            HistoryOptions options, StateMap map, boolean joins, ScheduledExecutorService loop, Runnable progressed) {
+        this.options = options;
+        this.map = map;
+        HistoryMedium medium =
+                options.directory().<HistoryMedium>map(DiskMedium::new).orElseGet(MemoryMedium::new);
+        this.store = new HistoryStore(medium, options, purges);
+        this.worker = new HistoryWorker(store, loop, progressed);
+        worker.runNow(() -> open(joins));
+    }
+
+    private void open(boolean joins) throws IOException {
+        boolean isNew = !store.open();
+        long saved = checkpoint(map.snapshot());
+        if (isNew && joins || saved != 0 && !store.hasCheckpoint(saved)) {
+            store.raiseHorizon(System.currentTimeMillis());
+        }
+        store.addCheckpoint(saved);
+        if (options.values() == 0) {
+            store.deleteAll();
+        }
+    }
+
+    private static long checkpoint(Snapshot saved) {
+        return saved.versionVector().entrySet().stream()
+                .filter(each -> each.getValue() > 0)
+                .mapToLong(each -> Hash.combine(Hash.of(each.getKey()), each.getValue()))
+                .sum();
+    }
+
+    /// Also completes the purges that a stop has interrupted.
+    public void start(Event.Started started) {
+        if (options.logsChanges()) {
+            lines.start(started);
+        }
+        map.listSystem(Purges.NAMES).forEach(this::systemEntryChanged);
+    }
+
+    // --- changes
+
+    /// The map is about to apply this record, or has copied its changes before.
+    public void applying(StateRecordId id, LoggedRecord logged, StateRecord record) {
+        isApplyingRecords = true;
+        WriteVersion version = new WriteVersion(record.timestamp(), id);
+        Authorship by = Authorship.ofRecord(logged.topic(), record.attributes());
+        for (Change change : record.changes()) {
+            if (options.logsChanges()) {
+                lines.add(id, change, by);
+            }
+            if (options.values() > 0 && !SystemKeys.contains(change.key())) {
+                Revisions key = batch.computeIfAbsent(change.key(), Revisions::new);
+                addEntry(key, map.find(change.key()));
+                add(key, Revision.of(version, logged.clock() >>> Run.CLOCK_COUNTER_BITS, change, by));
+            }
+        }
+    }
+
+    /// The files lack the current value of a key, so it is added when the map replaces it.
+    private void addEntry(Revisions key, @Nullable KeyEntry entry) {
+        if (entry != null && (key.all().isEmpty() || !key.all().getLast().isWrite(entry.version()))) {
+            add(key, Revision.of(entry));
+        }
+    }
+
+    private void add(Revisions key, Revision revision) {
+        batchMemory += key.add(revision) - key.keepNewest(options.values());
+    }
+
+    public void changed(List<StateEvent> events) {
+        for (StateEvent event : events) {
+            if (event instanceof StateEvent.Changed(KeyEntry before, KeyEntry after)) {
+                if (SystemKeys.contains(after.key())) {
+                    systemEntryChanged(after);
+                } else if (!isApplyingRecords && options.values() > 0) {
+                    changedWithoutRecord(before, after);
+                }
+            }
+        }
+        applied();
+    }
+
+    /// A lifetime has ended, or the map has copied an entry.
+    private void changedWithoutRecord(@Nullable KeyEntry before, KeyEntry after) {
+        boolean isSameWrite = before != null && before.version().equals(after.version());
+        if (!isSameWrite || after.lifetime().isPermanent()) {
+            recordsMissed();
+        }
+        if (before != null) {
+            Revisions key = batch.computeIfAbsent(after.key(), Revisions::new);
+            add(key, Revision.of(before));
+            addEntry(key, after);
+        }
+    }
+
+    private void systemEntryChanged(KeyEntry entry) {
+        purges.add(entry).ifPresent(key -> {
+            if (batch.containsKey(key)) {
+                purges.applyTo(batch.get(key));
+            }
+            worker.update(0, () -> store.scrub(key));
+        });
+    }
+
+    /// The map has applied the records of the previous calls of [#applying].
+    public void applied() {
+        isApplyingRecords = false;
+        if (batchMemory > Math.min(MAX_BATCH_MEMORY, options.maxBytes() / 4)) {
+            flush(() -> {});
+        }
+        List<Supplier<String>> taken = options.logsChanges() ? lines.take() : List.of();
+        if (!taken.isEmpty()) {
+            Logger log = options.log();
+            worker.update((long) taken.size() * LINE_MEMORY, () -> taken.forEach(line -> log.info("{}", line.get())));
+        }
+    }
+
+    /// The map passes changes whose records this node may never read.
+    public void recordsMissed() {
+        horizon = Math.max(horizon, System.currentTimeMillis());
+    }
+
+    /// A comparison can pass records whose keys were deleted and forgotten, so that no event shows them.
+    public void compared(Snapshot before) {
+        if (HistorySource.hasPassedDeletions(before, map)) {
+            recordsMissed();
+        }
+    }
+
+    /// Whether the map must wait, because the unwritten revisions have reached their memory limit.
+    public boolean isBehind() {
+        return worker.backlog() > MAX_WAITING_BATCHES * MAX_BATCH_MEMORY;
+    }
+
+    /// The save does not wait for the history. After a crash between both, the missing checkpoint shows the gap.
+    public void mapIsSaved(Snapshot saved) {
+        if (options.directory().isPresent()) {
+            flush(() -> store.addCheckpoint(checkpoint(saved)));
+        }
+    }
+
+    private void flush(HistoryWorker.Update beforeManifest) {
+        if (options.values() == 0) {
+            return;
+        }
+        Collection<Revisions> full = batch.values();
+        long missed = horizon;
+        HistoryWorker.Update write = () -> {
+            store.raiseHorizon(missed);
+            List<Revisions> sorted = sorted(full);
+            sorted.forEach(this::removeCurrentValue);
+            store.add(sorted);
+        };
+        worker.update(batchMemory, write, beforeManifest, () -> store.saveManifest(false), store::mergeIfNeeded);
+        batch = new HashMap<>();
+        batchMemory = 0;
+    }
+
+    private static List<Revisions> sorted(Collection<Revisions> keys) {
+        return keys.stream().sorted(Comparator.comparing(Revisions::key)).toList();
+    }
+
+    private void removeCurrentValue(Revisions key) {
+        KeyEntry current = map.get(key.key());
+        if (current != null && key.all().getLast().isWrite(current.version())) {
+            key.removeValue(key.all().size() - 1);
+        }
+    }
+
+    // --- requests
+
+    public <T> void query(String key, boolean isPrefix, Query<T> query, CompletableFuture<T> answer) {
+        worker.query(() -> prepare(key, isPrefix, query), answer);
+    }
+
+    private <T> HistoryStore.Task<T> prepare(String key, boolean isPrefix, Query<T> query) {
+        Stream<Revisions> selected = isPrefix
+                ? batch.values().stream().filter(each -> each.key().startsWith(key))
+                : Stream.ofNullable(batch.get(key));
+        List<Revisions> unwritten = selected.map(Revisions::copy).toList();
+        Snapshot snapshot = map.snapshot();
+        long missed = options.values() == 0 ? System.currentTimeMillis() : horizon;
+        return () -> {
+            store.raiseHorizon(missed);
+            return query.run(new HistoryView(key, isPrefix, snapshot, sorted(unwritten), store));
+        };
+    }
+
+    /// The latest write of each writer of this key, unless it was purged.
+    public Stream<WriteVersion> unpurgedWrites(KeyEntry entry) {
+        return entry.writes().newest().stream()
+                .filter(each -> each.equals(entry.version()) || !purges.covers(entry.key(), each.timestamp()));
+    }
+
+    /// Completes when the files contain no purged value of this key.
+    public CompletableFuture<Boolean> confirmPurge(String key) {
+        CompletableFuture<Boolean> done = new CompletableFuture<>();
+        HistoryStore.Task<Boolean> scrub = () -> {
+            store.scrub(key);
+            return true;
+        };
+        worker.query(() -> scrub, done);
+        return done;
+    }
+
+    /// The permit for a revert of several records, whose values remain in memory. Any thread can use it.
+    public Semaphore largeRevert() {
+        return largeRevert;
+    }
+
+    public void close() {
+        if (options.directory().isPresent() && !batch.isEmpty()) {
+            flush(() -> {});
+        }
+        worker.close();
+    }
+
+    /// Waits a few seconds for the last write. Do not call it on the event loop.
+    public void awaitEnd() {
+        worker.awaitEnd();
+    }
+}

@@ -1,0 +1,131 @@
+package dev.rumor.history;
+
+import dev.rumor.api.NodeException;
+import dev.rumor.client.ErrorCode;
+import dev.rumor.client.RecordId;
+import dev.rumor.client.text.Timestamps;
+import dev.rumor.protocol.log.Run;
+import dev.rumor.state.KeyEntry;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// The writes of one key, and the gaps between them.
+///
+/// @param all the oldest first; not empty
+/// @param entry that of the map
+record KeyTimeline(String key, List<Revision> all, @Nullable KeyEntry entry, long horizon) {
+
+    /// Empty if readers do not see the key.
+    Optional<Revision> current() {
+        return Optional.ofNullable(entry).filter(KeyEntry::isVisible).map(Revision::of);
+    }
+
+    /// The time until which the history can lack writes that precede this index, or 0.
+    ///
+    /// @param index the size of [#all] for the writes after the last one
+    long gapBefore(int index) {
+        Revision before = index == 0 ? null : all.get(index - 1);
+        boolean needsDeletion =
+                before != null && !before.isDeletion() && before.lifetime().isPermanent();
+        if (index == all.size()) {
+            if (entry != null && (entry.value() != null || !needsDeletion)) {
+                return 0;
+            }
+            long last = all.getLast().millis();
+            return needsDeletion || horizon > last ? Math.max(horizon, last + 1) : 0;
+        }
+        Revision write = all.get(index);
+        long known = before == null ? 0 : before.timestamp();
+        return switch (write.past()) {
+            case UNKNOWN, REMOVED -> write.millis();
+            case REPLACED -> write.earlier() > known && !contains(write.earlier()) ? write.millis() : 0;
+            case CREATED -> {
+                long forgotten = Math.min(horizon, write.earlier() >>> Run.CLOCK_COUNTER_BITS);
+                if (needsDeletion && write.earlier() >= known) {
+                    yield write.millis();
+                }
+                yield before == null || forgotten > before.millis() ? Math.min(forgotten, write.millis()) : 0;
+            }
+        };
+    }
+
+    private boolean contains(long timestamp) {
+        return all.stream().anyMatch(each -> each.timestamp() == timestamp);
+    }
+
+    /// Like [#gapBefore], but a write whose value is missing is a gap too.
+    long unknownBefore(int index) {
+        boolean followsMissing = index > 0 && all.get(index - 1).isMissing();
+        long next = all.get(Math.min(index, all.size() - 1)).millis();
+        return Math.max(gapBefore(index), followsMissing ? next : 0);
+    }
+
+    /// The time after which no write is missing; 0 if the history is complete.
+    long begins() {
+        long millis = 0;
+        for (int k = 0; k <= all.size(); k++) {
+            millis = Math.max(millis, unknownBefore(k));
+        }
+        return millis;
+    }
+
+    /// Empty if the key did not exist at this time.
+    Optional<Revision> at(long millis) {
+        int next = all.size();
+        while (next > 0 && all.get(next - 1).millis() > millis) {
+            next--;
+        }
+        long gap = gapBefore(next);
+        if (gap > 0 && gap > millis) {
+            throw tooShort();
+        }
+        // A gap that ends before the next write ends with a deletion.
+        if (next == 0 || gap > 0 || all.get(next - 1).lifetime().expiresMillis() <= millis) {
+            return Optional.empty();
+        }
+        return valueOf(all.get(next - 1));
+    }
+
+    /// The last value before the current state.
+    Revision previous() {
+        int next = all.size() - (current().isPresent() ? 1 : 0);
+        for (; next > 0 && gapBefore(next) == 0; next--) {
+            Optional<Revision> value = valueOf(all.get(next - 1));
+            if (value.isPresent()) {
+                return value.get();
+            }
+        }
+        throw gapBefore(next) > 0
+                ? tooShort()
+                : new NodeException(ErrorCode.NOT_KNOWN, "the key '" + key + "' has no earlier value");
+    }
+
+    /// Empty if the write is a deletion.
+    Optional<Revision> withId(RecordId id) {
+        return valueOf(all.stream()
+                .filter(each -> each.id().equals(id) && !each.isMissing())
+                .findFirst()
+                .orElseThrow(() -> new NodeException(
+                        ErrorCode.NOT_KNOWN, "the history of '" + key + "' on this node has no write " + id)));
+    }
+
+    private Optional<Revision> valueOf(Revision write) {
+        if (write.isMissing()) {
+            throw tooShort();
+        }
+        return Optional.of(write).filter(Revision::hasValue);
+    }
+
+    private NodeException tooShort() {
+        return tooShort("'" + key + "'", begins());
+    }
+
+    static NodeException tooShort(String subject, long begins) {
+        return new NodeException(
+                ErrorCode.NOT_KNOWN,
+                "the history of " + subject + " does not reach back far enough: on this node, it is complete since "
+                        + Timestamps.format(Instant.ofEpochMilli(begins)) + "; another member may have more");
+    }
+}

@@ -1,0 +1,149 @@
+package dev.rumor.history;
+
+import dev.rumor.client.HistoryEntry;
+import dev.rumor.client.KeyAttributes;
+import dev.rumor.client.KeyValue;
+import dev.rumor.client.RecordId;
+import dev.rumor.state.Attributes;
+import dev.rumor.state.Change;
+import dev.rumor.state.KeyEntry;
+import dev.rumor.state.Lifetime;
+import dev.rumor.state.HistorySource;
+import dev.rumor.state.WriteVersion;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// One write of a key.
+///
+/// @param isOfRollout whether the write loses against each plain write that it has not seen
+/// @param earlier a timestamp whose meaning depends on `past`
+record Revision(
+        WriteVersion version,
+        long millis,
+        OldValue value,
+        Lifetime lifetime,
+        long flags,
+        Authorship authorship,
+        boolean isOfRollout,
+        Past past,
+        long earlier) {
+
+    /// The state of the key before the write. The files contain the ordinals, and the higher one wins in a merge.
+    enum Past {
+        /// The revision comes from the map, and not from its record.
+        UNKNOWN,
+        /// `earlier` is the timestamp of the replaced write.
+        REPLACED,
+        /// The writer did not know the key. `earlier` is the newest deletion that it had forgotten, or 0.
+        CREATED,
+        /// The history has removed the previous write.
+        REMOVED
+    }
+
+    static Revision of(WriteVersion version, long millis, Change change, Authorship authorship) {
+        List<WriteVersion> seen = change.seen().newest();
+        return new Revision(
+                version,
+                millis,
+                content(change.value(), Lifetime.PERMANENT),
+                change.lifetime(),
+                flagsOf(change.attributes()),
+                authorship,
+                !change.attributes().rollout().isEmpty(),
+                seen.isEmpty() ? Past.CREATED : Past.REPLACED,
+                seen.isEmpty() ? change.seen().upTo() : seen.getFirst().timestamp());
+    }
+
+    static Revision of(KeyEntry entry) {
+        return new Revision(
+                entry.version(),
+                entry.wallMillis(),
+                content(entry.value(), entry.lifetime()),
+                entry.lifetime(),
+                flagsOf(entry.attributes()),
+                Authorship.ofRecord("", entry.attributes()),
+                !entry.attributes().rollout().isEmpty(),
+                Past.UNKNOWN,
+                0);
+    }
+
+    /// A tombstone with a lifetime is a value that has ended.
+    private static OldValue content(byte @Nullable [] value, Lifetime lifetime) {
+        if (value != null) {
+            return new OldValue.InMemory(value);
+        }
+        return lifetime.isPermanent() ? OldValue.None.DELETED : OldValue.None.MISSING;
+    }
+
+    private static long flagsOf(Attributes attributes) {
+        return attributes.isEmpty() ? 0 : attributes.flags();
+    }
+
+    long timestamp() {
+        return version.timestamp();
+    }
+
+    RecordId id() {
+        return RecordId.parse(version.id().toString());
+    }
+
+    boolean hasValue() {
+        return !(value instanceof OldValue.None);
+    }
+
+    boolean isDeletion() {
+        return value == OldValue.None.DELETED;
+    }
+
+    boolean isMissing() {
+        return value == OldValue.None.MISSING;
+    }
+
+    boolean isWrite(WriteVersion other) {
+        return HistorySource.isSameWrite(version, other);
+    }
+
+    /// Combines two reports of the same write. A copy of the map can report a deleted value as a deletion.
+    Revision merge(Revision later) {
+        Revision informed = later.past.compareTo(past) > 0 ? later : this;
+        return new Revision(
+                later.version,
+                millis,
+                later.hasValue() || isDeletion() ? later.value : value,
+                lifetime,
+                flags,
+                authorship.label().isEmpty() ? later.authorship : authorship,
+                isOfRollout,
+                informed.past,
+                informed.earlier);
+    }
+
+    Revision withoutValue() {
+        return hasValue() ? with(OldValue.None.MISSING, past) : this;
+    }
+
+    /// Only a creation needs a mark, because each other write names its predecessor.
+    Revision asOldest() {
+        return past == Past.CREATED ? with(value, Past.REMOVED) : this;
+    }
+
+    private Revision with(OldValue newValue, Past newPast) {
+        return new Revision(version, millis, newValue, lifetime, flags, authorship, isOfRollout, newPast, earlier);
+    }
+
+    HistoryEntry toEntry(String key, boolean followsGap) throws IOException {
+        Optional<Instant> expires = Optional.of(lifetime.expiresMillis())
+                .filter(each -> each != Lifetime.NEVER)
+                .map(Instant::ofEpochMilli);
+        byte[] bytes = hasValue() ? value.read() : null;
+        return new HistoryEntry(
+                new KeyValue(key, bytes, id(), Instant.ofEpochMilli(millis), expires, lifetime.isWhileUp()),
+                KeyAttributes.NONE.withFlags(flags),
+                authorship.author(),
+                authorship.message(),
+                followsGap);
+    }
+}

@@ -1,0 +1,169 @@
+package dev.rumor.requests;
+
+import dev.rumor.api.History;
+import dev.rumor.api.NodeException;
+import dev.rumor.api.Session;
+import dev.rumor.api.WriteNote;
+import dev.rumor.client.Acknowledgement;
+import dev.rumor.client.ErrorCode;
+import dev.rumor.client.HistoryPage;
+import dev.rumor.client.HistoryQuery;
+import dev.rumor.client.Revert;
+import dev.rumor.client.RevertPlan;
+import dev.rumor.client.Reverted;
+import dev.rumor.client.Wait;
+import dev.rumor.client.security.Rights;
+import dev.rumor.history.Authorship;
+import dev.rumor.history.HistoryPager;
+import dev.rumor.history.KeyHistory;
+import dev.rumor.history.RevertPlanner;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+
+/// The requests of one client for earlier values.
+record HistoryRequests(ClientSession session, KeyRequests keys) implements History {
+
+    private KeyHistory history() {
+        return keys.parts().keys().history();
+    }
+
+    private Rights rights() {
+        return keys.client().rights();
+    }
+
+    @Override
+    public CompletableFuture<HistoryPage> read(HistoryQuery query, String after) {
+        String key = query.key();
+        Runnable check = () ->
+                Checks.allow(query.isPrefix() ? rights().watchDenial(key) : rights().denial(Rights.Action.GET, key));
+        return query(key, query.isPrefix(), after, check, view -> {
+            Rights rights = rights();
+            return new HistoryPager(query).read(view, each -> rights.allows(Rights.Action.GET, each));
+        });
+    }
+
+    /// @param check runs twice, because the rights can change while the request waits
+    private <T> CompletableFuture<T> query(
+            String key, boolean isPrefix, String after, Runnable check, KeyHistory.Query<T> query) {
+        KeyHistory.Query<T> checked = view -> {
+            check.run();
+            return query.run(view);
+        };
+        return session.queryKeys(answer -> {
+            if (!isPrefix) {
+                Checks.key(key, 0);
+            }
+            check.run();
+            Runnable start = () -> history().query(key, isPrefix, checked, answer);
+            keys.whenReadable(after, answer, () -> answer.runOnLoop(start));
+        });
+    }
+
+    @Override
+    public CompletableFuture<RevertPlan> plan(Revert revert) {
+        return prepare(revert).thenApply(RevertPlanner.Planned::plan);
+    }
+
+    /// Needs the right for the whole prefix, because a revert of the readable part would look complete.
+    private CompletableFuture<RevertPlanner.Planned> prepare(Revert revert) {
+        int maxPayload = keys.parts().maxPayload();
+        return query(
+                revert.key(),
+                revert.isPrefix(),
+                "",
+                () -> Checks.allow(rights().denial(Rights.Action.GET, revert.key())),
+                view -> new RevertPlanner(revert, maxPayload).plan(view));
+    }
+
+    @Override
+    public CompletableFuture<Reverted> revert(Revert revert, WriteNote note, Wait wait) {
+        return session.start(answer -> {
+            Checks.allow(rights().denial(Rights.Action.SET, revert.key()));
+            prepare(revert).whenComplete((planned, failure) -> {
+                if (failure != null) {
+                    answer.failed(NodeException.of(failure));
+                } else {
+                    answer.runOnLoop(() -> begin(revert, new Progress(planned, note, wait, answer)));
+                }
+            });
+        });
+    }
+
+    private record Progress(RevertPlanner.Planned planned, WriteNote note, Wait last, Answer<Reverted> answer) {}
+
+    private void begin(Revert revert, Progress progress) {
+        RevertPlan plan = progress.planned().plan();
+        if (!revert.plan().isEmpty() && !revert.plan().equals(plan.id())) {
+            throw new NodeException(
+                    ErrorCode.CONDITION_FAILED, "the keys have changed since the plan was made; nothing was reverted");
+        }
+        if (!plan.isAtomic()) {
+            if (revert.plan().isEmpty()) {
+                throw new NodeException(
+                        ErrorCode.TOO_LARGE,
+                        "the revert is not atomic, because it needs " + plan.records()
+                                + " records (--max-payload); to accept this, repeat it with the plan " + plan.id());
+            }
+            Semaphore permit = history().largeRevert();
+            if (!permit.tryAcquire()) {
+                throw new NodeException(ErrorCode.OVERLOADED, "another large revert is running on this node");
+            }
+            progress.answer().whenComplete((result, failure) -> permit.release());
+        }
+        if (plan.changes() == 0) {
+            progress.answer().succeeded(new Reverted(plan, Optional.empty()));
+        } else {
+            write(progress, 0, 0);
+        }
+    }
+
+    /// Members store the records of an origin in order, so only the last record waits for them.
+    private void write(Progress progress, int index, int written) {
+        RevertPlan plan = progress.planned().plan();
+        RevertPlanner.Part part = progress.planned().parts().get(index);
+        Answer<Reverted> answer = progress.answer();
+        boolean isLast = index == plan.records() - 1;
+        Wait wait = isLast ? progress.last() : Wait.local();
+        CompletableFuture<Session.Written> write =
+                session.start(step -> keys.write(part.changes(), part.attributes(), progress.note(), wait, step));
+        answer.onCancel(() -> write.cancel(false));
+        write.whenComplete((result, failure) -> {
+            if (failure != null) {
+                String done = "the revert has stopped after " + written + " of " + plan.changes() + " keys";
+                answer.failed(written == 0 ? NodeException.of(failure) : partial(done, failure));
+            } else if (isLast) {
+                answer.succeeded(new Reverted(plan, Optional.of(result.acknowledgement())));
+            } else if (!answer.isDone()) {
+                write(progress, index + 1, written + part.changes().size());
+            }
+        });
+    }
+
+    private static NodeException partial(String done, Throwable failure) {
+        String reason = NodeException.of(failure).getMessage();
+        return new NodeException(ErrorCode.OUTCOME_UNKNOWN, done + ": " + reason);
+    }
+
+    @Override
+    public CompletableFuture<Acknowledgement> purge(String key, WriteNote note, Wait wait) {
+        return session.start(answer -> {
+            Checks.key(key, 0);
+            Checks.allow(rights().denial(Rights.Action.ADMIN, ""));
+            Authorship by = keys.authorship(note);
+            Runnable write = () -> answer.onCancel(
+                    keys.parts().keys().purge(key, by, wait, answer.then(stored -> confirm(key, stored, answer))));
+            keys.whenReadable("", answer, () -> answer.runOnLoop(() -> keys.whenWritable(answer, write)));
+        });
+    }
+
+    private void confirm(String key, Acknowledgement stored, Answer<Acknowledgement> answer) {
+        history().confirmPurge(key).whenComplete((done, failure) -> {
+            if (failure == null) {
+                answer.succeeded(stored);
+            } else {
+                answer.failed(partial("the purge is stored, but this node may still have the values", failure));
+            }
+        });
+    }
+}

@@ -1,0 +1,32 @@
+package dev.rumor.state;
+
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/// The parts of a [Snapshot] that the history of the keys needs in addition to the visible values.
+@NullMarked
+public final class HistorySource {
+
+    private HistorySource() {}
+
+    /// The keys of clients in their order, including tombstones and hidden values.
+    public static Stream<KeyEntry> of(Snapshot snapshot, String prefix) {
+        return snapshot.entries().stream(prefix).filter(entry -> !SystemKeys.contains(entry.key()));
+    }
+
+    /// See [StateMap#removedTimestamp].
+    public static long removedTimestamp(Snapshot snapshot) {
+        return snapshot.removedTimestamp();
+    }
+
+    /// Whether the map has advanced since the snapshot, and has forgotten more deletions.
+    public static boolean hasPassedDeletions(Snapshot before, StateMap map) {
+        return map.removedTimestamp() > before.removedTimestamp()
+                && !map.versionVector().equals(before.versionVector());
+    }
+
+    /// See [WriteVersion#isSameWrite].
+    public static boolean isSameWrite(WriteVersion first, WriteVersion second) {
+        return first.isSameWrite(second);
+    }
+}
