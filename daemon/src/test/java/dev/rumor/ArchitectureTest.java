@@ -39,6 +39,7 @@ class ArchitectureTest {
             "simulation",
             "wire",
             "storage",
+            "history",
             "host",
             "api",
             "requests",
@@ -80,16 +81,17 @@ class ArchitectureTest {
         wire       | wire api state protocol proto client
         storage    | storage wire state protocol
         security   | security api client
-        tcp        | tcp services requests api net security host wire storage protocol client
-        host       | host api net wire storage state protocol client
+        tcp        | tcp history services requests api net security host wire storage protocol client
+        history    | history api net state protocol client
+        host       | host history api net wire storage state protocol client
         api        | api protocol.log client
-        requests   | requests services api security host wire state protocol client
+        requests   | requests history services api security host wire state protocol client
         services   | services api net security host wire protocol client
         net        | net client
         maelstrom  | maelstrom host wire storage state protocol client
         metrics    | metrics api host wire protocol client compat.node
         settings   | settings client compat.node
-        node       | node services requests api security settings tcp host wire storage state protocol client
+        node       | node history services requests api security settings tcp host wire storage state protocol client
         http       | http api net settings client compat.program
         dns        | dns api net client
         consul     | consul http api net settings client

@@ -8,6 +8,10 @@ import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.Wait;
+import dev.rumor.history.Authorship;
+import dev.rumor.history.HistoryOptions;
+import dev.rumor.history.KeyHistory;
+import dev.rumor.history.Purges;
 import dev.rumor.net.Loops;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
@@ -18,6 +22,7 @@ import dev.rumor.protocol.message.Message;
 import dev.rumor.state.Change;
 import dev.rumor.state.ClusterNotes;
 import dev.rumor.state.Contact;
+import dev.rumor.state.Draft;
 import dev.rumor.state.InvalidStateException;
 import dev.rumor.state.KeyEntry;
 import dev.rumor.state.Limits;
@@ -58,14 +63,20 @@ public final class KeyValues {
     /// @param mustJoin see [Replica.Host#mustJoin]
     /// @param diskCapacity see [Replica.Host#diskCapacity]
     public record Options(
-            Limits limits, LongSupplier diskCapacity, boolean isEphemeral, Duration hideAfter, boolean mustJoin) {
+            Limits limits,
+            LongSupplier diskCapacity,
+            boolean isEphemeral,
+            Duration hideAfter,
+            boolean mustJoin,
+            HistoryOptions history) {
 
         public static final Options DEFAULT = new Options(
                 new Limits(1_000_000, 512 << 20, 1 << 20),
                 () -> Limits.UNLIMITED,
                 false,
                 Duration.ofSeconds(30),
-                false);
+                false,
+                HistoryOptions.inMemory());
     }
 
     /// What this class needs from its node.
@@ -92,7 +103,11 @@ public final class KeyValues {
     ///
     /// @param cancel completes with a task that stops waiting for other members
     private record Write(
-            StateRecord record, Wait waitFor, Callback<Acknowledgement> callback, CompletableFuture<Runnable> cancel) {}
+            StateRecord record,
+            Authorship by,
+            Wait waitFor,
+            Callback<Acknowledgement> callback,
+            CompletableFuture<Runnable> cancel) {}
 
     /// An action for the time when the map contains these records.
     ///
@@ -113,6 +128,7 @@ public final class KeyValues {
     private final Node node;
     private final Replica replica;
     private final StateSaver saver;
+    private final KeyHistory history;
     private final Future<?> saveChecks;
 
     /// In the order of their timestamps.
@@ -130,7 +146,7 @@ public final class KeyValues {
     private final OwnedEntries owned;
     private final Options options;
 
-    /// Changes of the map that wait for a save, see [OldSnapshots].
+    /// Changes of the map that wait for the history, or for a save, see [OldSnapshots].
     private final List<Runnable> waitingForSave = new ArrayList<>();
 
     /// The tasks that wait for the next save of an [unloaded][Replica#isUnloaded] map.
@@ -172,6 +188,7 @@ public final class KeyValues {
         this.options = options;
         Snapshot saved = store.savedState(options.limits().maxOwnMemory());
         StateMap map = saved == null ? new StateMap() : new StateMap(saved);
+        this.history = new KeyHistory(options.history(), map, options.mustJoin(), loop, this::resumeChanges);
         this.replica = new Replica(new ReplicaHost(), map, options.limits(), options.hideAfter());
         this.watchers = new KeyWatchers(map.snapshot(), subscriptions.cursorCodec());
         subscriptions.setRetiredOrigins(
@@ -189,6 +206,10 @@ public final class KeyValues {
 
     public OwnedEntries owned() {
         return owned;
+    }
+
+    public KeyHistory history() {
+        return history;
     }
 
     public KeyWatchers watchers() {
@@ -251,6 +272,9 @@ public final class KeyValues {
     }
 
     public void eventOccurred(Event event) {
+        if (event instanceof Event.Started started) {
+            history.start(started);
+        }
         replica.eventOccurred(event);
         if (event instanceof Event.Started
                 || event instanceof Event.Disconnected
@@ -266,6 +290,7 @@ public final class KeyValues {
         if (effect instanceof Effect.Ready(Origin origin)) {
             ownName = origin.name();
         }
+        Snapshot beforeCopy = effect instanceof Effect.ReceiveState ? map().snapshot() : null;
         isPerforming = true; // the store can answer a read immediately
         boolean isForReplica = replica.effectPerformed(effect);
         isPerforming = false;
@@ -273,6 +298,7 @@ public final class KeyValues {
             update();
         }
         if (effect instanceof Effect.ReceiveState && closeReason.isEmpty()) {
+            history.compared(beforeCopy);
             saver.saveIfLogIsIncomplete();
         }
     }
@@ -310,12 +336,23 @@ public final class KeyValues {
             return;
         }
         watchers.oldSnapshots().saveStarted();
+        history.mapIsSaved(snapshot);
         store.saveState(snapshot, isSaved -> {
             watchers.oldSnapshots().saveEnded();
-            waitingForSave.forEach(loop::execute);
-            waitingForSave.clear();
+            resumeChanges();
             callback.accept(isSaved);
         });
+    }
+
+    private boolean mustDelayChanges() {
+        return watchers.oldSnapshots().mustWaitForSave() || history.isBehind();
+    }
+
+    private void resumeChanges() {
+        if (!mustDelayChanges()) {
+            waitingForSave.forEach(loop::execute);
+            waitingForSave.clear();
+        }
     }
 
     /// The connection of the replica to this node.
@@ -324,9 +361,10 @@ public final class KeyValues {
         @Override
         public void read(long read, Origin origin, long after, long upTo) {
             long available = logs.availableAfter(origin, after);
-            if (watchers.oldSnapshots().mustWaitForSave()) {
+            if (mustDelayChanges()) {
                 waitingForSave.add(() -> readAfterSave(read, origin, after, upTo));
             } else if (available > after) {
+                history.recordsMissed();
                 replica.recordsMissing(read, available);
             } else {
                 store.read(origin, after, upTo, MAX_READ_BYTES, runs -> received(read, after, runs));
@@ -346,6 +384,7 @@ public final class KeyValues {
             long upTo = runs.isEmpty() ? after : runs.getLast().end().number();
             replica.recordsRead(
                     read, upTo, records.stream().flatMap(List::stream).toList());
+            history.applied();
             for (int k = 0; k < runs.size(); k++) {
                 saver.applied(runs.get(k), records.get(k));
             }
@@ -358,6 +397,7 @@ public final class KeyValues {
         public void append(StateRecord record) {
             KeyValues.this.append(new Write(
                     record,
+                    Authorship.NONE,
                     Wait.local(),
                     new Callback<>() {
                         @Override
@@ -376,7 +416,7 @@ public final class KeyValues {
 
         @Override
         public void request(long link, byte[] message) {
-            if (watchers.oldSnapshots().mustWaitForSave()) {
+            if (mustDelayChanges()) {
                 waitingForSave.add(() -> send(link, message));
             } else {
                 send(link, message);
@@ -394,7 +434,13 @@ public final class KeyValues {
         }
 
         @Override
+        public void applying(StateRecordId id, LoggedRecord logged, StateRecord record) {
+            history.applying(id, logged, record);
+        }
+
+        @Override
         public void cleared() {
+            history.recordsMissed();
             watchers.oldSnapshots().cleared();
             publishProgress();
         }
@@ -409,6 +455,7 @@ public final class KeyValues {
             watchers.oldSnapshots().changed(events, replica.memory());
             watchers.publish(map().snapshot(), events);
             owned.changed(events);
+            history.changed(events);
         }
 
         @Override
@@ -609,9 +656,9 @@ public final class KeyValues {
     public Runnable write(
             List<KeyChange> changes,
             Map<String, KeyAttributes> attributes,
+            Authorship by,
             Wait wait,
             Callback<Acknowledgement> callback) {
-        CompletableFuture<Runnable> cancel = new CompletableFuture<>();
         if (replica.unappliedValueMemory() > MAX_UNAPPLIED_MEMORY) {
             callback.failed(new NodeException(
                     ErrorCode.OVERLOADED,
@@ -627,10 +674,21 @@ public final class KeyValues {
                 return () -> {};
             }
         }
-        switch (replica.prepare(changes.stream()
+        List<Draft> drafts = changes.stream()
                 .map(change -> KeyMapper.draft(change, attributes, now))
-                .toList())) {
-            case Preparation.Ready(StateRecord record) -> append(new Write(record, wait, callback, cancel));
+                .toList();
+        return write(drafts, by, wait, callback);
+    }
+
+    /// Like a write, but removes the earlier values of the key from the history of all members.
+    public Runnable purge(String key, Authorship by, Wait wait, Callback<Acknowledgement> callback) {
+        return write(List.of(Purges.draft(key, map())), by, wait, callback);
+    }
+
+    private Runnable write(List<Draft> drafts, Authorship by, Wait wait, Callback<Acknowledgement> callback) {
+        CompletableFuture<Runnable> cancel = new CompletableFuture<>();
+        switch (replica.prepare(drafts, by.attributes())) {
+            case Preparation.Ready(StateRecord record) -> append(new Write(record, by, wait, callback, cancel));
             case Preparation.ConditionFailed failed -> callback.failed(KeyMapper.failure(failed));
             case Preparation.Rejected rejected -> callback.failed(KeyMapper.failure(rejected));
         }
@@ -643,7 +701,7 @@ public final class KeyValues {
         unwritten.add(write);
         loop.execute(() -> {
             Write next = unwritten.remove();
-            Run.Draft draft = RecordCodec.draft(next.record()).withFreesSpace(replica.freesSpace(next.record()));
+            Run.Draft draft = encode(next).withFreesSpace(replica.freesSpace(next.record()));
             RequestHandler.PendingBroadcast pending = requests.broadcast(draft, next.waitFor(), new Callback<>() {
                 @Override
                 public void succeeded(Acknowledgement result) {
@@ -670,9 +728,16 @@ public final class KeyValues {
         });
     }
 
+    /// The author and the message do not count towards the size limit.
+    private Run.Draft encode(Write write) {
+        Run.Draft draft = RecordCodec.draft(write.record(), write.by().label());
+        long added = write.by().encodedBytes();
+        return added == 0 ? draft : RecordCodec.allowing(options.limits().maxValueBytes() + added, draft);
+    }
+
     /// Appends a prepared record. The callback succeeds when the map has applied it.
     void append(StateRecord record, Callback<Acknowledgement> callback) {
-        append(new Write(record, Wait.local(), callback, new CompletableFuture<>()));
+        append(new Write(record, Authorship.NONE, Wait.local(), callback, new CompletableFuture<>()));
     }
 
     private void whenApplied(Waiting next) {
@@ -692,7 +757,7 @@ public final class KeyValues {
         KeyEntry entry = map().find(key);
         List<StateRecordId> ids = entry == null
                 ? List.of()
-                : entry.writes().newest().stream().map(WriteVersion::id).toList();
+                : history.unpurgedWrites(entry).map(WriteVersion::id).toList();
         List<KeyValue> found = new ArrayList<>();
         List<String> problems = new ArrayList<>();
         int[] remaining = {ids.size()};
@@ -748,5 +813,6 @@ public final class KeyValues {
         List.copyOf(waiting).forEach(each -> each.stopped().accept(reason));
         waiting.clear();
         watchers.close();
+        history.close();
     }
 }

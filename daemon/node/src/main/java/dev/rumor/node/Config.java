@@ -188,7 +188,8 @@ public final class Config {
                 MachineLimits.diskCapacity(this),
                 dataDir().isEmpty(),
                 get(NodeSettings.HIDE_AFTER),
-                mustJoin());
+                mustJoin(),
+                MachineLimits.history(this, Runtime.getRuntime().maxMemory()));
     }
 
     /// Whether the node needs another one to get the keys of its cluster.

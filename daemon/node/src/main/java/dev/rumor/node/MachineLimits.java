@@ -1,10 +1,12 @@
 package dev.rumor.node;
 
+import dev.rumor.history.HistoryOptions;
 import dev.rumor.host.KeyMemory;
 import dev.rumor.state.Limits;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
+import org.slf4j.LoggerFactory;
 
 /// Derives the limits that the settings leave open from the heap and the disk.
 @NullMarked
@@ -27,6 +29,16 @@ final class MachineLimits {
                 capacity,
                 Math.max(capacity + capacity / 8, Math.min(2 * capacity, available)),
                 config.get(NodeSettings.IGNORE_CAPACITY_OF));
+    }
+
+    static HistoryOptions history(Config config, long heapBytes) {
+        long derived = Math.min(64 << 20, config.dataDir().isEmpty() ? heapBytes / 64 : Long.MAX_VALUE);
+        return new HistoryOptions(
+                config.dataDir(),
+                config.get(NodeSettings.HISTORY_VALUES),
+                config.find(NodeSettings.HISTORY_SIZE).orElse(derived),
+                config.get(NodeSettings.LOG_CHANGES),
+                LoggerFactory.getLogger("rumor." + config.name()));
     }
 
     static LongSupplier diskCapacity(Config config) {

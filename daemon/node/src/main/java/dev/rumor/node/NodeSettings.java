@@ -216,6 +216,23 @@ public final class NodeSettings {
             "Time until the values that a node has written with --while-up are hidden because no other node can reach"
                     + " it."));
 
+    public static final Setting<Integer> HISTORY_VALUES = KEYS.add(Setting.number(
+            "history-values",
+            0,
+            100,
+            10,
+            "Number of writes of each key in the history, including the current value. 0 deletes the history."));
+
+    public static final Setting<Long> HISTORY_SIZE = KEYS.add(Setting.size(
+                    "history-size",
+                    "64KiB",
+                    "1GiB",
+                    "Size at which the history removes its oldest values. At most a sixteenth of the disk.")
+            .withComputedDefault("64MiB; with --ephemeral, at most 1/64 of the heap"));
+
+    public static final Setting<Boolean> LOG_CHANGES = KEYS.add(Setting.flag(
+            "log-changes", "Log each change of a key with its author and message, but without its value."));
+
     // --- gossip
 
     public static final SettingGroup GOSSIP = new SettingGroup("Gossip");

@@ -35,7 +35,7 @@ final class ApplicationSession extends ClientSession implements EmbeddedSession 
     /// Memory that a change of a key uses in addition to its key and value.
     private static final int CHANGE_BYTES = 400;
 
-    private static final Principal APPLICATION = new Principal() {
+    static final Principal APPLICATION = new Principal() {
         @Override
         public Rights rights() {
             return Rights.ALL;

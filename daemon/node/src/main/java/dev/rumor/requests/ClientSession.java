@@ -66,6 +66,10 @@ sealed class ClientSession implements Session permits ApplicationSession {
         return new Answer<T>(parts.node()).run(request);
     }
 
+    <T> CompletableFuture<T> queryKeys(Consumer<Answer<T>> request) {
+        return query(request, keyLimit);
+    }
+
     private <T> CompletableFuture<T> query(Consumer<Answer<T>> request, Duration limit) {
         return new Answer<T>(parts.node()).run(request).limitTo(limit);
     }
@@ -123,12 +127,12 @@ sealed class ClientSession implements Session permits ApplicationSession {
     @Override
     public CompletableFuture<Written> write(
             List<KeyChange> changes, Map<String, KeyAttributes> attributes, WriteNote note, Wait wait) {
-        return start(answer -> keys.write(changes, attributes, wait, answer));
+        return start(answer -> keys.write(changes, attributes, note, wait, answer));
     }
 
     @Override
     public History history() {
-        throw new UnsupportedOperationException("this node has no history");
+        return new HistoryRequests(this, keys);
     }
 
     @Override

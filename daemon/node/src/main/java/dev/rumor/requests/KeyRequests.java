@@ -5,6 +5,7 @@ import dev.rumor.api.KeyView;
 import dev.rumor.api.NodeException;
 import dev.rumor.api.Principal;
 import dev.rumor.api.Session.Written;
+import dev.rumor.api.WriteNote;
 import dev.rumor.client.AttributedValue;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyAttributes;
@@ -15,6 +16,7 @@ import dev.rumor.client.Wait;
 import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.client.security.Rights;
 import dev.rumor.client.text.Quantity;
+import dev.rumor.history.Authorship;
 import dev.rumor.host.ApiMapper;
 import dev.rumor.host.Callback;
 import dev.rumor.host.KeyMapper;
@@ -151,7 +153,7 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait, boole
     }
 
     /// Runs the action at once, on the calling thread, if it need not wait.
-    private void whenReadable(String after, Answer<?> answer, Runnable action) {
+    void whenReadable(String after, Answer<?> answer, Runnable action) {
         Map<Origin, Long> position = after.isEmpty() ? Map.of() : position(after);
         if (keys().isReadable(position)) {
             action.run();
@@ -283,7 +285,19 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait, boole
 
     // --- writes
 
-    void write(List<KeyChange> changes, Map<String, KeyAttributes> attributes, Wait wait, Answer<Written> answer) {
+    /// The application that contains the node has no token.
+    Authorship authorship(WriteNote note) {
+        boolean isVerified = parts.security() != null && client != ApplicationSession.APPLICATION;
+        return Authorship.of(isVerified ? client.rights().name() : "", note);
+    }
+
+    void write(
+            List<KeyChange> changes,
+            Map<String, KeyAttributes> attributes,
+            WriteNote note,
+            Wait wait,
+            Answer<Written> answer) {
+        Authorship by = authorship(note);
         Rights rights = client.rights();
         for (int k = 0; k < changes.size(); k++) {
             Checks.key(changes.get(k).key(), k);
@@ -296,6 +310,7 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait, boole
             answer.onCancel(keys().write(
                             changes,
                             attributes,
+                            by,
                             wait,
                             answer.then(stored -> answer.succeeded(new Written(stored, existed)))));
         };
@@ -333,7 +348,7 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait, boole
                 : expected.equals(staged.id().toString());
     }
 
-    private void whenWritable(Answer<?> answer, Runnable write) {
+    void whenWritable(Answer<?> answer, Runnable write) {
         if (keys().acceptsWrites()) {
             write.run();
         } else {

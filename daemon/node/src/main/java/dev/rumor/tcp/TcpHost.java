@@ -717,6 +717,7 @@ public final class TcpHost implements NodeLoop {
             closeRequests(reason);
             // Closing the store waits for the disk, which must not block the event loop.
             Thread.ofVirtual().name("rumor-close").start(() -> {
+                keys.history().awaitEnd(); // the store unlocks the directory
                 store.close();
                 EventLoops.release();
                 ready.completeExceptionally(reason);

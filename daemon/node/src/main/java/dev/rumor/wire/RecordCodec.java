@@ -76,9 +76,16 @@ public final class RecordCodec {
 
     /// Encodes a change of the keys.
     public static Run.Draft draft(StateRecord record) {
+        return draft(record, "");
+    }
+
+    /// @param author the topic; a record of the maximum size has no room for it
+    public static Run.Draft draft(StateRecord record, String author) {
         byte[] payload = record.encode();
+        boolean hasRoom = payload.length + MAX_TOPIC_BYTES < MAX_RECORD_BYTES;
         byte[] encoded = encode(Record.newBuilder()
                 .setKind(StoredRecord.STATE)
+                .setTopic(hasRoom ? author : "")
                 .setPayload(UnsafeByteOperations.unsafeWrap(payload))
                 .build());
         // Release 0.2 skips a larger payload.
@@ -86,6 +93,14 @@ public final class RecordCodec {
         String firstKey = record.changes().isEmpty() ? "" : record.changes().getFirst().key();
         boolean isInternal = SystemKeys.isOwned(firstKey) || RolloutKeys.contains(firstKey);
         return new Run.Draft(List.of(encoded), record.clusterVersion().max(forSize), false, isInternal);
+    }
+
+    /// Lets a change of the keys have this payload, even if the limit of the node is lower.
+    public static Run.Draft allowing(long maxPayload, Run.Draft draft) {
+        long limit = MAX_RECORD_BYTES - Math.max(0, Settings.MAX_PAYLOAD - maxPayload);
+        return draft.records().getFirst().length <= limit
+                ? new Run.Draft(draft.records(), draft.clusterVersion(), draft.freesSpace(), true)
+                : draft;
     }
 
     private static byte[] encode(Record record) {
@@ -135,11 +150,11 @@ public final class RecordCodec {
         try {
             StoredRecord record = decode(run, k, offset);
             if (record.kind() == StoredRecord.STATE) {
-                records.add(new LoggedRecord(record.number(), record.clock(), record.payload()));
+                records.add(new LoggedRecord(record.number(), record.clock(), record.payload(), "", record.topic()));
             }
         } catch (MalformedException invalid) {
             if (run.length(k) > 1 && run.bytes()[offset + 1] == StoredRecord.STATE) {
-                records.add(new LoggedRecord(run.first() + k, 0, new byte[0], invalid.getMessage()));
+                records.add(new LoggedRecord(run.first() + k, 0, new byte[0], invalid.getMessage(), ""));
             }
         }
     }

@@ -258,7 +258,8 @@ final class LogFollower {
     private boolean apply(StateRecordId id, LoggedRecord logged, Log log, List<StateEvent> events) {
         boolean isCopied = id.number() <= map.applied(id.origin());
         try {
-            StateRecord record = isCopied ? map.missingPart(id, logged.decode()) : logged.decode();
+            StateRecord whole = logged.decode();
+            StateRecord record = isCopied ? map.missingPart(id, whole) : whole;
             if (!hasMemoryFor(record, id.origin(), log)) {
                 return false;
             }
@@ -268,6 +269,7 @@ final class LogFollower {
                         + ", so this node skips its writes that are older than a forgotten deletion;"
                         + " set a key again if it is missing");
             }
+            host.applying(id, logged, whole);
             events.addAll(isCopied ? map.repair(id, logged.clock(), record) : map.apply(id, logged.clock(), record));
             return true;
         } catch (InvalidStateException e) {

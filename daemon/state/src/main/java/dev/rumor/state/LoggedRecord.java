@@ -5,10 +5,11 @@ package dev.rumor.state;
 /// @param clock see [dev.rumor.protocol.log.Run#clock]
 /// @param content an encoded [StateRecord]
 /// @param problem why the host cannot extract the content from the record; empty if it can
-public record LoggedRecord(long number, long clock, byte[] content, String problem) {
+/// @param topic names the author for the history; the map ignores it
+public record LoggedRecord(long number, long clock, byte[] content, String problem, String topic) {
 
     public LoggedRecord(long number, long clock, byte[] content) {
-        this(number, clock, content, "");
+        this(number, clock, content, "", "");
     }
 
     public StateRecord decode() throws InvalidStateException {

@@ -50,6 +50,9 @@ public final class Replica {
         /// Pass this event to the node after the current one.
         void post(Event event);
 
+        /// The map is about to apply this record, or has copied its changes before.
+        default void applying(StateRecordId id, LoggedRecord logged, StateRecord record) {}
+
         /// The map has changed. The map contains no later change during this call.
         void changed(List<StateEvent> events);
 

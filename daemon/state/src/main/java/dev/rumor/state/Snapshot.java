@@ -61,6 +61,10 @@ public final class Snapshot {
         return new MapProgress(origins.toMap(), removedTimestamp, origins.forgotten(), unlogged.lost());
     }
 
+    long removedTimestamp() {
+        return removedTimestamp;
+    }
+
     Entries entries() {
         return entries;
     }
