@@ -63,6 +63,11 @@ public final class RolloutEngine {
 
     // --- questions
 
+    /// Whether a system key holds a part of a rollout, or reports.
+    public static boolean isOwnKey(String key) {
+        return SystemKeys.contains(key) && (RolloutKeys.contains(key) || RolloutKeys.isReports(key));
+    }
+
     /// Already matches the map during [Replica.Host#changed].
     public StagedValues staged() {
         return staged;
