@@ -189,3 +189,29 @@ groups:
         annotations:
           summary: "{{ $labels.node }} is isolated"
           description: It misses at least half of the members, and can answer with instances that have failed.
+
+      # Every member reports the rollouts of the whole cluster.
+      - alert: RumorRolloutFailed
+        expr: |
+          max by (job, cluster) (
+            (rumor_rollout_failure_timestamp_seconds > 0)
+            * on (job, instance) group_left (cluster) rumor_node_info
+          ) > time() - 15 * 60
+        labels:
+          severity: warning
+        annotations:
+          summary: "a rollout in {{ $labels.cluster }} has failed"
+          description: "`rumor rollout list` shows the rollout. Its members return to the stable values."
+
+      - alert: RumorRolloutPaused
+        expr: |
+          max by (job, cluster) (
+            rumor_rollouts{state="paused"}
+            * on (job, instance) group_left (cluster) rumor_node_info
+          ) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "paused rollouts in {{ $labels.cluster }}: {{ $value }}"
+          description: Members can show different values. `rumor rollout status` names the reason.

@@ -326,3 +326,42 @@ tests:
             exp_annotations:
               summary: n1 is isolated
               description: It misses at least half of the members, and can answer with instances that have failed.
+
+  - name: one rollout fails and another one pauses
+    interval: 1m
+    input_series:
+      - series: rumor_node_info{job="rumor",instance="a:7500",node="n1",cluster="default"}
+        values: 1x30
+      - series: rumor_rollout_failure_timestamp_seconds{job="rumor",instance="a:7500"}
+        values: 0x4 300x25
+      - series: rumor_rollouts{job="rumor",instance="a:7500",state="paused"}
+        values: 0x2 1x12 0x14
+      - series: rumor_node_info{job="rumor",instance="b:7500",node="n2",cluster="default"}
+        values: 1x30
+      - series: rumor_rollout_failure_timestamp_seconds{job="rumor",instance="b:7500"}
+        values: 0x4 300x25
+      - series: rumor_rollouts{job="rumor",instance="b:7500",state="paused"}
+        values: 0x2 1x12 0x14
+    alert_rule_test:
+      - eval_time: 4m
+        alertname: RumorRolloutFailed
+      - eval_time: 10m
+        alertname: RumorRolloutFailed
+        exp_alerts:
+          - exp_labels: {severity: warning, job: rumor, cluster: default}
+            exp_annotations:
+              summary: "a rollout in default has failed"
+              description: "`rumor rollout list` shows the rollout. Its members return to the stable values."
+      - eval_time: 25m
+        alertname: RumorRolloutFailed
+      - eval_time: 4m
+        alertname: RumorRolloutPaused
+      - eval_time: 10m
+        alertname: RumorRolloutPaused
+        exp_alerts:
+          - exp_labels: {severity: warning, job: rumor, cluster: default}
+            exp_annotations:
+              summary: "paused rollouts in default: 1"
+              description: "Members can show different values. `rumor rollout status` names the reason."
+      - eval_time: 25m
+        alertname: RumorRolloutPaused

@@ -44,6 +44,7 @@ class ArchitectureTest {
             "api",
             "requests",
             "services",
+            "rollouts",
             "net",
             "security",
             "tcp",
@@ -81,12 +82,13 @@ class ArchitectureTest {
         wire       | wire api state protocol proto client
         storage    | storage wire state protocol
         security   | security api client
-        tcp        | tcp history services requests api net security host wire storage protocol client
+        tcp        | tcp history rollouts services requests api net security host wire storage protocol client
         history    | history api net state protocol client
         host       | host history api net wire storage state protocol client
         api        | api protocol.log client
-        requests   | requests history services api security host wire state protocol client
+        requests   | requests history rollouts services api security host wire state protocol client
         services   | services api net security host wire protocol client
+        rollouts   | rollouts services api net security host wire state protocol client
         net        | net client
         maelstrom  | maelstrom host wire storage state protocol client
         metrics    | metrics api host wire protocol client compat.node

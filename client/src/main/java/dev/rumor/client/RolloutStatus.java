@@ -17,8 +17,8 @@ import org.jspecify.annotations.NullMarked;
 ///     hidden too, because they can quote a value
 /// @param stage the index of the current or last stage in `stages`, from 0
 /// @param hosts all selected members, sorted by stage and name
-/// @param hasGates whether a selected member is known to have a gate. A `watch --exec` on another member becomes
-///     known only with the report of that member
+/// @param hasGates whether a selected member had a passing check at the start, or was the starting member and
+///     had a `watch --exec`. Such a command on another member is a gate too, but is not known in advance
 @NullMarked
 public record RolloutStatus(
         String id,

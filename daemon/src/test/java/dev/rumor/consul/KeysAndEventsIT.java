@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.client.KeyChange;
+import dev.rumor.client.RolloutPlan;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.Wait;
 import dev.rumor.consul.ConsulPort.Answer;
@@ -12,6 +13,7 @@ import dev.rumor.node.TestNodes;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -34,7 +36,7 @@ class KeysAndEventsIT {
 
     @BeforeAll
     static void start(@TempDir Path directory) throws IOException {
-        first = ConsulPort.start("n1", Map.of("consul-local-cas", "true")).ready();
+        first = ConsulPort.start("n1", Map.of("consul-local-cas", "true", "tag", "canary")).ready();
         secondSettings = Map.of("seeds", "" + TestNodes.address(first.node().rumor()), "data-dir", "" + directory);
         second = ConsulPort.start("n2", secondSettings).ready();
     }
@@ -64,6 +66,25 @@ class KeysAndEventsIT {
         assertThat(local.json().at("/0/ModifyIndex").asLong()).isEqualTo(local.index());
         first.ok("PUT kv/flag/a+b");
         assertThat(first.ok("GET kv/flag/a+b").body()).contains("\"Flags\":0,\"Value\":null");
+    }
+
+    @Test
+    void aBlockedQueryNoticesAStagedValueWhichCasCannotPublish() {
+        first.ok("PUT kv/staged old");
+        String query = "GET kv/staged?raw&index=";
+        CompletableFuture<Answer> staging = first.begin(query + first.ok("GET kv/staged").index());
+        RolloutPlan plan = RolloutPlan.of(List.of(KeyChange.set("staged", new byte[] {'n'})))
+                .stages("tag:canary,all")
+                .soak(Duration.ofHours(1));
+        String id = first.node().rumor().startRollout(plan).join().id();
+        assertThat(staging.join().body()).isEqualTo("n");
+        long index = staging.join().index();
+        assertThat(first.expect(412, "PUT kv/staged?cas=" + index + " newer").body()).contains("rollout " + id);
+
+        CompletableFuture<Answer> returning = first.begin(query + index);
+        first.node().rumor().abortRollout(id).join();
+        assertThat(returning.join().body()).isEqualTo("old");
+        assertThat(returning.join().index()).isGreaterThan(index);
     }
 
     @Test

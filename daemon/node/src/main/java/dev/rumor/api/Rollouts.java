@@ -3,6 +3,7 @@ package dev.rumor.api;
 import dev.rumor.client.RolloutPlan;
 import dev.rumor.client.RolloutStatus;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 
 /// The requests of a [Session] about staged rollouts. The rules of a session apply.
@@ -26,7 +27,12 @@ public interface Rollouts {
     CompletableFuture<RolloutStatus> abort(String id, String user);
 
     /// Continues a paused rollout, with this node as its advancing member.
-    CompletableFuture<RolloutStatus> resume(String id, String user);
+    default CompletableFuture<RolloutStatus> resume(String id, String user) {
+        return resume(id, OptionalInt.empty(), user);
+    }
+
+    /// @param tolerated the new number of members that may stay silent
+    CompletableFuture<RolloutStatus> resume(String id, OptionalInt tolerated, String user);
 
     /// Makes the new values stable without the remaining stages.
     CompletableFuture<RolloutStatus> promote(String id, String user);
@@ -34,6 +40,9 @@ public interface Rollouts {
     /// Completes when the status differs from this one, at once if it does already. The future has no deadline:
     /// cancel it to stop waiting.
     CompletableFuture<RolloutStatus> awaitChange(RolloutStatus since);
+
+    /// Like [#awaitChange], until the rollout has ended.
+    CompletableFuture<RolloutStatus> awaitEnd(String id);
 
     /// Makes the command of a watcher a gate of this member, for the keys with this prefix that the client may get.
     /// Needs the right to watch the prefix. The future is complete when this method returns.
@@ -48,10 +57,10 @@ public interface Rollouts {
         /// The watcher has applied all changes up to the cursor of a `Live` event. An invalid cursor proves nothing.
         void succeeded(String cursor);
 
-        /// Fails the rollouts whose values this member shows to the watcher.
-        void failed(String reason);
+        /// Fails the rollouts whose staged values the watcher had at this cursor.
+        void failed(String cursor, String reason);
 
-        /// The watcher has ended. This is a failure during the soak time.
+        /// The watcher has ended. During the soak time, this is a failure unless it returns within seconds.
         void close();
     }
 }

@@ -27,7 +27,7 @@ import java.util.concurrent.TimeUnit;
 public final class KeyMapper {
 
     /// @param nowMillis milliseconds since 1970
-    static Draft draft(KeyChange change, Map<String, KeyAttributes> attributes, long nowMillis) {
+    public static Draft draft(KeyChange change, Map<String, KeyAttributes> attributes, long nowMillis) {
         // An embedded node accepts any duration, but a record can contain only a time that is not negative.
         long millis = Math.clamp(TimeUnit.MILLISECONDS.convert(change.ttl()), -nowMillis, Lifetime.NEVER - nowMillis);
         long expires = change.ttl().isZero() ? Lifetime.NEVER : nowMillis + millis;

@@ -29,6 +29,7 @@ import dev.rumor.state.Limits;
 import dev.rumor.state.LoggedRecord;
 import dev.rumor.state.Preparation;
 import dev.rumor.state.Replica;
+import dev.rumor.state.RolloutHost;
 import dev.rumor.state.Snapshot;
 import dev.rumor.state.StateEvent;
 import dev.rumor.state.StateMap;
@@ -95,6 +96,8 @@ public final class KeyValues {
 
         Status status();
 
+        RolloutAccess.Local rollouts();
+
         /// Monotonic nanoseconds.
         long nanos();
     }
@@ -144,6 +147,8 @@ public final class KeyValues {
 
     private final KeyWatchers watchers;
     private final OwnedEntries owned;
+    private final RolloutAccess rollouts;
+    private final StartDelay startDelay;
     private final Options options;
 
     /// Changes of the map that wait for the history, or for a save, see [OldSnapshots].
@@ -196,6 +201,8 @@ public final class KeyValues {
                 () -> replica.isReady() && replica.contact().outOfContactSince() == 0);
         watchers.oldSnapshots().start(replica.memory(), options.limits().maxMemory());
         this.owned = new OwnedEntries(this, replica, node::status, loop);
+        this.rollouts = new RolloutAccess(this, replica.rollouts(), node::nanos);
+        this.startDelay = new StartDelay(this::mayShowEndedRollout, loop, this::update);
         this.saver = new StateSaver(this::save, logs, map, node::nanos);
         this.saveChecks = PeriodicChecks.start(loop, saver::saveIfLogIsIncomplete);
     }
@@ -210,6 +217,10 @@ public final class KeyValues {
 
     public KeyHistory history() {
         return history;
+    }
+
+    public RolloutAccess rollouts() {
+        return rollouts;
     }
 
     public KeyWatchers watchers() {
@@ -453,7 +464,10 @@ public final class KeyValues {
         @Override
         public void changed(List<StateEvent> events) {
             watchers.oldSnapshots().changed(events, replica.memory());
-            watchers.publish(map().snapshot(), events);
+            publish(events);
+            if (RolloutAccess.concernRollouts(events)) {
+                node.rollouts().statusChanged();
+            }
             owned.changed(events);
             history.changed(events);
         }
@@ -461,6 +475,11 @@ public final class KeyValues {
         @Override
         public void warn(String text) {
             node.warn(text);
+        }
+
+        @Override
+        public RolloutHost rollouts() {
+            return node.rollouts();
         }
 
         @Override
@@ -527,7 +546,7 @@ public final class KeyValues {
     }
 
     /// Continues everything that has waited for the map, and sets the timer.
-    private void update() {
+    void update() {
         if (!waiting.isEmpty()) {
             for (Iterator<Waiting> each = waiting.iterator(); each.hasNext(); ) {
                 Waiting next = each.next();
@@ -540,14 +559,15 @@ public final class KeyValues {
         if (replica.isTooSmall() || !shortage.isEmpty()) {
             updateShortage();
         }
-        if (isReady != replica.isReady() && closeReason.isEmpty()) {
+        if (isReady != servesReads() && closeReason.isEmpty()) {
             publishProgress();
             owned.readinessChanged(); // observers get the entries before any request finds the node ready
-            isReady = replica.isReady();
+            isReady = servesReads();
             wasReady |= isReady;
+            node.rollouts().statusChanged();
         }
         updateContact();
-        if (!waitingForMap.isEmpty() && replica.isReady()) {
+        if (!waitingForMap.isEmpty() && servesReads()) {
             waitingForMap.forEach(loop::execute);
             waitingForMap.clear();
         }
@@ -559,6 +579,21 @@ public final class KeyValues {
             alarm = next;
             timer = loop.schedule(this::wake, next - node.nanos(), TimeUnit.NANOSECONDS);
         }
+    }
+
+    private boolean servesReads() {
+        return replica.isReady() && startDelay.pass();
+    }
+
+    private boolean mayShowEndedRollout() {
+        if (rollouts.staged().isEmpty() || !closeReason.isEmpty()) {
+            return false;
+        }
+        Status status = node.status();
+        return !status.isCaughtUp()
+                || status.members().stream()
+                        .map(each -> each.member().origin())
+                        .anyMatch(origin -> map().applied(origin) < logs.last(origin));
     }
 
     private void updateShortage() {
@@ -593,8 +628,12 @@ public final class KeyValues {
     }
 
     /// The map also advances without changing a value.
-    private void publishProgress() {
-        watchers.publish(map().snapshot(), List.of());
+    void publishProgress() {
+        publish(List.of());
+    }
+
+    private void publish(List<StateEvent> events) {
+        watchers.publish(map().snapshot(), watchers.shown().staged().updatedTo(rollouts.staged()), events);
     }
 
     private boolean containsAll(Map<Origin, Long> records) {
@@ -616,7 +655,7 @@ public final class KeyValues {
                 },
                 stopped);
         Runnable ready = () -> whenApplied(applied);
-        if (replica.isReady() || !closeReason.isEmpty()) {
+        if (servesReads() || !closeReason.isEmpty()) {
             ready.run();
         } else {
             waitingForMap.add(ready);
@@ -738,6 +777,14 @@ public final class KeyValues {
     /// Appends a prepared record. The callback succeeds when the map has applied it.
     void append(StateRecord record, Callback<Acknowledgement> callback) {
         append(new Write(record, Authorship.NONE, Wait.local(), callback, new CompletableFuture<>()));
+    }
+
+    void append(Preparation prepared, Callback<Acknowledgement> callback) {
+        switch (prepared) {
+            case Preparation.Ready(StateRecord record) -> append(record, callback);
+            case Preparation.ConditionFailed failed -> callback.failed(KeyMapper.failure(failed));
+            case Preparation.Rejected rejected -> callback.failed(KeyMapper.failure(rejected));
+        }
     }
 
     private void whenApplied(Waiting next) {

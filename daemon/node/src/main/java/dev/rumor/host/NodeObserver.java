@@ -32,6 +32,9 @@ public interface NodeObserver extends DurableStore.StoreObserver {
     /// @param catalog empty while the node is not ready; any thread can call it
     default void catalogOpened(Supplier<Optional<Catalog>> catalog) {}
 
+    /// Like [#catalogOpened].
+    default void rolloutsOpened(Supplier<Optional<RolloutCounts>> counts) {}
+
     /// The addresses of front ends, which may trust connections from this host. The node asks before it runs any
     /// health check, and forbids checks to connect to them.
     default List<InetSocketAddress> ownPorts() {

@@ -30,6 +30,12 @@ record ObserverPair(NodeObserver first, NodeObserver second) implements NodeObse
     }
 
     @Override
+    public void rolloutsOpened(Supplier<Optional<RolloutCounts>> counts) {
+        first.rolloutsOpened(counts);
+        second.rolloutsOpened(counts);
+    }
+
+    @Override
     public List<InetSocketAddress> ownPorts() {
         return Stream.concat(first.ownPorts().stream(), second.ownPorts().stream())
                 .toList();

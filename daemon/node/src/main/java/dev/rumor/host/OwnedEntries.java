@@ -10,10 +10,8 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.Draft;
 import dev.rumor.state.KeyEntry;
 import dev.rumor.state.Lifetime;
-import dev.rumor.state.Preparation;
 import dev.rumor.state.Replica;
 import dev.rumor.state.StateEvent;
-import dev.rumor.state.StateRecord;
 import dev.rumor.state.SystemKeys;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -185,11 +183,7 @@ public final class OwnedEntries {
 
     private CompletableFuture<?> append(List<Draft> drafts) {
         Result<Acknowledgement> result = new Result<>();
-        switch (replica.prepare(drafts)) {
-            case Preparation.Ready(StateRecord record) -> keys.append(record, result);
-            case Preparation.ConditionFailed failed -> result.failed(KeyMapper.failure(failed));
-            case Preparation.Rejected rejected -> result.failed(KeyMapper.failure(rejected));
-        }
+        keys.append(replica.prepare(drafts), result);
         return result;
     }
 

@@ -1,13 +1,13 @@
 package dev.rumor.host;
 
 import dev.rumor.client.AttributedValue;
+import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyValue;
 import dev.rumor.state.KeyEntry;
 import dev.rumor.state.StagedMarks;
+import dev.rumor.state.StagedValues;
 import java.util.HashSet;
 import java.util.Iterator;
-import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
@@ -23,20 +23,28 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class StagedKeys {
 
-    public static final StagedKeys NONE = new StagedKeys(Map.of());
+    public static final StagedKeys NONE = new StagedKeys(StagedValues.NONE);
 
     /// Includes staged deletions.
     private final NavigableMap<String, AttributedValue> values = new TreeMap<>();
 
     private final Set<Long> marks = new HashSet<>();
 
-    /// @param entries by the id of their rollout
-    StagedKeys(Map<String, List<KeyEntry>> entries) {
-        entries.forEach((rollout, ofRollout) -> ofRollout.forEach(entry -> {
+    private final StagedValues source;
+
+    private StagedKeys(StagedValues source) {
+        this.source = source;
+        source.byKey().forEach((key, entry) -> {
             AttributedValue plain = KeyMapper.attributed(entry);
-            values.put(entry.key(), new AttributedValue(plain.value(), plain.attributes().withRollout(rollout)));
+            KeyAttributes marked = plain.attributes().withRollout(entry.attributes().rollout());
+            values.put(key, new AttributedValue(plain.value(), marked));
             marks.add(StagedMarks.of(entry.version().id()));
-        }));
+        });
+    }
+
+    /// Returns this object if the values are unchanged.
+    StagedKeys updatedTo(StagedValues current) {
+        return current == source ? this : new StagedKeys(current);
     }
 
     public boolean isEmpty() {

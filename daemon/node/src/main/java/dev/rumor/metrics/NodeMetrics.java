@@ -4,6 +4,7 @@ import dev.rumor.api.Catalog;
 import dev.rumor.host.DropReason;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.host.QueueLevel.Unit;
+import dev.rumor.host.RolloutCounts;
 import dev.rumor.host.RunningNode;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
@@ -46,6 +47,7 @@ public final class NodeMetrics implements NodeObserver, MeterBinder {
     private final GossipMetrics gossip = new GossipMetrics(meters);
     private final FrameMetrics frames = new FrameMetrics(meters);
     private final ServiceMetrics services = new ServiceMetrics(meters);
+    private final RolloutMetrics rollouts = new RolloutMetrics(meters);
     private final StatusMetrics status;
 
     /// Pending requests to leave the cluster or to evict a member. Their refusals do not count as refused
@@ -97,6 +99,11 @@ public final class NodeMetrics implements NodeObserver, MeterBinder {
     @Override
     public void catalogOpened(Supplier<Optional<Catalog>> catalog) {
         services.setCatalog(catalog);
+    }
+
+    @Override
+    public void rolloutsOpened(Supplier<Optional<RolloutCounts>> counts) {
+        rollouts.setSource(counts);
     }
 
     @Override

@@ -104,10 +104,10 @@ public final class NodeSettings {
 
     public static final Setting<Map<String, String>> TAG = NETWORK.add(Setting.<Map<String, String>>of(
                     "tag",
-                    "NAME=VALUE[,...]",
+                    "NAME[=VALUE][,...]",
                     "",
                     text -> ServiceLimits.memberTags(Setting.split(text).toList()),
-                    "Tags of this member, such as zone=a. All members can see them.")
+                    "Tags of this member, such as canary or zone=a. All members can see them.")
             .withDefault(""));
 
     public static final Setting<List<IpNetwork>> CHECK_NETWORKS = NETWORK.add(Setting.<List<IpNetwork>>of(

@@ -30,6 +30,8 @@ import dev.rumor.client.RecordView;
 import dev.rumor.client.Revert;
 import dev.rumor.client.RevertPlan;
 import dev.rumor.client.Reverted;
+import dev.rumor.client.RolloutPlan;
+import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceInstance;
@@ -337,6 +339,51 @@ public final class Rumor implements AutoCloseable {
     /// Removes the earlier values of a key from the history of all members, but not from their record logs.
     public CompletableFuture<Acknowledgement> purgeHistory(String key) {
         return forApplication(session.history().purge(requireNonNull(key, "key"), note(""), Wait.local()));
+    }
+
+    // --- rollouts
+
+    /// Starts a staged rollout, which this node advances. The future completes when this node has stored the plan.
+    ///
+    /// ```java
+    /// String id = rumor.startRollout(RolloutPlan.of(changes).stages("1,10%,all")).join().id();
+    /// boolean isStable = rumor.awaitRollout(id).join().state() == RolloutStatus.State.COMPLETED;
+    /// ```
+    public CompletableFuture<RolloutStatus> startRollout(RolloutPlan plan) {
+        return forApplication(session.rollouts().start(requireNonNull(plan, "plan"), note("").user()));
+    }
+
+    /// @throws RumorException if the node does not know this rollout
+    public RolloutStatus rollout(String id) {
+        return await(session.rollouts().status(requireNonNull(id, "id")));
+    }
+
+    /// Returns the open rollouts and those that have ended recently, the newest first.
+    public List<RolloutStatus> rollouts() {
+        return await(session.rollouts().list());
+    }
+
+    /// Completes when the rollout has ended, successfully or not. A paused rollout has not ended.
+    public CompletableFuture<RolloutStatus> awaitRollout(String id) {
+        CompletableFuture<RolloutStatus> end = session.rollouts().awaitEnd(requireNonNull(id, "id"));
+        CompletableFuture<RolloutStatus> result = forApplication(end);
+        result.whenComplete((status, failure) -> end.cancel(false));
+        return result;
+    }
+
+    /// Ends a rollout. All members show the stable values.
+    public CompletableFuture<RolloutStatus> abortRollout(String id) {
+        return forApplication(session.rollouts().abort(requireNonNull(id, "id"), note("").user()));
+    }
+
+    /// Makes this node the member that advances a rollout.
+    public CompletableFuture<RolloutStatus> resumeRollout(String id) {
+        return forApplication(session.rollouts().resume(requireNonNull(id, "id"), note("").user()));
+    }
+
+    /// Makes the values of a rollout stable without the remaining stages.
+    public CompletableFuture<RolloutStatus> promoteRollout(String id) {
+        return forApplication(session.rollouts().promote(requireNonNull(id, "id"), note("").user()));
     }
 
     // --- services

@@ -74,6 +74,7 @@ final class StartedNode {
             host.setDetail(Details.TRANSIENT, "true");
         }
         observer.catalogOpened(session.services()::current);
+        observer.rolloutsOpened(host.api()::rolloutCounts);
         observer.started(new RunningNode(
                 config.name(),
                 config.get(NodeSettings.CLUSTER),

@@ -74,6 +74,11 @@ sealed class ClientSession implements Session permits ApplicationSession {
         return new Answer<T>(parts.node()).run(request).limitTo(limit);
     }
 
+    /// For a request without an effect that needs the keys.
+    <T> CompletableFuture<T> query(Consumer<Answer<T>> request) {
+        return query(request, keyLimit);
+    }
+
     @Override
     public boolean isValidKey(String key) {
         return Change.findProblem(key).isEmpty();
@@ -162,7 +167,7 @@ sealed class ClientSession implements Session permits ApplicationSession {
 
     @Override
     public Rollouts rollouts() {
-        throw new UnsupportedOperationException("this node does not run rollouts yet");
+        return new RolloutRequests(parts, this, keys.client());
     }
 
     @Override

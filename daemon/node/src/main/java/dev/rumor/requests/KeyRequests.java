@@ -333,13 +333,26 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait, boole
 
     /// Otherwise, a client that reads, changes and writes a staged value would publish it on all members.
     private void refuseStagedConditions(List<KeyChange> changes) {
-        StagedKeys staged = keys().watchers().shown().staged();
-        for (KeyChange change : staged.isEmpty() ? List.<KeyChange>of() : changes) {
-            AttributedValue value = staged.find(change.key());
-            if (value != null && change.expected().filter(id -> isStagedState(id, value.value())).isPresent()) {
-                throw NodeException.staged(change.key(), value.attributes().rollout());
+        for (KeyChange change : changes) {
+            if (change.expected().isPresent()) {
+                refuseStaged(change.key(), change.expected().get());
             }
         }
+    }
+
+    private void refuseStaged(String key, String expected) {
+        AttributedValue shown = keys().watchers().shown().staged().find(key);
+        if (shown != null && isStagedState(expected, shown.value())) {
+            throw NodeException.staged(key, shown.attributes().rollout());
+        }
+        parts.rollouts().monitor().withStagedId(expected).ifPresent(rollout -> {
+            throw rollout.phase().hasEnded()
+                    ? NodeException.conditionFailed(
+                            "the id " + expected + " was staged by the rollout " + rollout.id()
+                                    + ", which has ended: read the key '" + key + "' again",
+                            find(key).map(value -> value.id().toString()).orElse(null))
+                    : NodeException.staged(key, rollout.id());
+        });
     }
 
     private boolean isStagedState(String expected, KeyValue staged) {

@@ -8,7 +8,9 @@ import dev.rumor.api.Session;
 import dev.rumor.host.CommitLag;
 import dev.rumor.host.KeyValues;
 import dev.rumor.host.RequestHandler;
+import dev.rumor.host.RolloutCounts;
 import dev.rumor.host.Subscriptions;
+import dev.rumor.rollouts.LocalRollouts;
 import dev.rumor.security.NodeSecurity;
 import dev.rumor.services.ServiceEngine;
 import java.time.Duration;
@@ -26,6 +28,7 @@ public record NodeRequests(
         Subscriptions subscriptions,
         KeyValues keys,
         ServiceEngine services,
+        LocalRollouts rollouts,
         @Nullable NodeSecurity security,
         int maxPayload,
         CommitLag commitLag,
@@ -40,6 +43,10 @@ public record NodeRequests(
     @Override
     public Optional<Duration> outOfContact() {
         return keys.outOfContact();
+    }
+
+    public Optional<RolloutCounts> rolloutCounts() {
+        return rollouts.monitor().counts();
     }
 
     public EmbeddedSession openEmbedded() {

@@ -12,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,7 @@ final class CheckRunner {
     private final Consumer<CheckState> listener;
     private final Map<String, Running> running = new HashMap<>();
     private final Set<Running> unstored = new LinkedHashSet<>();
+    private final CheckResults results = new CheckResults();
 
     /// @param requestWrite asks for a later call of [#writeResults]
     /// @param listener receives each change of a status
@@ -46,6 +48,10 @@ final class CheckRunner {
         this.timers = timers;
         this.requestWrite = requestWrite;
         this.listener = listener;
+    }
+
+    CheckResults results() {
+        return results;
     }
 
     /// The stored checks of one registration have changed. A check with the same definition continues undisturbed.
@@ -68,6 +74,7 @@ final class CheckRunner {
                 new Running(check).start();
             }
         }
+        before.stream().map(Check::id).filter(id -> !running.containsKey(id)).forEach(results::remove);
     }
 
     /// A restarted application registers only once, so the failure of its predecessor must not remove its instance.
@@ -136,6 +143,7 @@ final class CheckRunner {
 
         void start() {
             running.put(latest.id(), this);
+            results.put(latest.state(), OptionalLong.empty());
             scheduleRemoval();
             CheckDefinition definition = latest.definition();
             if (definition == null) {
@@ -158,18 +166,24 @@ final class CheckRunner {
         private void attempt(CheckDefinition definition) {
             cancelTimer = timers.schedule(definition.interval(), () -> attempt(definition));
             if (abortAttempt == null) {
+                long began = System.nanoTime();
                 abortAttempt = attempts.start(definition, result -> {
                     abortAttempt = null;
                     if (!isStopped && damping.accepts(result.status())) {
-                        set(result);
+                        set(result, began);
                     }
                 });
             }
         }
 
         void set(Result result) {
+            set(result, System.nanoTime());
+        }
+
+        private void set(Result result, long began) {
             boolean hasChanged = result.status() != latest.state().status();
             latest = latest.withResult(result.status(), result.output());
+            results.put(latest.state(), OptionalLong.of(began));
             if (hasChanged) {
                 scheduleRemoval();
                 compare();

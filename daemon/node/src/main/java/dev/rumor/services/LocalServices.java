@@ -79,12 +79,17 @@ public final class LocalServices {
     }
 
     void update(Status status) {
+        runner.results().complete();
         runUnlessClosed(() -> configured.update(status));
     }
 
     void close() {
         isClosed = true;
         runner.close();
+    }
+
+    public CheckResults results() {
+        return runner.results();
     }
 
     public void declareOwnPort(InetSocketAddress bound) {

@@ -18,6 +18,7 @@ import dev.rumor.host.ProtocolNode;
 import dev.rumor.host.QueueLevel;
 import dev.rumor.host.QueueLevel.Unit;
 import dev.rumor.host.RequestHandler;
+import dev.rumor.host.RolloutAccess;
 import dev.rumor.host.Subscriptions;
 import dev.rumor.net.CheckProbe;
 import dev.rumor.net.Loops;
@@ -31,6 +32,7 @@ import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.requests.NodeLoop;
 import dev.rumor.requests.NodeRequests;
+import dev.rumor.rollouts.LocalRollouts;
 import dev.rumor.security.NodeSecurity;
 import dev.rumor.services.ServiceEngine;
 import dev.rumor.storage.Store;
@@ -123,6 +125,7 @@ public final class TcpHost implements NodeLoop {
     private final CompletableFuture<Origin> ready = new CompletableFuture<>();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private ProtocolNode node;
+    private LocalRollouts rollouts;
     private KeyValues keys;
     private NodeRequests api;
     private InetSocketAddress address;
@@ -189,6 +192,8 @@ public final class TcpHost implements NodeLoop {
             host.saveLocalToken();
             host.node = options.node().apply(host.address);
             Event.Started started = host.store.open(System.currentTimeMillis());
+            host.rollouts =
+                    new LocalRollouts(options.name(), options.cluster(), services.dataDir(), host.loop, host.log);
             host.keys = new KeyValues(
                     options.keys(), host.store, host.subscriptions, host.requests, host.loop, host.keyNode());
             CheckProbe probe = new CheckProbe(loops.forClients(), loops.transport.clientChannel());
@@ -198,10 +203,12 @@ public final class TcpHost implements NodeLoop {
                     host.subscriptions,
                     host.keys,
                     new ServiceEngine(options.name(), services, host.keys.owned(), probe, host.log),
+                    host.rollouts,
                     options.security(),
                     options.maxPayload(),
                     new CommitLag(System::nanoTime),
                     host.log);
+            host.rollouts.connect(host.keys, host.api.services());
             host.api.services().local().declareOwnPort(host.address);
             options.observer().ownPorts().forEach(host.api.services().local()::declareOwnPort);
             host.post(() -> host.startNode(started));
@@ -242,6 +249,11 @@ public final class TcpHost implements NodeLoop {
             @Override
             public void warn(String text) {
                 warnings.log(text);
+            }
+
+            @Override
+            public RolloutAccess.Local rollouts() {
+                return rollouts;
             }
 
             @Override
@@ -703,6 +715,7 @@ public final class TcpHost implements NodeLoop {
     private void closeRequests(RumorException reason) {
         requests.close(reason.getMessage());
         keys.close(reason.getMessage());
+        rollouts.close(reason.getMessage());
         api.services().close(reason.getMessage());
         subscriptions.close();
     }

@@ -33,7 +33,7 @@ public final class MalformedException extends Exception {
     }
 
     /// Shortens the text, and replaces characters that are not printable.
-    static String quote(String text) {
+    public static String quote(String text) {
         String start = text.length() <= MAX_QUOTED_CHARACTERS ? text : text.substring(0, MAX_QUOTED_CHARACTERS) + "…";
         return "'" + CONTROL.matcher(start).replaceAll("�") + "'";
     }

@@ -1,0 +1,36 @@
+package dev.rumor.metrics;
+
+import dev.rumor.host.RolloutCounts;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.function.ToDoubleFunction;
+import org.jspecify.annotations.NullMarked;
+
+/// Gauges for staged rollouts. Their value is NaN while the node is not ready.
+@NullMarked
+final class RolloutMetrics {
+
+    private final MeterFactory meters;
+    private volatile Supplier<Optional<RolloutCounts>> source = Optional::empty;
+
+    RolloutMetrics(MeterFactory meters) {
+        this.meters = meters;
+        String open = "Rollouts in the cluster that have not ended.";
+        add("rollouts", "", open, RolloutCounts::running, "state", "running");
+        add("rollouts", "", open, RolloutCounts::paused, "state", "paused");
+        add(
+                "rollout.failure.timestamp",
+                "seconds",
+                "When a rollout has last failed, or 0.",
+                counts -> counts.lastFailureMillis() / 1e3);
+        add("keys.staged", "", "Keys for which this member shows a staged value.", RolloutCounts::stagedKeys);
+    }
+
+    void setSource(Supplier<Optional<RolloutCounts>> counts) {
+        source = counts;
+    }
+
+    private void add(String name, String unit, String help, ToDoubleFunction<RolloutCounts> value, String... tags) {
+        meters.gauge(name, unit, help, () -> source.get().map(value::applyAsDouble).orElse(Double.NaN), tags);
+    }
+}

@@ -1,0 +1,75 @@
+package dev.rumor.requests;
+
+import dev.rumor.client.KeyChange;
+import dev.rumor.client.RolloutStage;
+import dev.rumor.client.RolloutStatus;
+import dev.rumor.client.RolloutStatus.HostState;
+import dev.rumor.client.RolloutStatus.State;
+import dev.rumor.client.security.Rights;
+import dev.rumor.state.Attributes;
+import dev.rumor.state.KeyEntry;
+import dev.rumor.state.RolloutProgress;
+import dev.rumor.state.RolloutProgress.HostProgress;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/// Applies the rights of a client to a rollout.
+record RolloutView(RolloutProgress rollout, Rights rights) {
+
+    private static final String HIDDEN = "the details need the right to get all keys of the rollout";
+
+    boolean isVisible() {
+        return rollout.values().stream().anyMatch(each -> mayGet(each) || maySet(each));
+    }
+
+    boolean mayControl() {
+        return rollout.values().stream().allMatch(this::maySet);
+    }
+
+    private boolean mayGet(KeyEntry entry) {
+        return rights.allows(Rights.Action.GET, entry.key());
+    }
+
+    private boolean maySet(KeyEntry entry) {
+        return rights.allows(Rights.Action.SET, entry.key());
+    }
+
+    RolloutStatus status() {
+        List<KeyChange> changes = rollout.values().stream()
+                .filter(this::mayGet)
+                .map(each -> each.isVisible() ? KeyChange.set(each.key(), each.value()) : KeyChange.delete(each.key()))
+                .toList();
+        int hidden = rollout.values().size() - changes.size();
+        KeyEntry first = rollout.values().getFirst();
+        Attributes.Author author = first.attributes().author().orElse(new Attributes.Author("", false));
+        State state = State.valueOf(rollout.phase().name());
+        return new RolloutStatus(
+                rollout.id(),
+                state,
+                hide(rollout.reason(), hidden > 0 && state != State.PAUSED),
+                author.name(),
+                author.isVerified(),
+                hidden > 0 ? "" : first.attributes().message(),
+                rollout.advancer(),
+                Instant.ofEpochMilli(first.wallMillis()),
+                Optional.of(rollout.endedMillis()).filter(millis -> millis != 0).map(Instant::ofEpochMilli),
+                changes,
+                hidden,
+                rollout.stages().stream().map(RolloutStage::parse).toList(),
+                rollout.stage(),
+                rollout.soak(),
+                rollout.tolerated(),
+                rollout.hosts().stream().map(each -> host(each, hidden > 0)).toList(),
+                rollout.hosts().stream().anyMatch(HostProgress::hasGates));
+    }
+
+    private static RolloutStatus.Host host(HostProgress host, boolean hidesReason) {
+        HostState state = HostState.valueOf(host.phase().name());
+        return new RolloutStatus.Host(host.origin().name(), host.stage(), state, hide(host.reason(), hidesReason));
+    }
+
+    private static String hide(String reason, boolean isHidden) {
+        return isHidden && !reason.isEmpty() ? HIDDEN : reason;
+    }
+}

@@ -1,0 +1,54 @@
+package dev.rumor.rollouts;
+
+import dev.rumor.client.CheckState;
+import dev.rumor.client.CheckStatus;
+import dev.rumor.services.CheckResults;
+import dev.rumor.services.CheckResults.Latest;
+import dev.rumor.state.KeyEntry;
+import dev.rumor.state.RolloutHost.Gate;
+import dev.rumor.state.RolloutHost.Verdict;
+import dev.rumor.state.StateMap;
+import dev.rumor.state.SystemKeys;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Turns the health checks of this member into gates.
+record CheckGates(String member, CheckResults results, StateMap map) {
+
+    /// The gates outside of a soak time.
+    List<Gate> current() {
+        return latest().map(each -> gate(each, true)).toList();
+    }
+
+    /// An application needs a moment to load a value, so only a run in the second half of the soak time, or later,
+    /// shows that the value works.
+    ///
+    /// @param staged the [System#nanoTime] since which the member shows the values
+    List<Gate> since(long staged, Duration soak) {
+        return latest().map(each -> results.lastFailure(each.state().id())
+                        .filter(failure -> failure.beganAfter(staged))
+                        .orElse(each))
+                .map(each -> gate(each, each.beganAfter(staged + soak.toNanos() / 2)))
+                .toList();
+    }
+
+    private Stream<Latest> latest() {
+        return results.all(this::storedEntries).stream();
+    }
+
+    private Stream<byte[]> storedEntries(String prefix) {
+        return map.listSystem(SystemKeys.OWNED + member + "/" + prefix).stream().map(KeyEntry::value);
+    }
+
+    private static Gate gate(Latest result, boolean isRecent) {
+        CheckState state = result.state();
+        Verdict verdict;
+        if (state.status() == CheckStatus.PASSING) {
+            verdict = isRecent ? Verdict.PASSING : Verdict.PENDING;
+        } else {
+            verdict = result.began().isPresent() ? Verdict.FAILING : Verdict.PENDING;
+        }
+        return new Gate("the check '" + state.id() + "'", false, verdict, state.output());
+    }
+}

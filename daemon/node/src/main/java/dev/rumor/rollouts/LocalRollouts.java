@@ -1,0 +1,200 @@
+package dev.rumor.rollouts;
+
+import dev.rumor.api.Catalog;
+import dev.rumor.api.Principal;
+import dev.rumor.api.Rollouts;
+import dev.rumor.client.CatalogMember;
+import dev.rumor.client.CheckState;
+import dev.rumor.client.CheckStatus;
+import dev.rumor.client.security.Rights;
+import dev.rumor.host.KeyValues;
+import dev.rumor.host.RolloutAccess;
+import dev.rumor.net.Loops;
+import dev.rumor.protocol.cluster.Member;
+import dev.rumor.services.CheckResults;
+import dev.rumor.services.PublishedCatalog;
+import dev.rumor.services.ServiceEngine;
+import dev.rumor.state.KeyEntry;
+import dev.rumor.state.RolloutProgress.HostPhase;
+import dev.rumor.state.StagedMarks;
+import dev.rumor.state.StagedValues;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+/// Gives the rollouts of the replica the gates and the disk of this member, and the tags of all members.
+public final class LocalRollouts implements RolloutAccess.Local {
+
+    private record Parts(RolloutAccess access, PublishedCatalog catalog, CheckGates checks, RolloutMonitor monitor) {}
+
+    /// A rollout whose values this member shows.
+    private record Shown(long mark, Duration soak) {}
+
+    private final String name;
+    private final ScheduledExecutorService loop;
+    private final Logger log;
+    private final RolloutFile file;
+    private final CommandGates commands;
+    private final AtomicBoolean isCheckPosted = new AtomicBoolean();
+    private volatile Map<String, Shown> shown = Map.of();
+    private @Nullable Parts parts;
+    private boolean isClosed;
+
+    /// The members with a passing check, in one revision of the catalogue.
+    private final Set<String> checkedMembers = new HashSet<>();
+
+    private long checkedRevision = -1;
+
+    /// @param dataDir empty if the node keeps nothing on disk
+    public LocalRollouts(
+            String name, String cluster, Optional<Path> dataDir, ScheduledExecutorService loop, Logger log) {
+        this.name = name;
+        this.loop = loop;
+        this.log = log;
+        this.file = new RolloutFile(dataDir, log);
+        this.commands = new CommandGates(cluster, System::nanoTime, this::gateChanged);
+    }
+
+    /// Call this before the node starts. The constructor of the keys already needs this object.
+    public void connect(KeyValues keys, ServiceEngine services) {
+        CheckResults results = services.local().results();
+        CheckGates checks = new CheckGates(name, results, keys.map());
+        parts = new Parts(keys.rollouts(), services.catalog(), checks, new RolloutMonitor(keys, loop, log));
+        results.setListener(this::gateChanged);
+    }
+
+    private Parts parts() {
+        return Objects.requireNonNull(parts);
+    }
+
+    public RolloutMonitor monitor() {
+        return parts().monitor();
+    }
+
+    public void close(String reason) {
+        isClosed = true;
+        monitor().close(reason);
+    }
+
+    // --- gates
+
+    /// See [Rollouts#openGate]. Any thread can call this method.
+    public Rollouts.Gate openGate(String prefix, String program, Principal client) {
+        return commands.open(prefix, program, client::rights);
+    }
+
+    /// Runs on any thread.
+    private void gateChanged() {
+        if (!shown.isEmpty() && !isCheckPosted.getAndSet(true)) {
+            Loops.post(loop, () -> {
+                isCheckPosted.set(false);
+                if (!isClosed) {
+                    parts().access().gatesChanged();
+                }
+            });
+        }
+    }
+
+    @Override
+    public List<Gate> gates(String rollout, List<String> keys, long sinceNanos) {
+        Shown values = shown.get(rollout);
+        CheckGates checks = parts().checks();
+        Duration soak = values == null ? Duration.ZERO : values.soak();
+        List<Gate> gates = new ArrayList<>(
+                sinceNanos == Long.MIN_VALUE
+                        ? checks.current()
+                        : checks.since(parts().access().toNanoTime(sinceNanos), soak));
+        gates.addAll(commands.gates(keys, values == null ? 0 : values.mark(), () -> isSoaking(rollout)));
+        return gates;
+    }
+
+    private boolean isSoaking(String rollout) {
+        return parts().access().status(rollout).stream()
+                .flatMap(status -> status.hosts().stream())
+                .noneMatch(host -> host.origin().name().equals(name) && host.phase() == HostPhase.HEALTHY);
+    }
+
+    // --- the selection of members
+
+    @Override
+    public boolean hasGates(Member member, List<String> keys) {
+        catalog().filter(each -> each.revision() != checkedRevision).ifPresent(this::findCheckedMembers);
+        return checkedMembers.contains(member.name()) || member.name().equals(name) && commands.covers(keys);
+    }
+
+    private void findCheckedMembers(Catalog catalog) {
+        checkedRevision = catalog.revision();
+        checkedMembers.clear();
+        catalog.members().forEach(each -> addIfPassing(each, each.checks()));
+        catalog.instancesOrAll("").forEach(each -> addIfPassing(each.member(), each.checks()));
+    }
+
+    private void addIfPassing(CatalogMember member, List<CheckState> checks) {
+        if (checks.stream().anyMatch(check -> check.status() == CheckStatus.PASSING)) {
+            checkedMembers.add(member.name());
+        }
+    }
+
+    @Override
+    public boolean hasTag(Member member, String tag) {
+        String[] wanted = tag.split("=", 2);
+        return catalog()
+                .flatMap(catalog -> catalog.member(member.name()))
+                .map(found -> found.tags().get(wanted[0]))
+                .filter(value -> wanted.length == 1 || value.equals(wanted[1]))
+                .isPresent();
+    }
+
+    private Optional<Catalog> catalog() {
+        return parts().catalog().current(Rights.ALL);
+    }
+
+    // --- the state of this member
+
+    @Override
+    public byte[] saved() {
+        return file.load();
+    }
+
+    @Override
+    public boolean save(byte[] bytes) {
+        return !isClosed && file.save(bytes); // a stopping node releases its directory
+    }
+
+    @Override
+    public void stagedChanged(StagedValues before, StagedValues after) {
+        Map<String, Shown> current = new HashMap<>();
+        for (KeyEntry entry : after.byKey().values()) {
+            current.computeIfAbsent(entry.attributes().rollout(), id -> describe(id, entry));
+        }
+        current.keySet().stream()
+                .filter(id -> !shown.containsKey(id))
+                .forEach(id -> log.info("this member shows the staged values of the rollout {}", id));
+        shown = current;
+        commands.setShown(current.values().stream().map(Shown::mark).collect(Collectors.toSet()));
+        parts().access().publish();
+        statusChanged();
+    }
+
+    private Shown describe(String rollout, KeyEntry staged) {
+        Duration soak = parts().access().status(rollout).orElseThrow().soak();
+        return new Shown(StagedMarks.of(staged.version().id()), soak);
+    }
+
+    @Override
+    public void statusChanged() {
+        monitor().changed();
+    }
+}

@@ -1,0 +1,56 @@
+package dev.rumor.rollouts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rumor.api.Rollouts;
+import dev.rumor.client.security.Rights;
+import dev.rumor.state.RolloutHost;
+import dev.rumor.state.RolloutHost.Verdict;
+import dev.rumor.state.StagedMarks;
+import dev.rumor.wire.CursorCodec;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class CommandGatesTest {
+
+    private static final long MARK = -7;
+    private static final String CURSOR = new CursorCodec("test").encode(StagedMarks.add(Map.of(), Set.of(MARK)));
+
+    private final AtomicLong nanos = new AtomicLong();
+    private final CommandGates gates = new CommandGates("test", nanos::get, () -> {});
+
+    private Rollouts.Gate open(String prefix) {
+        gates.setShown(Set.of(MARK));
+        return gates.open(prefix, "reload", () -> Rights.ALL);
+    }
+
+    private Stream<Verdict> verdicts(boolean isSoaking) {
+        return gates.gates(List.of("app/a"), MARK, () -> isSoaking).stream().map(RolloutHost.Gate::verdict);
+    }
+
+    @Test
+    void aVanishedWatcherFailsOnlyDuringTheSoakTime() {
+        Rollouts.Gate gate = open("app/");
+        gate.succeeded("no cursor");
+        assertThat(verdicts(true)).containsExactly(Verdict.PENDING);
+        gate.succeeded(CURSOR);
+        assertThat(verdicts(true)).containsExactly(Verdict.PASSING);
+        gate.close();
+        assertThat(verdicts(true)).containsExactly(Verdict.PENDING);
+        nanos.set(CommandGates.RETURN_TIME.toNanos());
+        assertThat(verdicts(true)).containsExactly(Verdict.FAILING);
+        assertThat(verdicts(false)).isEmpty();
+    }
+
+    @Test
+    void aWatcherThatReturnsReplacesItsGate() {
+        open("app/").close();
+        open("app/").succeeded(CURSOR);
+        open("other/").failed(CURSOR, "exit code 1");
+        assertThat(verdicts(true)).containsExactly(Verdict.PASSING);
+    }
+}

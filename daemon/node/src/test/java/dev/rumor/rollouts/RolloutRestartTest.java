@@ -1,0 +1,114 @@
+package dev.rumor.rollouts;
+
+import static dev.rumor.rollouts.RolloutSteps.assertFails;
+import static dev.rumor.rollouts.RolloutSteps.awaitText;
+import static dev.rumor.rollouts.RolloutSteps.plan;
+import static dev.rumor.rollouts.RolloutSteps.session;
+import static dev.rumor.rollouts.RolloutSteps.set;
+import static dev.rumor.rollouts.RolloutSteps.until;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rumor.client.ErrorCode;
+import dev.rumor.client.KeyValue;
+import dev.rumor.client.RolloutPlan;
+import dev.rumor.client.RolloutStatus;
+import dev.rumor.client.RolloutStatus.State;
+import dev.rumor.node.Rumor;
+import dev.rumor.node.TestNodes;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.helpers.NOPLogger;
+
+class RolloutRestartTest {
+
+    private final TestNodes nodes = new TestNodes();
+
+    @TempDir
+    Path directory;
+
+    @AfterEach
+    void stop() {
+        nodes.close();
+    }
+
+    private Rumor startCanary(Rumor seed) throws IOException {
+        String address = TestNodes.address(seed);
+        return nodes.start(
+                "canary",
+                Map.of("ephemeral", "false", "data-dir", directory.toString(), "tag", "canary", "seeds", address));
+    }
+
+    @Test
+    void aRestartKeepsOnlyValuesThatWereHealthy() throws IOException {
+        Rumor plain = nodes.start("plain");
+        Rumor canary = startCanary(plain);
+        nodes.start("witness", plain); // the others keep a peer while the canary restarts
+        until(() -> nodes.all().stream().allMatch(each -> TestNodes.seesCompleteCluster(each, 3)));
+        until(() -> plain.catalogMembers().getFirst().tags().containsKey("canary"));
+        // This gate never reports, so the second stage does not end.
+        session(plain, "admin").rollouts().openGate("healthy", "reload").join();
+        String healthy = plain.startRollout(plan(set("healthy", "new")).soak(Duration.ZERO)).join().id();
+        String ended = plain.startRollout(plan(set("healthy/ended", "new")).soak(Duration.ZERO)).join().id();
+        String soaking = plain.startRollout(plan(set("soaking", "new"))).join().id();
+        awaitText(canary, "soaking", "new");
+        until(() -> canary.rollout(healthy).stage() == 1 && canary.rollout(ended).stage() == 1);
+        CompletableFuture<RolloutStatus> waiting = session(canary, "admin").rollouts().awaitEnd(healthy);
+        canary.close();
+        assertFails(waiting, ErrorCode.STOPPED, "stop");
+
+        plain.abortRollout(ended).join();
+        long start = System.nanoTime();
+        Rumor restarted = startCanary(plain);
+        assertThat(restarted.get("soaking")).isEmpty();
+        if (restarted.get("healthy/ended").isPresent()) {
+            assertThat(Duration.ofNanos(System.nanoTime() - start))
+                    .as("only a node that has waited in vain for its cluster may show this value")
+                    .isGreaterThanOrEqualTo(Duration.ofSeconds(3));
+        }
+        awaitText(restarted, "healthy/ended", "none");
+        assertThat(restarted.list("")).map(KeyValue::key).containsExactly("healthy");
+        assertThat(plain.awaitRollout(soaking).join().state()).isEqualTo(State.FAILED);
+        restarted.close();
+
+        Files.writeString(directory.resolve("rollouts"), "");
+        assertThat(startCanary(plain).list("")).isEmpty();
+        assertThat(plain.awaitRollout(healthy).join().reason()).contains("lost its saved state");
+    }
+
+    @Test
+    void aRolloutNeedsTheNewClusterVersion() throws IOException {
+        RolloutPlan plan = plan(set("k", "new")).stages("all").soak(Duration.ZERO);
+        Rumor held = nodes.start("held", Map.of("max-cluster-version", "0.2"));
+        assertFails(session(held, "admin").rollouts().start(plan, ""), ErrorCode.NEEDS_UPGRADE, "0.3");
+        assertThat(held.rollouts()).isEmpty();
+
+        Rumor alone = nodes.start("alone");
+        RolloutStatus started = alone.startRollout(plan).join();
+        assertThat(started.hasGates()).isFalse();
+        assertThat(alone.awaitRollout(started.id()).join().state()).isEqualTo(State.COMPLETED);
+        assertThat(alone.versions().cluster()).isEqualTo("0.3");
+    }
+
+    @Test
+    void aCutFileOrAFailedSaveNeverReadsAsAnEarlierState() throws IOException {
+        RolloutFile file = new RolloutFile(Optional.of(directory), NOPLogger.NOP_LOGGER);
+        assertThat(file.load()).isEmpty();
+        assertThat(file.save(new byte[] {1, 2})).isTrue();
+        String text = Files.readString(directory.resolve("rollouts")).strip();
+        for (int length = 0; length <= text.length(); length++) {
+            Files.writeString(directory.resolve("rollouts"), text.substring(0, length));
+            assertThat(file.load()).isEqualTo(length < text.length() ? new byte[] {-1} : new byte[] {1, 2});
+        }
+        Files.createDirectories(directory.resolve("rollouts.new/obstacle"));
+        assertThat(file.save(new byte[] {3})).isFalse();
+        assertThat(file.load()).containsExactly(-1);
+    }
+}
