@@ -1,5 +1,6 @@
 package dev.rumor;
 
+import dev.rumor.client.RolloutStage;
 import dev.rumor.client.cli.ExitCode;
 import dev.rumor.client.cli.Stdio;
 import dev.rumor.client.text.Quantity;
@@ -15,6 +16,7 @@ import dev.rumor.simulation.experiment.Experiment;
 import dev.rumor.simulation.experiment.ExperimentPlan;
 import dev.rumor.simulation.experiment.ExperimentPlan.Span;
 import dev.rumor.simulation.experiment.ExperimentResult;
+import dev.rumor.simulation.experiment.ExperimentRollout;
 import dev.rumor.simulation.invariant.Violation;
 import dev.rumor.simulation.time.Delay;
 import java.io.IOException;
@@ -112,6 +114,23 @@ final class SimulateCommand implements Callable<Integer> {
     private static final Setting<Boolean> JOIN = SIMULATION.add(Setting.flag(
             "join", "Start the nodes one after the other. Otherwise they know each other from the start."));
 
+    // --- options for a rollout
+
+    private static final SettingGroup ROLLOUT = new SettingGroup("Rollout");
+
+    private static final Setting<List<String>> STAGES = ROLLOUT.add(Setting.of(
+            "rollout",
+            "STAGES",
+            "",
+            SimulateCommand::parseStages,
+            "Roll out a value of the size --payload in these stages, for example 1,10%,all."));
+
+    private static final Setting<Duration> SOAK = ROLLOUT.add(
+            Setting.duration("soak", "1s", "1h", "5s", "Time for which each node of a stage must stay healthy."));
+
+    private static final Setting<Integer> TOLERATE =
+            ROLLOUT.add(Setting.number("tolerate", 0, 20_000, 0, "Number of selected nodes that may be silent."));
+
     // --- options for the output
 
     private static final SettingGroup OUTPUT = new SettingGroup("Output");
@@ -125,7 +144,7 @@ final class SimulateCommand implements Callable<Integer> {
     private static final Setting<Path> REPORT =
             OUTPUT.add(Setting.of("report", "FILE", "", Path::of, "Write an HTML report to this file."));
 
-    static final List<SettingGroup> GROUPS = List.of(SIMULATION, OUTPUT);
+    static final List<SettingGroup> GROUPS = List.of(SIMULATION, ROLLOUT, OUTPUT);
 
     private final Stdio stdio;
 
@@ -202,6 +221,14 @@ final class SimulateCommand implements Callable<Integer> {
         return text.equals("0") ? Optional.of(Duration.ZERO) : Quantity.parseDuration(text);
     }
 
+    private static List<String> parseStages(String text) {
+        List<RolloutStage> stages = RolloutStage.parseList(text);
+        if (stages.stream().anyMatch(stage -> stage.kind() == RolloutStage.Kind.TAG)) {
+            throw new IllegalArgumentException("a simulation cannot select by tag; use numbers, percentages or all");
+        }
+        return stages.stream().map(RolloutStage::toString).toList();
+    }
+
     private static long parseSeed(String text) {
         try {
             return Long.parseLong(text);
@@ -214,9 +241,11 @@ final class SimulateCommand implements Callable<Integer> {
     public Integer call() {
         ConfigSources options = SettingOptions.sources(spec);
         ExperimentPlan plan;
+        Optional<ExperimentRollout.Plan> rollout;
         Optional<Path> report;
         try {
             plan = plan(options);
+            rollout = rollout(options);
             report = options.find(REPORT);
             report.ifPresent(SimulateCommand::checkWritable);
             if (options.get(JSON) && options.get(VERSIONS)) {
@@ -228,7 +257,9 @@ final class SimulateCommand implements Callable<Integer> {
         ProgressPrinter progress = new ProgressPrinter(plan, options.get(VERSIONS));
         ExperimentResult result;
         try {
-            result = Experiment.run(plan, progress);
+            result = Experiment.run(plan, rollout, progress);
+        } catch (ExperimentRollout.RefusedException refused) {
+            throw SettingOptions.usageError(spec, "--rollout: " + refused.getMessage());
         } catch (Violation violation) {
             progress.erase();
             stdio.printError("invariant violated: " + violation.getMessage() + "; the same options reproduce it");
@@ -276,6 +307,16 @@ final class SimulateCommand implements Callable<Integer> {
         return plan;
     }
 
+    private static Optional<ExperimentRollout.Plan> rollout(ConfigSources options) {
+        Duration soak = options.get(SOAK);
+        int tolerated = options.get(TOLERATE);
+        Optional<List<String>> stages = options.find(STAGES);
+        if (stages.isPresent() && options.get(NO_LINKS)) {
+            throw new IllegalArgumentException("--rollout and --no-links cannot be combined");
+        }
+        return stages.map(each -> new ExperimentRollout.Plan(each, soak, tolerated));
+    }
+
     /// Checks the file before the simulation, which can take long.
     private static void checkWritable(Path report) {
         Path directory = report.toAbsolutePath().getParent();
@@ -292,7 +333,8 @@ final class SimulateCommand implements Callable<Integer> {
 
     /// The command with all options that influence the simulation, including those with their default value.
     private static String commandText(ConfigSources options) {
-        return SIMULATION.settings().stream()
+        return (options.find(STAGES).isPresent() ? Stream.of(SIMULATION, ROLLOUT) : Stream.of(SIMULATION))
+                .flatMap(group -> group.settings().stream())
                 .flatMap(each -> arguments(each, options.text(each)))
                 .collect(Collectors.joining(" ", "rumor simulate ", ""));
     }

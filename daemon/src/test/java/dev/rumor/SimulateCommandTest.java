@@ -86,6 +86,31 @@ class SimulateCommandTest {
     }
 
     @Test
+    void aRolloutReachesAllNodes() {
+        assertThat(run("--nodes 8 --duration 15s --rollout 1,50%,all --soak 2s"))
+                .isZero();
+        assertThat(out()).contains("rollout    completed after ", "staged on  8 nodes", "per node on average");
+    }
+
+    @Test
+    void anUnfinishedRolloutIsNotReportedAsCompleted() {
+        assertThat(jsonWithoutRealTime(SMALL + " --rollout 2,all --soak 1m --json"))
+                .contains("\"rollout\":{\"state\":\"running\"", "\"staged_nodes\":2,");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "some, 'is not a stage'",
+        "tag:canary, cannot select by tag",
+        "all --no-links, cannot be combined",
+        "all --payload 1MiB, '--rollout: '"
+    })
+    void anInvalidRolloutIsRefused(String arguments, String message) {
+        assertThat(run(SMALL + " --rollout " + arguments)).isEqualTo(2);
+        assertThat(err()).contains(message);
+    }
+
+    @Test
     void committedVersionsArePrintedOnRequest() {
         assertThat(run(SMALL + " --versions")).isZero();
         assertThat(out().lines()).anyMatch(line -> line.matches("committed version 3 on 8/8 nodes in [0-9.]+ ms"));

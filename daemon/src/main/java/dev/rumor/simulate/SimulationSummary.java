@@ -7,6 +7,7 @@ import dev.rumor.client.text.Quantity;
 import dev.rumor.compat.program.Release01Program;
 import dev.rumor.simulation.experiment.ExperimentPlan;
 import dev.rumor.simulation.experiment.ExperimentResult;
+import dev.rumor.simulation.experiment.ExperimentRollout;
 import java.time.Duration;
 import java.util.Locale;
 
@@ -61,6 +62,19 @@ public final class SimulationSummary {
                         Quantity.bytes(Math.round(each.bytes()))));
         traffic.row("all", format("%.2f", result.messages()), Quantity.bytes(Math.round(result.bytes())));
         traffic.print(out);
+        result.rollout().ifPresent(rollout -> print(rollout, out));
+    }
+
+    private void print(ExperimentRollout.Result rollout, Output out) {
+        String reason = rollout.reason().isEmpty() ? "" : ": " + rollout.reason();
+        String maxMessages = Quantity.number(rollout.maxMessages());
+        out.println("");
+        new Table()
+                .row("rollout", rollout.state() + " after " + time(rollout.nanos()) + reason)
+                .row("staged on", count(rollout.stagedNodes(), "node"))
+                .row("messages", format("%,.0f per node on average, %s at most", rollout.messages(), maxMessages))
+                .row("bytes", Quantity.bytes(rollout.bytes()) + " per node on average")
+                .print(out);
     }
 
     private String headline() {
@@ -144,7 +158,19 @@ public final class SimulationSummary {
                 .put("events", result.events())
                 .put("wall_seconds", realTime.toMillis() / 1000.0)
                 .put("wall_times_real_time", plan.duration().toNanos() / (double) Math.max(1, realTime.toNanos()));
+        result.rollout().ifPresent(rollout -> json.put("rollout", rollout(rollout)));
         return Release01Program.addSimulationFields(json, timeToReach(result.timeToReach()), result.requests());
+    }
+
+    private static JsonObject rollout(ExperimentRollout.Result rollout) {
+        return new JsonObject()
+                .put("state", rollout.state())
+                .put("reason", rollout.reason())
+                .put("duration_ms", rollout.nanos() / MILLION)
+                .put("staged_nodes", rollout.stagedNodes())
+                .put("messages_per_node", rollout.messages())
+                .put("messages_max", rollout.maxMessages())
+                .put("bytes_per_node", rollout.bytes());
     }
 
     private static JsonObject timeToReach(ExperimentResult.TimeToReach times) {

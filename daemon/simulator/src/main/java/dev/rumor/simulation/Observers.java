@@ -4,6 +4,7 @@ import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.state.StagedValues;
 import dev.rumor.state.StateEvent;
 import dev.rumor.state.StateRecord;
 import java.util.Arrays;
@@ -65,6 +66,13 @@ final class Observers implements SimulationObserver {
     public void keysChanged(SimulatedHost host, List<StateEvent> events) {
         for (SimulationObserver observer : observers) {
             observer.keysChanged(host, events);
+        }
+    }
+
+    @Override
+    public void stagedChanged(SimulatedHost host, StagedValues staged) {
+        for (SimulationObserver observer : observers) {
+            observer.stagedChanged(host, staged);
         }
     }
 

@@ -17,9 +17,12 @@ import dev.rumor.simulation.network.SimulatedConnection;
 import dev.rumor.simulation.time.Delay;
 import dev.rumor.state.Attributes;
 import dev.rumor.state.Draft;
+import dev.rumor.state.Preparation;
 import dev.rumor.state.Replica;
+import dev.rumor.state.RolloutEngine;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.random.RandomGenerator;
 
@@ -303,6 +306,20 @@ public final class SimulatedHost implements Endpoint {
 
     public long write(List<Draft> drafts, Attributes attributes, Quorum quorum) {
         return process == null ? NO_REQUEST : process.replica().write(drafts, attributes, quorum);
+    }
+
+    /// Starts, aborts, resumes or promotes a rollout. Requires [Simulation#useKeys].
+    ///
+    /// @return see [#write(List)]
+    public long changeRollout(Function<RolloutEngine, Preparation> request) {
+        return process == null || isPaused() || runsRelease02()
+                ? NO_REQUEST
+                : process.replica().changeRollout(request);
+    }
+
+    /// Notifies the running process that its [SimulatedGates] have a new result.
+    public void gatesChanged() {
+        process.replica().gatesChanged();
     }
 
     /// Asks which members have stored a record.

@@ -15,6 +15,8 @@ import dev.rumor.state.Draft;
 import dev.rumor.state.LoggedRecord;
 import dev.rumor.state.Preparation;
 import dev.rumor.state.Replica;
+import dev.rumor.state.RolloutEngine;
+import dev.rumor.state.RolloutHost;
 import dev.rumor.state.StateEvent;
 import dev.rumor.state.StateMap;
 import dev.rumor.state.StateRecord;
@@ -24,6 +26,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /// The replicated map of a process. It gets the events and effects of the core, like the one of a daemon.
 public final class SimulatedReplica implements Replica.Host {
@@ -83,6 +86,27 @@ public final class SimulatedReplica implements Replica.Host {
                 || !(replica.prepare(drafts, attributes) instanceof Preparation.Ready(StateRecord record))) {
             return SimulatedHost.NO_REQUEST;
         }
+        return addForClient(record, quorum);
+    }
+
+    /// @return see [#write]
+    long changeRollout(Function<RolloutEngine, Preparation> request) {
+        if (!replica.acceptsWrites() || !replica.isReady()) {
+            return SimulatedHost.NO_REQUEST;
+        }
+        long number = request.apply(replica.rollouts()) instanceof Preparation.Ready(StateRecord record)
+                ? addForClient(record, Quorum.ONE)
+                : SimulatedHost.NO_REQUEST;
+        setAlarm();
+        return number;
+    }
+
+    void gatesChanged() {
+        replica.rollouts().gatesChanged();
+        setAlarm();
+    }
+
+    private long addForClient(StateRecord record, Quorum quorum) {
         simulation.observers().keysWritten(host, simulation.lastRequest() + 1, record);
         return add(record, quorum);
     }
@@ -218,6 +242,11 @@ public final class SimulatedReplica implements Replica.Host {
     @Override
     public void changed(List<StateEvent> events) {
         simulation.observers().keysChanged(host, events);
+    }
+
+    @Override
+    public RolloutHost rollouts() {
+        return new SimulatedRolloutHost(simulation, host, process.store());
     }
 
     @Override

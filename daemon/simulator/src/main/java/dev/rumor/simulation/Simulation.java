@@ -14,6 +14,7 @@ import dev.rumor.simulation.time.EventQueue;
 import dev.rumor.state.Limits;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -48,6 +49,9 @@ public final class Simulation {
 
     private long lastRequest;
     private boolean hasSecurity;
+    private SimulatedGates gates = SimulatedGates.NONE;
+    private Partition partition = Partition.NONE;
+    private final BitSet cutOff = new BitSet();
 
     public Simulation(SimulationOptions options) {
         this.options = options;
@@ -116,6 +120,14 @@ public final class Simulation {
     public void useKeys(Limits limits) {
         keyLimits = limits;
         hosts.forEach(SimulatedHost::useCurrentRelease);
+    }
+
+    public void useGates(SimulatedGates newGates) {
+        gates = newGates;
+    }
+
+    SimulatedGates gates() {
+        return gates;
     }
 
     Limits keyLimits() {
@@ -188,7 +200,18 @@ public final class Simulation {
     /// @param description text for the observers
     public void partition(Partition partition, String description) {
         observers.faultInjected(description);
-        network.setPartition(partition);
+        this.partition = partition;
+        BitSet cut = (BitSet) cutOff.clone();
+        network.setPartition(
+                cut.isEmpty() ? partition : (from, to) -> !cut.get(from) && !cut.get(to) && partition.allows(from, to));
+    }
+
+    /// Blocks all messages of a host, as a wrong firewall rule does. A change of the partition does not end this.
+    public void setCutOff(SimulatedHost host, boolean isCutOff) {
+        if (cutOff.get(host.number()) != isCutOff) {
+            cutOff.set(host.number(), isCutOff);
+            partition(partition, host + (isCutOff ? " cut off" : " no longer cut off"));
+        }
     }
 
     public void healPartition() {

@@ -4,6 +4,7 @@ import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.state.StagedValues;
 import dev.rumor.state.StateEvent;
 import dev.rumor.state.StateRecord;
 import java.util.List;
@@ -34,6 +35,9 @@ public interface SimulationObserver {
 
     /// The replicated map of this host has changed.
     default void keysChanged(SimulatedHost host, List<StateEvent> events) {}
+
+    /// This host now shows these values of rollouts instead of the stable ones.
+    default void stagedChanged(SimulatedHost host, StagedValues staged) {}
 
     /// Clients can read the replicated map of this host from now on, or not any more.
     default void readinessChanged(SimulatedHost host, boolean isReady) {}

@@ -68,6 +68,8 @@ public final class SimulatedDisk {
     /// The replicated map, or null if it was not saved.
     private Snapshot savedMap;
 
+    private byte[] savedRollouts = new byte[0];
+
     private ClusterNotes savedNotes = ClusterNotes.NONE;
 
     /// Creates an empty disk.
@@ -397,6 +399,14 @@ public final class SimulatedDisk {
 
     public ClusterNotes savedNotes() {
         return savedNotes;
+    }
+
+    public void saveRollouts(byte[] bytes) {
+        savedRollouts = bytes;
+    }
+
+    public byte[] savedRollouts() {
+        return savedRollouts;
     }
 
     /// Null if the map was not saved.

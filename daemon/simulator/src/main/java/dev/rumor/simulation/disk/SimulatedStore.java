@@ -265,6 +265,10 @@ public final class SimulatedStore {
         }
     }
 
+    public boolean isFull() {
+        return isFull;
+    }
+
     /// Makes this and all further syncs fail, and reports the full disk to the listener.
     public void fill() {
         if (!isFull) {

@@ -7,6 +7,7 @@ import dev.rumor.simulation.invariant.InvariantChecker;
 import dev.rumor.simulation.invariant.Violation;
 import dev.rumor.simulation.network.Partition;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.SplittableRandom;
 
 /// Runs an [ExperimentPlan] in three steps: it forms the cluster, broadcasts records and injects faults, and
@@ -47,8 +48,9 @@ public final class Experiment {
     private final InvariantChecker checker;
     private final Statistics statistics;
     private final SplittableRandom random;
+    private final Optional<ExperimentRollout> rollout;
 
-    private Experiment(ExperimentPlan plan, ProgressListener listener) {
+    private Experiment(ExperimentPlan plan, Optional<ExperimentRollout.Plan> rolloutPlan, ProgressListener listener) {
         this.plan = plan;
         this.listener = listener;
         this.simulation = new Simulation(plan.simulationOptions());
@@ -57,22 +59,31 @@ public final class Experiment {
                 simulation, plan, record -> listener.recordReachedAllNodes(record.number, record.allAfter()));
         simulation.observe(statistics);
         this.random = new SplittableRandom(plan.seed() ^ 0x57ad7);
+        this.rollout = rolloutPlan.map(each -> new ExperimentRollout(simulation, each, plan.payload()));
     }
 
     /// @throws Violation if an invariant is violated, or if the cluster does not form in time
     public static ExperimentResult run(ExperimentPlan plan, ProgressListener listener) {
-        return new Experiment(plan, listener).run();
+        return run(plan, Optional.empty(), listener);
+    }
+
+    /// @throws ExperimentRollout.RefusedException if the rollout is invalid
+    public static ExperimentResult run(
+            ExperimentPlan plan, Optional<ExperimentRollout.Plan> rollout, ProgressListener listener) {
+        return new Experiment(plan, rollout, listener).run();
     }
 
     private ExperimentResult run() {
         formCluster();
+        rollout.ifPresent(ExperimentRollout::awaitReadiness);
         listener.formed(simulation);
         statistics.start();
+        rollout.ifPresent(ExperimentRollout::start);
         schedulePartitions();
         int crashes = scheduleCrashes();
         broadcastRecords();
         long settledNanos = awaitAllRecords();
-        return statistics.result(settledNanos, crashes, checker.checks());
+        return statistics.result(settledNanos, crashes, checker.checks(), rollout.map(ExperimentRollout::result));
     }
 
     private void formCluster() {

@@ -1,6 +1,7 @@
 package dev.rumor.simulation.experiment;
 
 import java.util.List;
+import java.util.Optional;
 
 /// The result of an [Experiment]. All times are virtual, so the result does not depend on the speed of the
 /// machine.
@@ -40,7 +41,8 @@ public record ExperimentResult(
         long checks,
         long events,
         Timeline timeline,
-        List<Propagation> propagations) {
+        List<Propagation> propagations,
+        Optional<ExperimentRollout.Result> rollout) {
 
     /// All values are -1 if there are no samples.
     public record Percentiles(long medianNanos, long p99Nanos, long maxNanos) {}

@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
@@ -231,7 +232,7 @@ final class Statistics implements SimulationObserver {
     // --- result
 
     /// @param settledNanos see [ExperimentResult]
-    ExperimentResult result(long settledNanos, int crashes, long checks) {
+    ExperimentResult result(long settledNanos, int crashes, long checks, Optional<ExperimentRollout.Result> rollout) {
         List<TrackedRecord> acknowledged =
                 records.stream().filter(record -> record.isAcknowledged).toList();
         return new ExperimentResult(
@@ -259,7 +260,8 @@ final class Statistics implements SimulationObserver {
                 acknowledged.stream()
                         .filter(TrackedRecord::recordsPath)
                         .map(record -> record.propagation(startedAt))
-                        .toList());
+                        .toList(),
+                rollout);
     }
 
     /// Ignores the records that did not reach enough nodes.

@@ -37,6 +37,8 @@ final class KeyHistory implements SimulationObserver {
 
     private record RunWrites(Origin origin, Position previous, List<KeyWrite> writes) {}
 
+    private static final String ROLLOUTS = SystemKeys.of("rollout/");
+
     private final Simulation simulation;
     private final List<KeyWrite> all = new ArrayList<>();
     private final Map<String, List<KeyWrite>> byKey = new TreeMap<>();
@@ -145,7 +147,7 @@ final class KeyHistory implements SimulationObserver {
     private void add(SimulatedHost host, StateRecordId id, StateRecord record) {
         Request request = prepared.remove(new Prepared(host, record.timestamp()));
         for (Change change : record.changes()) {
-            if (SystemKeys.contains(change.key())) {
+            if (SystemKeys.contains(change.key()) && !change.key().startsWith(ROLLOUTS)) {
                 continue;
             }
             KeyWrite write = new KeyWrite(all.size(), change, new WriteVersion(record.timestamp(), id), host);
@@ -155,7 +157,7 @@ final class KeyHistory implements SimulationObserver {
                 byRequest
                         .computeIfAbsent(request.number, _ -> new ArrayList<>())
                         .add(write);
-            } else if (!write.isDeletion()) {
+            } else if (!write.isDeletion() && write.isPlain()) {
                 write.original = of(change.key()).stream()
                         .filter(each -> Arrays.equals(each.change.value(), change.value()))
                         .findFirst()

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.disk.SimulatedDisk;
 import dev.rumor.state.Change;
+import dev.rumor.state.SystemKeys;
 import dev.rumor.state.WriteVersion;
 
 /// The change of one key in a record. A client has requested it, or a node has repeated an earlier one.
@@ -18,7 +19,8 @@ final class KeyWrite {
     final SimulatedHost host;
     final SimulatedDisk disk;
 
-    /// The write of a client that this one repeats, or this write itself. Null for a repeated deletion.
+    /// The write of a client that this one repeats, or this write itself. Null for a repeated deletion,
+    /// and for a write that a rollout makes by itself.
     KeyWrite original;
 
     /// The write of a client that the node had when a client requested this one, or null.
@@ -43,6 +45,11 @@ final class KeyWrite {
 
     boolean isOfClient() {
         return original == this;
+    }
+
+    /// Whether the write is not part of a rollout.
+    boolean isPlain() {
+        return !SystemKeys.contains(key()) && change.attributes().rollout().isEmpty();
     }
 
     boolean isDeletion() {

@@ -1,6 +1,7 @@
 package dev.rumor.simulation.planted;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /// A bug that the tests add to the protocol or to the replicated map by changing one line.
 ///
@@ -9,7 +10,15 @@ import java.util.List;
 /// @param original text that occurs exactly once in the file
 record PlantedBug(String description, long seed, String file, String original, String replacement) {
 
-    static final List<PlantedBug> ALL = List.of(
+    static List<PlantedBug> all() {
+        return Stream.concat(GENERAL.stream(), RolloutBugs.ALL.stream()).toList();
+    }
+
+    boolean needsRollouts() {
+        return RolloutBugs.ALL.contains(this);
+    }
+
+    private static final List<PlantedBug> GENERAL = List.of(
             // The author of these bugs had not read the checks of the swarm.
             new PlantedBug(
                     "a comparison that excludes the newest records counts as a receipt for them",

@@ -19,7 +19,7 @@ public final class PlantedBugsCommand {
         Path daemon = Path.of("daemon");
         boolean foundAll = true;
         System.out.println("| Bug | Found by seed | Message |\n|---|---|---|");
-        for (PlantedBug bug : PlantedBug.ALL) {
+        for (PlantedBug bug : PlantedBug.all()) {
             if (bug.description().contains(filter)) {
                 foundAll &= search(bug, daemon);
             }
@@ -30,10 +30,10 @@ public final class PlantedBugsCommand {
     private static boolean search(PlantedBug bug, Path daemon) throws IOException {
         PatchedCore core = new PatchedCore(bug, daemon);
         long seed = bug.seed();
-        String violation = findViolation(core, seed);
+        String violation = findViolation(bug, core, seed);
         for (long next = 1; violation == null && next <= MAX_SEEDS; next++) {
             seed = next;
-            violation = findViolation(core, seed);
+            violation = findViolation(bug, core, seed);
         }
         String message = String.valueOf(violation);
         System.out.printf(
@@ -45,8 +45,8 @@ public final class PlantedBugsCommand {
     }
 
     /// A seed that also fails without the bug does not count.
-    private static String findViolation(PatchedCore core, long seed) {
+    private static String findViolation(PlantedBug bug, PatchedCore core, long seed) {
         String violation = core.findViolation(seed);
-        return violation != null && Swarm.findViolation(seed) == null ? violation : null;
+        return violation != null && Swarm.findViolation(seed, bug.needsRollouts()) == null ? violation : null;
     }
 }

@@ -18,13 +18,15 @@ class PlantedIT {
     private static final Path DAEMON = Path.of("..");
 
     static List<PlantedBug> bugs() {
-        return PlantedBug.ALL;
+        return PlantedBug.all();
     }
 
     @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("bugs")
     void theSwarmFindsAPlantedBug(PlantedBug bug) throws IOException {
-        assertThat(Swarm.findViolation(bug.seed())).as("without the bug").isNull();
+        assertThat(Swarm.findViolation(bug.seed(), bug.needsRollouts()))
+                .as("without the bug")
+                .isNull();
         assertThat(new PatchedCore(bug, DAEMON).findViolation(bug.seed()))
                 .as(bug.description())
                 .isNotNull();

@@ -7,6 +7,7 @@ import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.SimulationObserver;
 import dev.rumor.state.Change;
 import dev.rumor.state.KeyEntry;
+import dev.rumor.state.StagedValues;
 import dev.rumor.state.StateEvent;
 import dev.rumor.state.StateRecord;
 import java.nio.charset.StandardCharsets;
@@ -87,6 +88,13 @@ final class EventTrace implements SimulationObserver {
 
     private static String text(byte[] value) {
         return value == null ? "(deleted)" : new String(value, StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public void stagedChanged(SimulatedHost host, StagedValues staged) {
+        List<String> values =
+                staged.byKey().values().stream().map(EventTrace::describe).toList();
+        write(host, "stages " + values);
     }
 
     @Override

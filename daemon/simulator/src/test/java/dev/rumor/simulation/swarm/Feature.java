@@ -36,6 +36,8 @@ enum Feature {
     KEYLESS,
     /// All hosts run the same release. Without this feature, all clusters with connections are upgraded from 0.2.
     UNIFORM,
+    /// Values reach all hosts at once. Without this feature, all clusters have connections and run rollouts.
+    UNSTAGED,
     /// All faults of hosts, disks and connections. Delays and lost messages remain.
     FAULTS(Fault.values());
 

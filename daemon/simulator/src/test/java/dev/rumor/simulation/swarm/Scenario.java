@@ -47,7 +47,8 @@ record Scenario(
     ///     the same.
     static Scenario of(long seed, Set<Feature> without) {
         SplittableRandom random = new SplittableRandom(seed);
-        boolean usesConnections = random.nextInt(6) > 0 || without.contains(Feature.DATAGRAMS);
+        boolean usesConnections =
+                random.nextInt(6) > 0 || without.contains(Feature.DATAGRAMS) || without.contains(Feature.UNSTAGED);
         int hosts = 2 + random.nextInt(random.nextInt(4) == 0 ? 9 : 4);
         boolean isExisting = random.nextInt(3) > 0 || without.contains(Feature.JOINING);
         int ephemeralHosts = random.nextInt(6) == 0 ? random.nextInt(hosts) : 0;
@@ -156,6 +157,11 @@ record Scenario(
     /// Whether clients write keys.
     boolean usesKeys() {
         return usesConnections && (seed % 2 == 0 || without.contains(Feature.KEYLESS) || hasUpgrades());
+    }
+
+    /// Whether operators run rollouts. They replace the other clients that write keys.
+    boolean hasRollouts() {
+        return without.contains(Feature.UNSTAGED);
     }
 
     /// Whether the hosts run different releases, see [Upgrades].

@@ -11,6 +11,7 @@ import dev.rumor.simulation.invariant.InvariantChecker;
 import dev.rumor.simulation.invariant.LivenessCheck;
 import dev.rumor.simulation.invariant.ReceiptChecker;
 import dev.rumor.simulation.keys.KeyWorkload;
+import dev.rumor.simulation.keys.RolloutWorkload;
 import dev.rumor.simulation.network.NetworkConditions;
 import dev.rumor.simulation.network.Partition;
 import dev.rumor.simulation.network.SimulatedConnection;
@@ -18,6 +19,7 @@ import dev.rumor.simulation.time.Delay;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 
@@ -40,6 +42,9 @@ final class ScenarioRun {
 
     /// Null if the clients of this scenario write no keys.
     private final KeyWorkload keys;
+
+    /// Null if the scenario has no rollouts.
+    private final RolloutWorkload rollouts;
 
     /// Null if all hosts run the same release.
     private final Upgrades upgrades;
@@ -64,15 +69,21 @@ final class ScenarioRun {
         if (scenario.canCopyDisks()) {
             checker.allowCopiedDisks();
         }
-        this.keys = scenario.usesKeys()
-                ? new KeyWorkload(simulation, new SplittableRandom(Long.reverse(~scenario.seed())), scenario.steps())
+        SplittableRandom keyRandom = new SplittableRandom(Long.reverse(~scenario.seed()));
+        this.rollouts = scenario.hasRollouts()
+                ? new RolloutWorkload(simulation, keyRandom, scenario.steps(), scenario.maxStepMillis())
+                : null;
+        this.keys = scenario.usesKeys() && rollouts == null
+                ? new KeyWorkload(simulation, keyRandom, scenario.steps())
                 : null;
         this.upgrades = scenario.hasUpgrades()
                 ? new Upgrades(simulation, new SplittableRandom(Long.reverseBytes(scenario.seed())), scenario.steps())
                 : null;
         if (upgrades != null) {
             simulation.observe(upgrades);
-            keys.useNewerFormat();
+            if (keys != null) {
+                keys.useNewerFormat();
+            }
         } else if (scenario.usesConnections()) {
             simulation.hosts().forEach(host -> host.install(Upgrades.CURRENT));
         }
@@ -96,7 +107,8 @@ final class ScenarioRun {
     }
 
     /// @param recordsRead number of records that the readers have read
-    record Result(long events, long checks, long recordsRead, Duration simulatedTime) {}
+    /// @param rollouts number of rollouts by outcome
+    record Result(long events, long checks, long recordsRead, Duration simulatedTime, Map<String, Long> rollouts) {}
 
     /// @throws dev.rumor.simulation.invariant.Violation if an invariant is violated or the cluster does not
     /// converge
@@ -111,6 +123,9 @@ final class ScenarioRun {
             if (keys != null) {
                 keys.write(simulation.host(step % scenario.hosts()));
             }
+            if (rollouts != null) {
+                rollouts.step();
+            }
             simulation.run(Duration.ofMillis(random.nextInt(scenario.maxStepMillis())));
             readers.forEach(RoamingReader::step);
             statusRequests.step();
@@ -123,6 +138,8 @@ final class ScenarioRun {
         }
         restartStoppedNodes();
         repairEverything();
+        // Rollouts write records and cut hosts off, so the logs converge only after them.
+        Map<String, Long> outcomes = rollouts == null ? Map.of() : rollouts.finish();
         LivenessCheck.run(simulation, checker);
         if (upgrades != null) {
             upgrades.finish();
@@ -134,7 +151,8 @@ final class ScenarioRun {
         if (keys != null) {
             keys.restartAlone();
         }
-        return new Result(simulation.events(), checker.checks(), recordsRead, Duration.ofNanos(simulation.now()));
+        return new Result(
+                simulation.events(), checker.checks(), recordsRead, Duration.ofNanos(simulation.now()), outcomes);
     }
 
     // --- faults

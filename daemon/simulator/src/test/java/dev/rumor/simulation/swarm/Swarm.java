@@ -10,8 +10,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -34,6 +36,7 @@ public final class Swarm {
     private final AtomicLong checks = new AtomicLong();
     private final AtomicLong recordsRead = new AtomicLong();
     private final AtomicLong simulatedNanos = new AtomicLong();
+    private final Map<String, Long> rollouts = new ConcurrentSkipListMap<>();
 
     /// @param endSeed the first seed that is not used
     /// @param without features that the scenarios do not use
@@ -75,6 +78,7 @@ public final class Swarm {
         checks.addAndGet(result.checks());
         recordsRead.addAndGet(result.recordsRead());
         simulatedNanos.addAndGet(result.simulatedTime().toNanos());
+        result.rollouts().forEach((outcome, count) -> rollouts.merge(outcome, count, Long::sum));
     }
 
     /// Runs one seed.
@@ -91,7 +95,11 @@ public final class Swarm {
 
     /// Returns the message of the violation that this seed finds, or null.
     public static String findViolation(long seed) {
-        Failure failure = runSeed(seed, Set.of());
+        return findViolation(seed, false);
+    }
+
+    public static String findViolation(long seed, boolean hasRollouts) {
+        Failure failure = runSeed(seed, hasRollouts ? Set.of(Feature.UNSTAGED) : Set.of());
         return failure == null ? null : String.valueOf(failure.cause.getMessage());
     }
 
@@ -113,6 +121,11 @@ public final class Swarm {
 
     long events() {
         return events.get();
+    }
+
+    /// The number of rollouts by outcome.
+    Map<String, Long> rollouts() {
+        return rollouts;
     }
 
     String summary() {

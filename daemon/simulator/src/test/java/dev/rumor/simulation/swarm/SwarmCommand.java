@@ -1,7 +1,9 @@
 package dev.rumor.simulation.swarm;
 
+import dev.rumor.protocol.log.Run;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -27,6 +29,7 @@ final class SwarmCommand {
           --seed SEED    Run one seed. If it fails, print a trace.
           --trace SEED   Run one seed, and print a line for each event with its effects.
           --without LIST Leave out some features: %s.
+          --rollouts     Run staged rollouts in every cluster. The same as --without unstaged.
           --planted      Add one bug at a time to the protocol, and print a seed that finds it.
                          With TEXT, use only the bugs whose description contains this text.
           --traces DIR   Directory for the traces of failed seeds. Default: daemon/simulator/target/swarm.
@@ -39,7 +42,7 @@ final class SwarmCommand {
     private long tracedSeed = -1;
     private int jobs = Runtime.getRuntime().availableProcessors();
     private long reports = 5;
-    private Set<Feature> without = Set.of();
+    private final Set<Feature> without = EnumSet.noneOf(Feature.class);
     private Path traces = Path.of("daemon/simulator/target/swarm");
 
     private SwarmCommand() {}
@@ -59,7 +62,11 @@ final class SwarmCommand {
         System.exit(command.run());
     }
 
-    private void parse(List<String> args) {
+    private void parse(List<String> arguments) {
+        List<String> args = new ArrayList<>(arguments);
+        if (args.removeIf("--rollouts"::equals)) {
+            without.add(Feature.UNSTAGED);
+        }
         for (int k = 0; k < args.size(); k += 2) {
             String name = args.get(k);
             if (k + 1 == args.size()) {
@@ -74,7 +81,7 @@ final class SwarmCommand {
                 case "--trace" -> tracedSeed = number(name, value);
                 case "--jobs" -> jobs = (int) Math.min(256, Math.max(1, number(name, value)));
                 case "--reports" -> reports = number(name, value);
-                case "--without" -> without = Feature.parse(value);
+                case "--without" -> without.addAll(Feature.parse(value));
                 case "--traces" -> traces = Path.of(value);
                 default -> throw new IllegalArgumentException("unknown option " + name);
             }
@@ -131,6 +138,9 @@ final class SwarmCommand {
         System.out.printf(
                 "%s; first seed %d, %.1f s with %d threads, %,.0f events/s%n",
                 swarm.summary(), first, seconds, jobs, swarm.events() / seconds);
+        if (!swarm.rollouts().isEmpty()) {
+            System.out.println("rollouts: " + swarm.rollouts());
+        }
         return failures.isEmpty() ? 0 : 1;
     }
 

@@ -42,6 +42,19 @@ class SwarmIT {
     }
 
     @Test
+    void rolloutsKeepTheirGuaranteesDuringFaults() throws InterruptedException {
+        Swarm swarm = new Swarm(1, 1 + SEEDS / 2, Set.of(Feature.UNSTAGED), TRACES);
+
+        swarm.run(2, () -> false);
+
+        assertThat(swarm.failures().stream().map(swarm::report).toList()).isEmpty();
+        assertThat(swarm.rollouts())
+                .containsKeys("failed", "aborted", "superseded", "paused", "resumed", "promoted", "undone");
+        assertThat(swarm.rollouts().get("completed"))
+                .isGreaterThan(2 * swarm.rollouts().get("promoted"));
+    }
+
+    @Test
     void twoPairsOfMembersWithDifferentKeysConverge() {
         assertThat(Swarm.findViolation(24_076_220)).isNull();
     }
