@@ -93,6 +93,12 @@ class SimulateCommandTest {
     }
 
     @Test
+    void aRolloutThatTheNodeRefusesIsAUsageError() {
+        assertThat(run(SMALL + " --rollout " + "1,".repeat(32) + "all")).isEqualTo(2);
+        assertThat(err()).contains("--rollout: a rollout has 1 to 32 stages, not 33");
+    }
+
+    @Test
     void anUnfinishedRolloutIsNotReportedAsCompleted() {
         assertThat(jsonWithoutRealTime(SMALL + " --rollout 2,all --soak 1m --json"))
                 .contains("\"rollout\":{\"state\":\"running\"", "\"staged_nodes\":2,");
@@ -102,8 +108,7 @@ class SimulateCommandTest {
     @CsvSource({
         "some, 'is not a stage'",
         "tag:canary, cannot select by tag",
-        "all --no-links, cannot be combined",
-        "all --payload 1MiB, '--rollout: '"
+        "all --no-links, cannot be combined"
     })
     void anInvalidRolloutIsRefused(String arguments, String message) {
         assertThat(run(SMALL + " --rollout " + arguments)).isEqualTo(2);

@@ -14,9 +14,11 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
@@ -51,6 +53,10 @@ final class Statistics implements SimulationObserver {
     private final Map<SimulatedHost, ArrayDeque<TrackedRecord>> unacknowledged = new HashMap<>();
     private final Map<Origin, Long> lastAcknowledged = new HashMap<>();
     private final List<Long> confirmTimes = new ArrayList<>();
+
+    /// The requests of a rollout. They do not wait for the quorum of the plan.
+    private final Set<Long> withoutQuorum = new HashSet<>();
+
     private final OpenRequests openRequests = new OpenRequests();
     private long receivedCopies;
     private long deliveries;
@@ -159,6 +165,9 @@ final class Statistics implements SimulationObserver {
     public void eventHandled(SimulatedHost host, Event event, List<Effect> effects) {
         if (event instanceof Event.Received(long link, Message.Runs message)) {
             runsReceived(host, link, message, effects);
+        } else if (event instanceof Event.BroadcastRequested request
+                && !request.quorum().equals(plan.quorum())) {
+            withoutQuorum.add(request.request());
         }
         for (int k = 0; k < effects.size(); k++) {
             switch (effects.get(k)) {
@@ -167,13 +176,20 @@ final class Statistics implements SimulationObserver {
                     links.forEach(link -> openRequests.add(host, host.peer(link), fetch.missing()));
                 }
                 case Effect.Acknowledge done -> acknowledged(host, done);
-                case Effect.Confirm done -> confirmTimes.add(simulation.now() - requestTimes.remove(done.request()));
+                case Effect.Confirm done -> confirmed(done.request());
                 case Effect.Reject rejected -> {
                     requestTimes.remove(rejected.request());
                     waitingRecords.get(host).removeIf(request -> request == rejected.request());
                 }
                 default -> {}
             }
+        }
+    }
+
+    private void confirmed(long request) {
+        long requestedAt = requestTimes.remove(request);
+        if (!withoutQuorum.remove(request)) {
+            confirmTimes.add(simulation.now() - requestedAt);
         }
     }
 
