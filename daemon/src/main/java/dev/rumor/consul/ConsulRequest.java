@@ -1,6 +1,7 @@
 package dev.rumor.consul;
 
 import dev.rumor.api.Session;
+import dev.rumor.api.WriteNote;
 import dev.rumor.client.security.Rights;
 import dev.rumor.http.ApiRequest;
 import dev.rumor.http.HttpError;
@@ -45,6 +46,10 @@ record ConsulRequest(String route, ApiRequest http, Session session) {
 
     byte[] body() {
         return http.body();
+    }
+
+    WriteNote note() {
+        return new WriteNote(parameter("author"), parameter("message"));
     }
 
     Rights rights() {

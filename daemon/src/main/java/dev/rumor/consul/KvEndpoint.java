@@ -66,37 +66,40 @@ final class KvEndpoint {
         KeyAttributes attributes = KeyAttributes.NONE.withFlags(request.unsigned("flags"));
         return request.has("cas")
                 ? compareAndSet(request, "cas")
-                : write(request.session(), KeyChange.set(key, request.body()), attributes);
+                : write(request, KeyChange.set(key, request.body()), attributes);
     }
 
     private ApiResponse delete(ConsulRequest request) {
         if (request.has("recurse") && request.has("cas")) {
             throw HttpError.invalid("the parameters 'recurse' and 'cas' exclude each other");
         } else if (request.has("recurse")) {
-            return inTurn(otherWrites, request.session(), () -> deleteTree(request.session(), request.name()));
+            return inTurn(otherWrites, request.session(), () -> deleteTree(request));
         }
         return request.has("cas")
                 ? compareAndSet(request, "delete-cas")
-                : write(request.session(), KeyChange.delete(key(request)), KeyAttributes.NONE);
+                : write(request, KeyChange.delete(key(request)), KeyAttributes.NONE);
     }
 
-    private static ApiResponse write(Session session, KeyChange change, KeyAttributes attributes) {
+    private static ApiResponse write(ConsulRequest request, KeyChange change, KeyAttributes attributes) {
+        Session session = request.session();
         return ApiResponse.after(
                 session.ready(),
                 ready -> ApiResponse.after(
-                        session.write(List.of(change), Map.of(change.key(), attributes), Wait.local()), done -> TRUE));
+                        session.write(List.of(change), Map.of(change.key(), attributes), request.note(), Wait.local()),
+                        done -> TRUE));
     }
 
     /// The deletion is atomic if it fits into one record. It continues if the client disconnects.
-    private static ApiResponse deleteTree(Session session, String prefix) {
+    private static ApiResponse deleteTree(ConsulRequest request) {
+        Session session = request.session();
         List<String> keys = new ArrayList<>();
-        session.view().join().keysToDelete(prefix).forEachRemaining(keys::add);
+        session.view().join().keysToDelete(request.name()).forEachRemaining(keys::add);
         int size = Transaction.MAX_CHANGES;
         int deleted = 0;
         while (deleted < keys.size()) {
             List<String> batch = keys.subList(deleted, Math.min(keys.size(), deleted + size));
             try {
-                session.write(batch.stream().map(KeyChange::delete).toList(), Wait.local())
+                session.write(batch.stream().map(KeyChange::delete).toList(), Map.of(), request.note(), Wait.local())
                         .join();
                 deleted += batch.size();
             } catch (CompletionException failure) {
@@ -147,7 +150,7 @@ final class KvEndpoint {
             ApiResponse response =
                     Worker.RESPONSES.run(() -> encoder.apply(transaction)).join();
             try {
-                transaction.commit(request.session()).join();
+                transaction.commit(request.session(), request.note()).join();
                 return response;
             } catch (CompletionException failure) {
                 NodeException cause = NodeException.of(failure);

@@ -3,6 +3,7 @@ package dev.rumor.consul;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.rumor.api.KeyView;
 import dev.rumor.api.Session;
+import dev.rumor.api.WriteNote;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
@@ -160,7 +161,7 @@ final class Transaction {
 
     /// Stores all changes in one record, unless an operation has failed. Fails with [ErrorCode#CONDITION_FAILED] if
     /// another client has written a key that this transaction both checks and changes.
-    CompletableFuture<?> commit(Session session) {
+    CompletableFuture<?> commit(Session session, WriteNote note) {
         if (!isSuccessful() || writes.isEmpty()) {
             return CompletableFuture.completedFuture(true);
         }
@@ -172,7 +173,7 @@ final class Transaction {
             changes.add(checkedKeys.contains(key) ? ifUnchanged(change) : change);
             value.ifPresent(pair -> attributes.put(key, KeyAttributes.NONE.withFlags(pair.flags())));
         });
-        return session.write(changes, attributes, Wait.local());
+        return session.write(changes, attributes, note, Wait.local());
     }
 
     private KeyChange ifUnchanged(KeyChange change) {
