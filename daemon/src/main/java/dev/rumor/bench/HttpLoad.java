@@ -8,6 +8,8 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.NullMarked;
@@ -56,8 +58,20 @@ public final class HttpLoad {
     /// @throws IOException with a sentence for the user if a write is refused or lost
     public static Result put(KeyServer server, List<KeyServer> replicas, int bytes, int clients, Duration duration)
             throws IOException, InterruptedException {
+        return put(server, replicas, bytes, clients, duration, client -> "written/" + client);
+    }
+
+    /// @param keys returns the next key of a client; clients must not share keys
+    public static Result put(
+            KeyServer server,
+            List<KeyServer> replicas,
+            int bytes,
+            int clients,
+            Duration duration,
+            IntFunction<String> keys)
+            throws IOException, InterruptedException {
         List<Writer> writers = IntStream.range(0, clients)
-                .mapToObj(number -> new Writer(server, "written/" + number, bytes))
+                .mapToObj(number -> new Writer(server, () -> keys.apply(number), bytes))
                 .toList();
         Result result = run(server, writers, duration);
         for (KeyServer replica : replicas) {
@@ -136,18 +150,20 @@ public final class HttpLoad {
 
     private static final class Writer implements Client {
         private final KeyServer server;
-        private final String key;
+        private final Supplier<String> keys;
         private final int bytes;
+        private String key = "";
         private String value = "";
 
-        private Writer(KeyServer server, String key, int bytes) {
+        private Writer(KeyServer server, Supplier<String> keys, int bytes) {
             this.server = server;
-            this.key = key;
+            this.keys = keys;
             this.bytes = bytes;
         }
 
         @Override
         public String nextRequest() {
+            key = keys.get();
             value = newValue(bytes);
             return server.putRequest(key, value);
         }

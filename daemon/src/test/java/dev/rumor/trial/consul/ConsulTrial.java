@@ -43,6 +43,7 @@ public final class ConsulTrial implements Callable<Integer> {
 
     /// In the order of the run. Memory comes first, because a load enlarges the heap.
     private enum Part {
+        BASELINE,
         IDLE,
         WATCHER_MEMORY,
         GET,
@@ -82,6 +83,9 @@ public final class ConsulTrial implements Callable<Integer> {
 
     @Option(names = "--rumor", paramLabel = "FILE", description = "The launcher of Rumor (that of this checkout).")
     private Path launcher = Path.of("rumor");
+
+    @Option(names = "--baseline", paramLabel = "FILE", description = "Only compare with this launcher of Rumor.")
+    private Path baseline;
 
     @Option(
             names = "--consul",
@@ -151,6 +155,12 @@ public final class ConsulTrial implements Callable<Integer> {
     private void checkOptions() {
         if (isDiscovery && !spec.commandLine().getParseResult().hasMatchedOption("--rows")) {
             parts = EnumSet.range(Part.STEADY, Part.OUTAGE);
+        }
+        if (baseline != null || parts.contains(Part.BASELINE)) {
+            if (baseline == null || !ConsulServers.isProgram(baseline)) {
+                throw usage("--baseline must be the launcher of another build of Rumor");
+            }
+            parts = EnumSet.of(Part.BASELINE);
         }
         if (services < 1 || services > 200) {
             throw usage("--services must be 1 to 200");
@@ -230,6 +240,7 @@ public final class ConsulTrial implements Callable<Integer> {
     private List<Row> measure(Part part) throws Exception {
         Rounds rounds = new Rounds(roundCount, Duration.ofNanos((long) (seconds * 1e9)));
         return switch (part) {
+            case BASELINE -> compareWithBaseline(rounds);
             case IDLE -> idle();
             case WATCHER_MEMORY -> new WatcherRows(rumor(), watchers, rounds).memory(processes);
             case GET -> new RequestRows(rumor(), consul(), rounds).get(processes);
@@ -244,6 +255,15 @@ public final class ConsulTrial implements Callable<Integer> {
             case WEB_SERVER -> new CheckRows(agents(), processes, rounds).killedWebServer();
             case OUTAGE -> new OutageRows(processes, Traefik.find(consulProgram)).measure(agents());
         };
+    }
+
+    private List<Row> compareWithBaseline(Rounds rounds) throws Exception {
+        Path directory = Files.createTempDirectory(processes.directory(), "baseline");
+        try (Processes other = new Processes(List.of(baseline.toAbsolutePath().toString()), directory)) {
+            Runtime.getRuntime().addShutdownHook(new Thread(other::close));
+            List<KeyServer> older = HttpDaemons.start(other, SERVERS, name -> daemonSettings(directory.resolve(name)));
+            return new BaselineRows(rumor(), older, rounds).measure();
+        }
     }
 
     /// Both clusters with DNS and the full catalogue.
