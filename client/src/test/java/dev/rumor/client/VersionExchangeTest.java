@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -72,6 +73,31 @@ class VersionExchangeTest {
         try (RumorClient client = connect()) {
             assertThat(client.broadcast("", new byte[1])).hasToString(FakeDaemon.id(1));
             assertThat(client.versions()).isEqualTo(new Versions("0.2.0", "0.2", List.of("n1", "n3")));
+        }
+    }
+
+    @Test
+    void release02AcceptsPlainWritesButHasNoHistory() {
+        refuseVersions(ANSWER_OF_0_2);
+        Failure unknown = Failure.newBuilder().setCode(Failure.Code.CODE_UNSUPPORTED).build();
+        for (AskedCase each : List.of(AskedCase.HISTORY, AskedCase.REVERT, AskedCase.PURGE)) {
+            daemon.on(each, (request, client) -> client.reply(request, ClientReply.newBuilder().setFailure(unknown)));
+        }
+        ClientReply.Builder members = ClientReply.newBuilder().setMembers(MembersReply.getDefaultInstance());
+        daemon.on(AskedCase.MEMBERS, (request, client) -> client.reply(request, members));
+        ClientReply.Builder written = ClientReply.newBuilder();
+        written.getWriteBuilder().getWrittenBuilder().setFirst(7);
+        daemon.on(AskedCase.WRITE, (request, client) -> client.reply(request, written));
+        try (RumorClient client = connect()) {
+            List<ThrowingCallable> requests = List.of(
+                    () -> client.readHistory(HistoryQuery.ofKey("a")),
+                    () -> client.revert(Revert.ofKey("a")),
+                    () -> client.purgeHistory("a"),
+                    () -> client.write(List.of(KeyChange.delete("a")), "why", Wait.local()));
+            requests.forEach(each -> assertThatThrownBy(each)
+                    .hasFieldOrPropertyWithValue("code", ErrorCode.NEEDS_UPGRADE)
+                    .hasMessageContaining("upgrade"));
+            assertThat(client.delete("a").number()).isEqualTo(7);
         }
     }
 

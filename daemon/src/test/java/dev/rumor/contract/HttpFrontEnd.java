@@ -48,11 +48,11 @@ record HttpFrontEnd(HttpClient client, Address address, String bearer) implement
         return response.body();
     }
 
-    private JsonNode object(HttpRequest.Builder request) {
+    JsonNode object(HttpRequest.Builder request) {
         return json(lines(request).toList().getFirst());
     }
 
-    private static String encode(String text) {
+    static String encode(String text) {
         return URLEncoder.encode(text, UTF_8).replace("%2F", "/");
     }
 

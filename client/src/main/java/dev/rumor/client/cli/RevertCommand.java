@@ -124,6 +124,9 @@ final class RevertCommand implements Callable<Integer> {
     /// Repeats the time in UTC, so that the user sees how the command has understood it.
     private void summarise(String action, RevertPlan plan, Revert revert) {
         stdio.out().flush();
+        if (json) {
+            return;
+        }
         String time = revert.time().map(each -> " to " + Timestamps.format(each)).orElse("");
         stdio.printError(
                 plan.changes() == 0
