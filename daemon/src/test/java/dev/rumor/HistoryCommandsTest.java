@@ -36,7 +36,7 @@ class HistoryCommandsTest {
 
     @BeforeAll
     static void start() throws IOException {
-        node = NODES.start("n1").ready().join();
+        node = NODES.start("n1", Map.of("max-payload", "32KiB")).ready().join();
     }
 
     @AfterAll
@@ -106,12 +106,12 @@ class HistoryCommandsTest {
     @Test
     void aLargeRevertFirstSaysThatItIsNotAtomic() throws IOException {
         Instant time = mark("large/kept");
-        List<String> lines = IntStream.range(0, 4_200).mapToObj(k -> "K" + k + "=1").toList();
+        List<String> lines = IntStream.range(0, 1_200).mapToObj(k -> "K" + k + "=1").toList();
         run(0, "import --prefix large/ " + Files.write(directory.resolve("large.env"), lines));
-        assertThat(run(0, "history --prefix large/ --json").lines().distinct()).hasSize(4_201);
+        assertThat(run(0, "history --prefix large/ --json").lines().distinct()).hasSize(1_201);
         assertThat(run(0, "revert --prefix large/ --to " + time))
                 .startsWith("rumor: this revert is not atomic")
-                .contains("reverted 4,200 keys");
+                .contains("reverted 1,200 keys");
         assertThat(run(0, "list large/")).isEqualTo("large/kept  old\n");
     }
 

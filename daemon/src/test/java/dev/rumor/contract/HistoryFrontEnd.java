@@ -63,12 +63,12 @@ interface HistoryFrontEnd {
 
         @Override
         public JsonNode read(HistoryQuery query) {
-            return json(HistoryJson.page(JavaFrontEnds.call(() -> rumor.readHistory(query))).toString());
+            return json(HistoryJson.page(JavaFrontEnds.call(rumor.readHistory(query)::join)).toString());
         }
 
         @Override
         public JsonNode plan(Revert revert) {
-            return json(HistoryJson.plan(JavaFrontEnds.call(() -> rumor.planRevert(revert))).toString());
+            return json(HistoryJson.plan(JavaFrontEnds.call(rumor.planRevert(revert)::join)).toString());
         }
 
         @Override
