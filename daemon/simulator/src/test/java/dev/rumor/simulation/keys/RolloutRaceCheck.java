@@ -121,8 +121,8 @@ final class RolloutRaceCheck {
             }
         }
         for (Value other : staged) {
-            if (other != current
-                    && other.key.equals(current.key)
+            if (other.key.equals(current.key)
+                    && !Arrays.equals(other.bytes, current.bytes)
                     && phases.get(other.rollout) == Phase.COMPLETED
                     && !canFollow(current, other)) {
                 return other.rollout + " is completed but not stable";
