@@ -21,7 +21,9 @@ final class Rollout {
     /// How the stable entry of a key relates to the one that the rollout replaces.
     enum Base {
         SAME,
-        /// The map lacks earlier records, which can contain the base or the end of the rollout.
+        /// The base has not arrived yet.
+        OLDER,
+        /// The entry is newer, but the map lacks records that can complete the rollout.
         UNDECIDED,
         REPLACED
     }
@@ -207,7 +209,7 @@ final class Rollout {
         KeyEntry base = item.base();
         KeyEntry current = map.find(item.key());
         if (current == null) {
-            return base.isTombstone() ? Base.SAME : map.hasApplied(base.version()) ? Base.REPLACED : Base.UNDECIDED;
+            return base.isTombstone() ? Base.SAME : map.hasApplied(base.version()) ? Base.REPLACED : Base.OLDER;
         }
         if (base.isTombstone() && current.isTombstone() && Rank.of(current).compare(Rank.of(base)) <= 0) {
             return Base.SAME;
@@ -215,28 +217,32 @@ final class Rollout {
         if (current.version().isSameWrite(base.version())) {
             return current.isTombstone() ? Base.REPLACED : Base.SAME;
         }
+        if (current.compareOrder(base) < 0) {
+            return Base.OLDER;
+        }
         boolean mayFollowFinalWrite = current.writes().newest().stream()
                 .anyMatch(each -> each.timestamp() > entry.version().timestamp()
                         && !each.equals(current.version())
                         && !map.hasApplied(each));
-        return current.compareOrder(base) < 0 || Rank.of(current).isFinalWriteOf(id) || mayFollowFinalWrite
-                ? Base.UNDECIDED
-                : Base.REPLACED;
+        return Rank.of(current).isFinalWriteOf(id) || mayFollowFinalWrite ? Base.UNDECIDED : Base.REPLACED;
     }
 
-    /// Whether a write that precedes the final write has won against it. A copy of a map reports no conflict.
+    /// Whether an earlier write or a rival has won against the final write. A copy of a map reports no conflict.
     boolean hasLostToEarlierWrite() {
         KeyEntry end = endEntry();
         return end != null && staged.stream().anyMatch(each -> hasLost(each, end.version()));
     }
 
+    /// The rank names the last plain write, even if later rollouts have replaced it.
     private boolean hasLost(KeyEntry value, WriteVersion finalWrite) {
         KeyEntry current = map.find(value.key());
-        return current != null
-                && current.attributes().rank() == null
-                && current.compareOrder(value) > 0
-                && current.version().compareTo(finalWrite) < 0
-                && !Arrays.equals(current.value(), value.value());
+        if (current == null || Arrays.equals(current.value(), value.value())) {
+            return false;
+        }
+        Rank own = Rank.of(value);
+        Rank other = Rank.of(current);
+        boolean isRival = !other.rollout().equals(id) && other.compare(own) >= 0 && other.compare(own.undo()) <= 0;
+        return isRival || other.timestamp() > own.timestamp() && other.timestamp() <= finalWrite.timestamp();
     }
 
     /// The writes that restore the keys which still have the final values.

@@ -339,7 +339,9 @@ public final class RolloutEngine {
         List<Rollout> running = index.running();
         collectNanos = 0;
         for (Rollout each : running) {
-            participant.proceed(each, origin);
+            if (replica.isReady()) { // a soak proves nothing while clients cannot read
+                participant.proceed(each, origin);
+            }
             if (each.advancer().equals(origin.name())) {
                 collectNanos = Math.max(collectNanos, each.definition.targets().size() * COLLECT_NANOS_PER_MEMBER);
             }

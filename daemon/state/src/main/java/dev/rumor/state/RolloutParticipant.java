@@ -71,6 +71,12 @@ final class RolloutParticipant {
             }
         }
         hasLostNotes = false;
+        // A crash can lose a copied definition. Clients then see the stable values until it arrives again.
+        new TreeMap<>(notes).forEach((id, note) -> {
+            if (!note.hasLeft() && rollouts.stream().noneMatch(each -> each.id.equals(id))) {
+                put(id, RolloutNote.of(RolloutNote.Step.WITHDRAWN, "the member has lost its saved state"));
+            }
+        });
     }
 
     /// Leaves the rollouts that have ended, and returns the values of the others.
@@ -86,7 +92,8 @@ final class RolloutParticipant {
                 withdraw(rollout, "the member has joined the cluster again");
             } else {
                 for (int k = 0; k < rollout.keys.size(); k++) {
-                    if (rollout.base(rollout.definition.items().get(k)) == Rollout.Base.SAME) {
+                    Rollout.Base base = rollout.base(rollout.definition.items().get(k));
+                    if (base == Rollout.Base.SAME || base == Rollout.Base.OLDER) {
                         values.put(rollout.keys.get(k), rollout.staged.get(k));
                     }
                 }

@@ -9,6 +9,7 @@ import dev.rumor.state.RolloutProgress.HostPhase;
 import dev.rumor.state.RolloutProgress.HostProgress;
 import dev.rumor.state.RolloutProgress.Phase;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -244,6 +245,20 @@ class RolloutEngineTest {
     }
 
     @Test
+    void a_concurrent_write_still_counts_after_another_rollout_has_replaced_it() throws InvalidStateException {
+        finishWithoutThird(() -> third.write(put("k", "fix")));
+        third.submit(third.engine().start("other", request("1", put("k", "other"))));
+        third.submit(third.engine().promote("other", BY));
+        StateMap copy = new StateMap(third.replica.map().snapshot());
+        TestNode.sync(copy, starter.replica.map(), new ArrayList<>());
+        Rollout rollout = new Rollout(copy.find(RolloutKeys.definition("r")), copy, 0);
+        KeyEntry end = copy.find(RolloutKeys.end("r", RolloutEnd.Cause.COMPLETED));
+        rollout.update(List.of(), 0);
+        assertThat(rollout.endEntry()).isEqualTo(end);
+        assertThat(rollout.hasLostToEarlierWrite()).isTrue();
+    }
+
+    @Test
     void the_final_write_loses_against_a_later_concurrent_deletion() {
         finishWithoutThird(() -> {});
         third.write(Draft.delete("k"));
@@ -281,6 +296,18 @@ class RolloutEngineTest {
         assertThat(List.of(canary.get("k"), canary.get("added"))).containsExactly("later", "new");
         cluster.run(15);
         assertEnded(Phase.COMPLETED, "later");
+    }
+
+    @Test
+    void a_late_value_from_before_the_start_does_not_interrupt_the_staged_values() {
+        cluster.cut(second, third);
+        second.write(put("added", "early"));
+        third.receive(second);
+        third.write(Draft.delete("added"));
+        starter.receive(third);
+        start("1,all");
+        canary.receive(second);
+        assertThat(canary.get("added")).isEqualTo("new");
     }
 
     @Test
