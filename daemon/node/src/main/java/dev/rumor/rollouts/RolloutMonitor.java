@@ -44,6 +44,7 @@ public final class RolloutMonitor {
     private @Nullable ScheduledFuture<?> timer;
     private long delayMicros;
     private long lastFailureMillis;
+    private boolean isOutdated;
     private boolean isClosed;
 
     RolloutMonitor(KeyValues keys, ScheduledExecutorService loop, Logger log) {
@@ -59,6 +60,10 @@ public final class RolloutMonitor {
 
     /// The rollout whose staged values have or had this id, on any member.
     public Optional<RolloutProgress> withStagedId(String id) {
+        if (isOutdated) {
+            cancelTimer();
+            refresh();
+        }
         return Optional.ofNullable(byStagedId.get(id)).flatMap(keys.rollouts()::status);
     }
 
@@ -70,6 +75,7 @@ public final class RolloutMonitor {
     }
 
     void changed() {
+        isOutdated = true;
         schedule(delayMicros);
     }
 
@@ -88,6 +94,7 @@ public final class RolloutMonitor {
 
     private void refresh() {
         timer = null;
+        isOutdated = false;
         if (!keys.isReadable(Map.of())) {
             counts = Optional.empty();
             return;
