@@ -33,9 +33,10 @@ final class KeyLine {
     /// The name `flags` identifies an export of Consul, whose values are Base64.
     static final String FLAGS = "consul_flags";
 
-    /// Must contain every field that `export` prints. A write gets a new `id` and `time`, so these two are not used.
+    /// Must contain every field that `export` and `get` print. A write does not use `id`, `time`, `staged` and
+    /// `rollout`.
     private static final List<String> FIELDS =
-            List.of("key", "value", "value_base64", "deleted", "expires", "while_up", FLAGS, "id", "node", "time");
+            List.of("key", "value", "value_base64", "deleted", "expires", "while_up", FLAGS, "id", "node", "time", "staged", "rollout");
 
     /// @param text the content of a string, or else the JSON text as it was written
     private record Field(JsonToken type, String text) {}

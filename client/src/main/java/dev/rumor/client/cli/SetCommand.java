@@ -139,14 +139,15 @@ public final class SetCommand implements Callable<Integer> {
     }
 
     private KeyChange change() throws IOException {
-        KeyChange change = KeyChange.set(key, readValue()).ttl(ttl).whileUp(whileUp);
+        KeyChange change = KeyChange.set(key, readValue(value, file, stdio)).ttl(ttl).whileUp(whileUp);
         if (ifAbsent) {
             return change.ifAbsent();
         }
         return expected == null ? change : change.ifMatch(expected);
     }
 
-    private byte[] readValue() throws IOException {
+    /// Reads standard input if both the value and the file are null.
+    static byte[] readValue(String value, File file, Stdio stdio) throws IOException {
         if (value != null) {
             return value.getBytes(StandardCharsets.UTF_8);
         }
