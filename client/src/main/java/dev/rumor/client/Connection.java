@@ -51,6 +51,7 @@ final class Connection implements AutoCloseable {
     private final OutputStream out;
     private final ReentrantLock sendLock = new ReentrantLock();
     private volatile boolean hasExchangedVersions;
+    private volatile boolean runsRelease02;
 
     /// @param socket the TCP connection; [#close] uses it, because a TLS socket waits for blocked writers
     /// @param data the same socket, or the TLS socket on top of it
@@ -141,6 +142,11 @@ final class Connection implements AutoCloseable {
         return hasExchangedVersions;
     }
 
+    /// Known after the first reply.
+    boolean runsRelease02() {
+        return runsRelease02;
+    }
+
     /// Blocks if the daemon has stopped reading.
     void send(List<ClientRequest> requests) throws IOException {
         int size = 0;
@@ -208,6 +214,7 @@ final class Connection implements AutoCloseable {
             return reply;
         }
         VersionExchange.check(address, reply);
+        runsRelease02 = !reply.hasVersions();
         hasExchangedVersions = true;
         return receiveFrame(extraTime);
     }

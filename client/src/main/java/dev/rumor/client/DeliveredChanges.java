@@ -9,11 +9,12 @@ final class DeliveredChanges {
 
     private static final int MAX_KEYS = 100_000;
 
-    private record Change(RecordId id, boolean isDeleted) {
+    private record Change(RecordId id, boolean isDeleted, boolean isStaged) {
 
-        /// A value that expires or is hidden keeps its id.
+        /// A value that expires or is hidden keeps its id. After a staged value, an older one can return.
         boolean includes(Change other) {
-            return equals(other) || id.origin().equals(other.id.origin()) && id.number() > other.id.number();
+            boolean isOrdered = !isStaged && !other.isStaged && id.origin().equals(other.id.origin());
+            return equals(other) || isOrdered && id.number() > other.id.number();
         }
     }
 
@@ -21,15 +22,15 @@ final class DeliveredChanges {
     private final Map<String, Change> changes = new LinkedHashMap<>();
 
     /// Returns false if the watch has returned this change before, or a later change by the same node.
-    boolean add(KeyEvent event) {
+    boolean add(KeyEvent event, boolean isStaged) {
         if (event instanceof KeyEvent.Reset) {
             changes.clear();
         }
-        return !(event instanceof KeyEvent.Changed changed) || add(changed.value());
+        return !(event instanceof KeyEvent.Changed changed) || add(changed.value(), isStaged);
     }
 
-    private boolean add(KeyValue value) {
-        Change change = new Change(value.id(), value.isDeleted());
+    private boolean add(KeyValue value, boolean isStaged) {
+        Change change = new Change(value.id(), value.isDeleted(), isStaged);
         Change last = changes.get(value.key());
         // A node that has copied a map reports a deleted key with the id of the last value that it knew.
         boolean isNewlyDeleted = last != null && change.isDeleted && !last.isDeleted;

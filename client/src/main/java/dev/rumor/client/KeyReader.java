@@ -4,7 +4,9 @@ import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.client.protocol.ProtobufMapper;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest;
+import dev.rumor.proto.client.v2.GateReport;
 import dev.rumor.proto.client.v2.WatchRequest;
+import java.io.IOException;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
@@ -24,14 +26,20 @@ final class KeyReader implements Iterator<KeyEvent>, AutoCloseable {
         this.follows = follows;
     }
 
-    /// @param follow whether to wait for changes after the current values
-    static KeyReader start(Connection connection, String prefix, String cursor, boolean follow) {
-        connection.start(ClientRequest.newBuilder()
-                .setWatch(WatchRequest.newBuilder()
-                        .setPrefix(prefix)
-                        .setAfter(cursor)
-                        .setFollow(follow)));
-        return new KeyReader(connection, follow);
+    static KeyReader start(Connection connection, WatchRequest.Builder request) {
+        connection.start(ClientRequest.newBuilder().setWatch(request));
+        return new KeyReader(connection, request.getFollow());
+    }
+
+    /// Can be called on any thread, after the first reply.
+    void report(GateReport.Builder report) {
+        try {
+            if (!connection.runsRelease02()) {
+                connection.send(List.of(ClientRequest.newBuilder().setGate(report).build()));
+            }
+        } catch (IOException lost) {
+            // The reading thread reconnects, and the application then reports the next cursor.
+        }
     }
 
     @Override

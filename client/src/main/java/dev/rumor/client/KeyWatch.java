@@ -1,5 +1,7 @@
 package dev.rumor.client;
 
+import dev.rumor.proto.client.v2.GateReport;
+import dev.rumor.proto.client.v2.WatchRequest;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
@@ -12,7 +14,7 @@ import java.util.function.Consumer;
 ///
 /// A slow application does not receive every value, but always the newest value of each key.
 ///
-/// Use a watch on one thread. Only [#close] and [#reconnect] may be called on another thread.
+/// Use a watch on one thread. Only [#close], [#reconnect] and the reports of a gate may be called on another thread.
 public final class KeyWatch implements Iterator<KeyEvent>, AutoCloseable {
 
     private final String prefix;
@@ -28,6 +30,12 @@ public final class KeyWatch implements Iterator<KeyEvent>, AutoCloseable {
 
     /// The event that [#next] returns; null if it was not received yet.
     private KeyEvent received;
+
+    private KeyAttributes receivedAttributes = KeyAttributes.NONE;
+    private KeyAttributes returnedAttributes = KeyAttributes.NONE;
+
+    /// The name of the gate; empty if this watch is none.
+    private String gate = "";
 
     private KeyWatch(String prefix, String cursor, List<Address> nodes, ConnectOptions connect, Consumer<String> log) {
         this.prefix = Arguments.required(prefix, "prefix");
@@ -55,12 +63,47 @@ public final class KeyWatch implements Iterator<KeyEvent>, AutoCloseable {
         return watch;
     }
 
+    /// Opens a watch that is a gate of rollouts. Its member becomes healthy only after the application has applied
+    /// the staged values. Call [#reportSuccess] or [#reportFailure] after each [KeyEvent.Live].
+    ///
+    /// @param name describes the application in the reason of a failure
+    public static KeyWatch openGate(
+            String prefix, String name, List<Address> nodes, ConnectOptions connect, Consumer<String> log) {
+        if (Arguments.required(name, "name").isEmpty()) {
+            throw new IllegalArgumentException("a gate needs a name");
+        }
+        KeyWatch watch = new KeyWatch(prefix, "", nodes, connect, log);
+        watch.gate = name;
+        watch.reconnector.open();
+        return watch;
+    }
+
+    /// The application has applied all changes up to this cursor, see [#openGate].
+    public void reportSuccess(String cursor) {
+        report(cursor, GateReport.newBuilder());
+    }
+
+    /// The application cannot use the values at this cursor, so their rollouts fail.
+    ///
+    /// @param reason is stored on all members
+    public void reportFailure(String cursor, String reason) {
+        report(cursor, GateReport.newBuilder().setFailure(Arguments.required(reason, "reason")));
+    }
+
+    private void report(String cursor, GateReport.Builder report) {
+        if (gate.isEmpty()) {
+            throw new IllegalStateException("this watch is not a gate; use openGate");
+        }
+        reconnector.current().report(report.setCursor(Arguments.required(cursor, "cursor")));
+    }
+
     private KeyReader start(Connection connection) {
         // The next node may lack the changes after the cursor, and would then never replace them.
         cursor = isPastCursor ? "" : cursor;
         // Without a cursor, the node sends all values again, but not the keys that were deleted in the meantime.
         needsReset = hasStarted && cursor.isEmpty();
-        KeyReader reader = KeyReader.start(connection, prefix, cursor, true);
+        WatchRequest.Builder request = WatchRequest.newBuilder().setPrefix(prefix).setAfter(cursor);
+        KeyReader reader = KeyReader.start(connection, request.setFollow(true).setGate(gate));
         reader.receive();
         return reader;
     }
@@ -83,7 +126,10 @@ public final class KeyWatch implements Iterator<KeyEvent>, AutoCloseable {
         needsReset = false;
         cursor = event instanceof KeyEvent.Live live ? live.cursor() : cursor;
         isPastCursor = event instanceof KeyEvent.Conflict ? isPastCursor : !(event instanceof KeyEvent.Live);
-        received = delivered.add(event) ? event : null;
+        receivedAttributes = event instanceof KeyEvent.Changed changed
+                ? reconnector.current().withAttributes(changed.value()).attributes()
+                : KeyAttributes.NONE;
+        received = delivered.add(event, receivedAttributes.isStaged()) ? event : null;
     }
 
     @Override
@@ -93,7 +139,13 @@ public final class KeyWatch implements Iterator<KeyEvent>, AutoCloseable {
         }
         KeyEvent next = received;
         received = null;
+        returnedAttributes = receivedAttributes;
         return next;
+    }
+
+    /// The attributes of the [KeyEvent.Changed] that [#next] has just returned. They show whether it is staged.
+    public KeyAttributes attributes() {
+        return returnedAttributes;
     }
 
     /// Whether [#next] returns without waiting.

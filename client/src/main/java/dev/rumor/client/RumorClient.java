@@ -6,6 +6,7 @@ import dev.rumor.client.protocol.CatalogBatch;
 import dev.rumor.client.protocol.HealthMapper;
 import dev.rumor.client.protocol.HistoryMapper;
 import dev.rumor.client.protocol.ProtobufMapper;
+import dev.rumor.client.protocol.RolloutCall;
 import dev.rumor.client.protocol.ServiceChange;
 import dev.rumor.client.protocol.ServiceMapper;
 import dev.rumor.client.security.Approval;
@@ -24,6 +25,7 @@ import dev.rumor.proto.client.v2.LeaveRequest;
 import dev.rumor.proto.client.v2.MembersRequest;
 import dev.rumor.proto.client.v2.NewRecord;
 import dev.rumor.proto.client.v2.StatusRequest;
+import dev.rumor.proto.client.v2.WatchRequest;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -366,11 +368,26 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     /// @param cursor see [KeyEvent.Live]; or the id of a write; empty or null to wait for nothing
     /// @param within how long to wait for the changes
     public Optional<KeyValue> get(String key, String cursor, Duration within) {
+        return getWithAttributes(key, cursor, within).map(AttributedValue::value);
+    }
+
+    /// Like [#get(String, String, Duration)]. The attributes show whether a rollout has staged the value.
+    public Optional<AttributedValue> getWithAttributes(String key, String cursor, Duration within) {
+        return get(key, cursor, within, false);
+    }
+
+    /// Like [#getWithAttributes], but ignores rollouts.
+    public Optional<AttributedValue> getStable(String key, String cursor, Duration within) {
+        return get(key, cursor, within, true);
+    }
+
+    private Optional<AttributedValue> get(String key, String cursor, Duration within, boolean isStable) {
         Arguments.required(key, "key");
         Arguments.required(within, "within");
-        GetReply reply = get(GetRequest.newBuilder().setKey(key).setAfter(cursor == null ? "" : cursor), within);
+        GetReply reply = get(GetRequest.newBuilder().setKey(key).setStable(isStable).setAfter(cursor == null ? "" : cursor), within);
+        KeyAttributes attributes = KeyAttributes.NONE.withFlags(reply.getFlags()).withRollout(reply.getRollout());
         return reply.getValuesCount() > 0
-                ? Optional.of(ProtobufMapper.fromProtobuf(reply.getValues(0)))
+                ? Optional.of(new AttributedValue(ProtobufMapper.fromProtobuf(reply.getValues(0)), attributes))
                 : Optional.empty();
     }
 
@@ -404,7 +421,16 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
 
     /// Like [#forEachKey], with the attributes of each value.
     public void forEachKeyWithAttributes(String prefix, Consumer<? super AttributedValue> action) {
-        try (KeyReader reader = KeyReader.start(Connection.open(address, options), prefix, "", false)) {
+        forEach(WatchRequest.newBuilder().setPrefix(prefix), action);
+    }
+
+    /// Like [#forEachKeyWithAttributes], but ignores rollouts. Use this for a backup.
+    public void forEachStableKey(String prefix, Consumer<? super AttributedValue> action) {
+        forEach(WatchRequest.newBuilder().setPrefix(prefix).setStable(true), action);
+    }
+
+    private void forEach(WatchRequest.Builder request, Consumer<? super AttributedValue> action) {
+        try (KeyReader reader = KeyReader.start(Connection.open(address, options), request)) {
             while (reader.hasNext()) {
                 if (reader.next() instanceof KeyEvent.Changed changed) {
                     action.accept(reader.withAttributes(changed.value()));
@@ -557,6 +583,57 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     /// @param others other daemons of the same cluster
     public ServiceWatch watchService(String service, Address... others) {
         return ServiceWatch.open(service, nodes(others), options, message -> {});
+    }
+
+    // --- rollouts
+
+    /// Changes keys in stages. The daemon advances the rollout, also when this client is closed.
+    public RolloutStatus startRollout(RolloutPlan plan) {
+        return rolloutClient().start(plan);
+    }
+
+    /// @throws RumorException with [ErrorCode#NOT_KNOWN] if the daemon does not have this rollout
+    public RolloutStatus rollout(String id) {
+        return rolloutClient().call(RolloutCall.Action.STATUS, id);
+    }
+
+    /// Returns the open rollouts and those that have ended recently, the newest first.
+    public List<RolloutStatus> rollouts() {
+        return rolloutClient().list();
+    }
+
+    /// Ends a rollout. All members show the stable values.
+    public RolloutStatus abortRollout(String id) {
+        return rolloutClient().call(RolloutCall.Action.ABORT, id);
+    }
+
+    /// Continues a paused rollout. The daemon of this client then advances it.
+    public RolloutStatus resumeRollout(String id) {
+        return rolloutClient().call(RolloutCall.Action.RESUME, id);
+    }
+
+    /// Like [#resumeRollout(String)], with a new number of members that may stay silent.
+    public RolloutStatus resumeRollout(String id, int tolerated) {
+        return rolloutClient().resume(id, tolerated);
+    }
+
+    /// Makes the new values stable without the remaining stages.
+    public RolloutStatus promoteRollout(String id) {
+        return rolloutClient().call(RolloutCall.Action.PROMOTE, id);
+    }
+
+    /// Waits until a rollout has ended, also while it is paused. Only [RolloutStatus.State#COMPLETED] is a success.
+    public RolloutStatus awaitRollout(String id) {
+        return awaitRollout(id, status -> {});
+    }
+
+    /// @param progress receives the current status, later ones, and the result, on the calling thread
+    public RolloutStatus awaitRollout(String id, Consumer<? super RolloutStatus> progress) {
+        return rolloutClient().await(id, progress);
+    }
+
+    private RolloutClient rolloutClient() {
+        return new RolloutClient(address, request -> request(request, Duration.ZERO, AnsweredCase.ROLLOUT));
     }
 
     // --- the cluster

@@ -89,6 +89,7 @@ public final class FakeDaemon implements AutoCloseable {
         this.server = server;
         handlers.put(ClientRequest.AskedCase.BROADCAST, this::store);
         handlers.put(ClientRequest.AskedCase.READ, this::read);
+        handlers.put(ClientRequest.AskedCase.GATE, (request, client) -> {});
         withVersions("0.3");
         handlers.put(
                 ClientRequest.AskedCase.STATUS,

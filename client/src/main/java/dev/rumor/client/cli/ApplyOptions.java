@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -56,7 +57,7 @@ final class ApplyOptions {
                         OptionSpec.builder("--exec")
                                 .paramLabel("COMMAND")
                                 .description("Run this shell command after each change. If it fails, restore the "
-                                        + "previous files."),
+                                        + "previous files, and end the rollout of the change."),
                         text -> text,
                         text -> command = text)
                 .option(timeouts)
@@ -88,6 +89,11 @@ final class ApplyOptions {
         return directory != null || command != null;
     }
 
+    /// Empty without a command.
+    Optional<String> gateName() {
+        return Optional.ofNullable(command).map(CommandGate::name);
+    }
+
     /// @param printsEvents whether the user has chosen an option that concerns the printed events
     void check(String prefix, boolean printsEvents, CommandSpec spec) {
         String problem = "";
@@ -109,6 +115,16 @@ final class ApplyOptions {
     ///
     /// @param start receives the cursor of the existing files, or an empty string
     void run(String prefix, NodeOptions node, Function<String, KeyStateReader> start, Stdio stdio) {
+        run(prefix, node, start, (state, failure) -> {}, stdio);
+    }
+
+    /// @param gate see [ChangeApplier#run]
+    void run(
+            String prefix,
+            NodeOptions node,
+            Function<String, KeyStateReader> start,
+            BiConsumer<KeyState, Optional<String>> gate,
+            Stdio stdio) {
         try (KeyFiles files = directory == null ? null : KeyFiles.open(directory, prefix, access, stdio::printError)) {
             reader = start.apply(files == null ? "" : files.cursor());
             ChangeApplier applier = new ChangeApplier(
@@ -119,7 +135,7 @@ final class ApplyOptions {
                             : Optional.of(new HostResults(
                                     prefix, maxFailures, node::connect, ApplyOptions::sleep, stdio::printError)),
                     stdio);
-            applier.run(reader, this::awaitTurn, retry.getValue() != null);
+            applier.run(reader, this::awaitTurn, retry.getValue() != null, gate);
         } catch (IOException e) {
             throw RumorException.failed(FileWrites.message(e));
         }

@@ -8,6 +8,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
 
 /// Applies each new state of the keys on this host: writes the files, runs the command, and restores the files if
 /// the command fails.
@@ -24,6 +26,12 @@ final class ChangeApplier {
     /// The published result of the current change; empty before the first attempt.
     private String published = "";
 
+    /// The [KeyState#withdrawals] of the state before the current one.
+    private int withdrawals;
+
+    /// The changed keys of the last command, if it has failed.
+    private SortedSet<String> failedKeys = Collections.emptySortedSet();
+
     /// @param results empty to ignore the results of other hosts
     ChangeApplier(ChangeTarget target, Optional<ChangeCommand> command, Optional<HostResults> results, Stdio stdio) {
         this.target = target;
@@ -36,12 +44,18 @@ final class ChangeApplier {
     ///
     /// @param delay waits before each change
     /// @param retries whether to repeat a change that was not applied completely
-    void run(KeyStateReader reader, Runnable delay, boolean retries) throws IOException {
+    /// @param gate receives each attempt, with the reason if it has failed
+    void run(KeyStateReader reader, Runnable delay, boolean retries, BiConsumer<KeyState, Optional<String>> gate)
+            throws IOException {
         KeyState last = null;
         Optional<Duration> pause = Optional.empty();
         for (KeyState next = reader.next(pause); next != null; next = reader.next(pause)) {
+            boolean isNew = last == null || !next.repeats(last);
+            if (isNew && last != null) {
+                withdrawals = last.withdrawals();
+            }
             // Halted hosts must not all continue at the same time.
-            if (last == null || !next.repeats(last) || published.startsWith(HostResults.HALTED)) {
+            if ((isNew || published.startsWith(HostResults.HALTED)) && !isWithdrawal(next)) {
                 delay.run();
                 next = reader.newest();
             }
@@ -55,8 +69,20 @@ final class ChangeApplier {
             pause = retries && !isComplete
                     ? Optional.of(pause.map(ChangeApplier::longer).orElse(FIRST_PAUSE))
                     : Optional.empty();
+            gate.accept(next, isComplete ? Optional.empty() : Optional.of(reason(result)));
             report(next.id(), result, pause);
         }
+    }
+
+    private static String reason(String result) {
+        return result.startsWith(HostResults.OK)
+                ? "a file cannot be written"
+                : result.replaceFirst("^" + HostResults.FAILED, "");
+    }
+
+    /// The return to the stable values protects this host, so neither a delay nor other hosts may prevent it.
+    private boolean isWithdrawal(KeyState next) {
+        return next.withdrawals() != withdrawals;
     }
 
     private static Duration longer(Duration pause) {
@@ -79,20 +105,27 @@ final class ChangeApplier {
 
     /// Returns the result for [HostResults#publish].
     private String change(KeyState next) throws IOException {
+        // A command that has failed with a staged value may have stopped its program.
+        boolean mustRepair = isWithdrawal(next) && !failedKeys.isEmpty();
         try {
-            if (!target.prepare(next) && !target.isUncertain()) {
+            if (!target.prepare(next) && !target.isUncertain() && !mustRepair) {
                 return success();
             }
-            Optional<String> reasonToHalt = published.equals(HostResults.OK)
+            Optional<String> reasonToHalt = published.equals(HostResults.OK) || isWithdrawal(next)
                     ? Optional.empty()
                     : results.flatMap(all -> all.reasonToHalt(next.id()));
             if (reasonToHalt.isPresent()) {
                 target.repair();
                 return HostResults.HALTED + reasonToHalt.get();
             }
-            SortedSet<String> changed = target.write();
+            SortedSet<String> changed = new TreeSet<>(target.write());
+            if (mustRepair) {
+                changed.addAll(failedKeys);
+            }
             if (command.isPresent() && (!changed.isEmpty() || target.isUncertain())) {
+                failedKeys = changed;
                 command.get().run(changed, stdio::printError);
+                failedKeys = Collections.emptySortedSet();
             }
         } catch (IOException | RumorException e) {
             target.restore();

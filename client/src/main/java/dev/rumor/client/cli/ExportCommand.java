@@ -19,7 +19,7 @@ public final class ExportCommand implements Callable<Integer> {
         "",
         "The command import reads this format. Each object has the keys key, value (or value_base64 if it is not valid "
                 + "UTF-8), id, node and time, expires or while_up if the value has a lifetime, and consul_flags if "
-                + "it has flags.",
+                + "it has flags. During a rollout, the command prints the stable values.",
         ""
     };
 
@@ -57,7 +57,7 @@ public final class ExportCommand implements Callable<Integer> {
         }
         try (RumorClient client = node.connect()) {
             List<AttributedValue> values = new ArrayList<>(); // a lost connection must not leave half a backup
-            client.forEachKeyWithAttributes(prefixOption == null ? prefix : prefixOption, values::add);
+            client.forEachStableKey(prefixOption == null ? prefix : prefixOption, values::add);
             for (AttributedValue each : values) {
                 JsonObject json = JsonFormat.value(each.value());
                 long flags = each.attributes().flags();

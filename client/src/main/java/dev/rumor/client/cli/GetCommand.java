@@ -1,8 +1,10 @@
 package dev.rumor.client.cli;
 
+import dev.rumor.client.AttributedValue;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.text.JsonFormat;
+import dev.rumor.client.text.RolloutJson;
 import dev.rumor.client.text.TerminalText;
 import dev.rumor.client.text.Timestamps;
 import java.util.List;
@@ -32,6 +34,7 @@ public final class GetCommand implements Callable<Integer> {
     private String key;
     private String after;
     private boolean history;
+    private boolean stable;
     private boolean json;
     private final NodeOptions node = new NodeOptions();
     private final Stdio stdio;
@@ -43,6 +46,7 @@ public final class GetCommand implements Callable<Integer> {
     CommandSpec spec() {
         CommandBuilder command = new CommandBuilder("get", this, DESCRIPTION)
                 .flag("--history", "Print the latest writes.", on -> history = on)
+                .flag("--stable", "Ignore a value that a rollout has staged on this node.", on -> stable = on)
                 .option(
                         OptionSpec.builder("--after")
                                 .paramLabel("CURSOR")
@@ -51,7 +55,7 @@ public final class GetCommand implements Callable<Integer> {
                                         + "up to this id of a write."),
                         text -> text,
                         text -> after = text)
-                .flag("--json", "Print JSON.", on -> json = on)
+                .flag("--json", "Print JSON. A staged value has the keys staged and rollout.", on -> json = on)
                 .parameter(
                         PositionalParamSpec.builder().required(true).paramLabel("KEY"),
                         text -> text,
@@ -62,7 +66,9 @@ public final class GetCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         try (RumorClient client = node.connect()) {
-            Optional<KeyValue> value = client.get(key, after, node.timeout());
+            Optional<AttributedValue> value = stable
+                    ? client.getStable(key, after, node.timeout())
+                    : client.getWithAttributes(key, after, node.timeout());
             if (history) {
                 printHistory(client.history(key));
             } else {
@@ -73,9 +79,10 @@ public final class GetCommand implements Callable<Integer> {
         }
     }
 
-    private void print(KeyValue value) {
+    private void print(AttributedValue attributed) {
+        KeyValue value = attributed.value();
         if (json) {
-            stdio.out().println(JsonFormat.value(value));
+            stdio.out().println(RolloutJson.value(value, attributed.attributes()));
         } else if (stdio.printsToTerminal()) {
             stdio.out().println(TerminalText.escape(value.value()));
         } else {

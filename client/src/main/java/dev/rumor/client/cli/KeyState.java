@@ -14,7 +14,10 @@ import java.util.TreeMap;
 ///
 /// @param id the same on all hosts that have the same values from the same writes
 /// @param hadKeys whether the watch has received any value; otherwise, the node may have lost its data
-record KeyState(String id, SortedMap<String, byte[]> values, boolean hadKeys, String cursor) {
+/// @param liveCursor describes these values, also if the watch had no keys
+/// @param withdrawals how often a rollout has withdrawn its values since the watch began
+record KeyState(
+        String id, SortedMap<String, byte[]> values, boolean hadKeys, String cursor, String liveCursor, int withdrawals) {
 
     private static final int ID_BYTES = 6;
 
@@ -26,13 +29,17 @@ record KeyState(String id, SortedMap<String, byte[]> values, boolean hadKeys, St
             values.put(key, value.value());
         });
         String id = HexFormat.of().formatHex(digest.digest(), 0, ID_BYTES);
-        return new KeyState(id, Collections.unmodifiableSortedMap(values), hadKeys, cursor);
+        return new KeyState(id, Collections.unmodifiableSortedMap(values), hadKeys, cursor, cursor, 0);
+    }
+
+    KeyState at(String newLiveCursor, int newWithdrawals) {
+        return new KeyState(id, values, hadKeys, cursor, newLiveCursor, newWithdrawals);
     }
 
     /// A state with one value that is not the result of a write.
     static KeyState ofContent(String key, byte[] value) {
         String id = HexFormat.of().formatHex(sha256().digest(value), 0, ID_BYTES);
-        return new KeyState(id, Collections.unmodifiableSortedMap(new TreeMap<>(Map.of(key, value))), true, "");
+        return new KeyState(id, Collections.unmodifiableSortedMap(new TreeMap<>(Map.of(key, value))), true, "", "", 0);
     }
 
     /// After a lost connection, the watch can repeat a state.

@@ -1,8 +1,13 @@
 package dev.rumor.client.cli;
 
+import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.protocol.CursorTracker;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -17,6 +22,12 @@ final class KeyStateBuilder {
     private final SortedMap<String, KeyValue> keys = new TreeMap<>();
     private boolean hadKeys;
 
+    /// The staged values and deletions: now, and in the last complete state.
+    private final Map<String, KeyValue> staged = new HashMap<>();
+
+    private List<KeyValue> stagedBefore = List.of();
+    private int withdrawals;
+
     /// The cursor of the last complete state that had keys before it, or an empty string.
     private String cursor;
 
@@ -26,9 +37,14 @@ final class KeyStateBuilder {
         this.states = states;
     }
 
-    void handle(KeyEvent event) {
+    void handle(KeyEvent event, KeyAttributes attributes) {
         if (event instanceof KeyEvent.Changed changed) {
             KeyValue value = changed.value();
+            if (attributes.isStaged()) {
+                staged.put(value.key(), value);
+            } else {
+                staged.remove(value.key());
+            }
             if (value.isDeleted()) {
                 keys.remove(value.key());
             } else {
@@ -39,12 +55,23 @@ final class KeyStateBuilder {
             conflicts.accept(conflict);
         } else if (event instanceof KeyEvent.Reset) {
             keys.clear();
+            staged.clear();
             hadKeys = false;
         } else if (event instanceof KeyEvent.Live live) {
             // After a start or reset without values, the keys are deleted, unless the node has lost its data.
             hadKeys |= CursorTracker.continues(cursor, live.cursor());
             cursor = hadKeys ? live.cursor() : cursor;
-            states.accept(KeyState.of(keys, hadKeys, cursor));
+            withdrawals += stagedBefore.stream().anyMatch(this::isWithdrawn) ? 1 : 0;
+            stagedBefore = List.copyOf(staged.values());
+            states.accept(KeyState.of(keys, hadKeys, cursor).at(live.cursor(), withdrawals));
         }
+    }
+
+    /// The stable value is older than the staged one. A newer value is an ordinary change.
+    private boolean isWithdrawn(KeyValue earlier) {
+        KeyValue current = keys.get(earlier.key());
+        return current == null
+                ? !earlier.isDeleted()
+                : !current.time().isAfter(earlier.time()) && !Arrays.equals(current.value(), earlier.value());
     }
 }

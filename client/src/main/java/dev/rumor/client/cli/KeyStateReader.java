@@ -27,7 +27,16 @@ final class KeyStateReader {
     /// @param cursor of the last state that an earlier process has received, or an empty string
     /// @param conflicts called on another thread
     static KeyStateReader start(KeyWatch watch, String cursor, Consumer<KeyEvent.Conflict> conflicts) {
-        return start(publish -> watch.forEachRemaining(new KeyStateBuilder(cursor, conflicts, publish)::handle));
+        return start(watch, cursor, conflicts, state -> {});
+    }
+
+    /// @param observer receives each complete state on another thread, also a repeated one
+    static KeyStateReader start(
+            KeyWatch watch, String cursor, Consumer<KeyEvent.Conflict> conflicts, Consumer<KeyState> observer) {
+        return start(publish -> {
+            KeyStateBuilder builder = new KeyStateBuilder(cursor, conflicts, observer.andThen(publish));
+            watch.forEachRemaining(event -> builder.handle(event, watch.attributes()));
+        });
     }
 
     /// @param source passes each state to its argument, and returns when the watch has ended

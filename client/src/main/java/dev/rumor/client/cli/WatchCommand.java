@@ -1,16 +1,19 @@
 package dev.rumor.client.cli;
 
 import dev.rumor.client.ConnectOptions;
+import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.KeyWatch;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.ServiceWatch;
 import dev.rumor.client.text.JsonFormat;
+import dev.rumor.client.text.RolloutJson;
 import dev.rumor.client.text.TerminalText;
 import dev.rumor.client.text.UserText;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
@@ -99,19 +102,36 @@ public final class WatchCommand implements Callable<Integer> {
     }
 
     private void followKeys() {
-        try (KeyWatch watch = node.whenListening(
-                () -> KeyWatch.open(prefix, from, node.addresses(), node.options(), stdio::printError))) {
+        try (KeyWatch watch = node.whenListening(this::openKeys)) {
             reconnect = watch::reconnect;
+            if (apply.gateName().isPresent()) {
+                applyAsGate(watch);
+                return;
+            }
             if (apply.areUsed()) {
                 apply.run(prefix, node, cursor -> KeyStateReader.start(watch, cursor, this::printConflict), stdio);
                 return;
             }
             while (watch.hasNext()) {
-                print(watch.next());
+                print(watch.next(), watch.attributes());
                 if (!watch.isReady()) {
                     stdio.out().flush();
                 }
             }
+        }
+    }
+
+    private KeyWatch openKeys() {
+        return apply.gateName()
+                .map(name -> KeyWatch.openGate(prefix, name, node.addresses(), node.options(), stdio::printError))
+                .orElseGet(() -> KeyWatch.open(prefix, from, node.addresses(), node.options(), stdio::printError));
+    }
+
+    private void applyAsGate(KeyWatch watch) {
+        try (CommandGate gate = new CommandGate(watch)) {
+            Function<String, KeyStateReader> start =
+                    cursor -> KeyStateReader.start(watch, cursor, this::printConflict, gate::received);
+            apply.run(prefix, node, start, gate::finished, stdio);
         }
     }
 
@@ -132,8 +152,10 @@ public final class WatchCommand implements Callable<Integer> {
         }
     }
 
-    private void print(KeyEvent event) {
-        if (json) {
+    private void print(KeyEvent event, KeyAttributes attributes) {
+        if (json && event instanceof KeyEvent.Changed changed) {
+            stdio.out().println(RolloutJson.value(changed.value(), attributes));
+        } else if (json) {
             stdio.out().println(JsonFormat.event(event));
         } else if (event instanceof KeyEvent.Changed changed) {
             stdio.out().println(text(changed.value()));

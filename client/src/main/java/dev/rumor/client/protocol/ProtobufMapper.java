@@ -244,7 +244,8 @@ public final class ProtobufMapper {
             if (event instanceof KeyEvent.Changed changed) {
                 reply.addEventsBuilder()
                         .setValue(toProtobuf(changed.value()))
-                        .setFlags(batch.attributesOf(changed.value()).flags());
+                        .setFlags(batch.attributesOf(changed.value()).flags())
+                        .setRollout(batch.attributesOf(changed.value()).rollout());
             } else if (event instanceof KeyEvent.Conflict conflict) {
                 reply.addEventsBuilder().setValue(toProtobuf(conflict.winner())).setLost(toProtobuf(conflict.lost()));
             } else if (event instanceof KeyEvent.Reset) {
@@ -264,8 +265,8 @@ public final class ProtobufMapper {
         }
         for (dev.rumor.proto.client.v2.KeyEvent event : reply.getEventsList()) {
             KeyValue value = fromProtobuf(event.getValue());
-            if (event.getFlags() != 0) {
-                attributes.put(value, KeyAttributes.NONE.withFlags(event.getFlags()));
+            if (event.getFlags() != 0 || !event.getRollout().isEmpty()) {
+                attributes.put(value, KeyAttributes.NONE.withFlags(event.getFlags()).withRollout(event.getRollout()));
             }
             events.add(
                     event.hasLost()

@@ -124,7 +124,7 @@ class WatchExecTest {
         try (KeyWatch watch = open()) {
             KeyStateReader reader = KeyStateReader.start(watch, "", conflict -> writeTo(end));
             new ChangeApplier(new ChangeTarget.Memory(), Optional.of(command), Optional.empty(), silent())
-                    .run(reader, () -> {}, false);
+                    .run(reader, () -> {}, false, (state, failure) -> {});
         }
         assertThat(output()).hasContent("nginx/a\nnginx/a nginx/b\n");
     }
@@ -180,8 +180,7 @@ class WatchExecTest {
                                 } catch (InterruptedException e) {
                                     throw new IllegalStateException(e);
                                 }
-                            },
-                            false);
+                            }, false, (state, failure) -> {});
         }
         assertThat(applied).containsExactly("2");
     }

@@ -78,6 +78,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
 
     private final Session session;
     private final ServiceHandler services;
+    private final RolloutHandler rollouts;
     private final ClientTransport transport;
     private final FairQueue readQueue;
     private final Framing.Decoder framing;
@@ -103,6 +104,9 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
 
     /// The name that the client has stated.
     private String user = "";
+
+    /// The last request about rollouts. The request and its reply can be large, so the next request waits for it.
+    private CompletableFuture<Reply> rollout;
 
     /// The start of the oldest read.
     private CompletableFuture<? extends Batches<?>> opening;
@@ -130,6 +134,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
             Logger log) {
         this.session = node.open(this, MAX_WAIT);
         this.services = new ServiceHandler(session, this::post);
+        this.rollouts = new RolloutHandler(session);
         this.transport = transport;
         this.readQueue = readQueue;
         this.totalUnansweredBytes = totalUnansweredBytes;
@@ -206,6 +211,11 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
                 log.debug("client {} has the release {}", channel.remoteAddress(), versions.client());
                 answer(id, session.versions(), result -> new Reply.Versions(id, result));
             }
+            case Request.Rollout call -> {
+                rollout = rollouts.answer(id, call.call(), user);
+                answer(id, rollout, reply -> reply);
+            }
+            case Request.Gate report -> rollouts.report(report);
             case Request.Members _ -> overview(id, result -> new Reply.Members(id, result.members()));
             case Request.Status _ ->
                 overview(id, result -> new Reply.Status(id, result.status(), Optional.of(result.health())));
@@ -294,7 +304,8 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
                     writes -> reply(new Reply.History(id, writes)),
                     fail);
         } else {
-            await(session.get(request.key(), request.after()), value -> reply(new Reply.Value(id, value)), fail);
+            Session keys = request.isStable() ? session.stable() : session;
+            await(keys.getAttributed(request.key(), request.after()), value -> reply(new Reply.Value(id, value)), fail);
         }
     }
 
@@ -393,10 +404,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
     /// Unlike a browser, this client can continue at another node if this one has not reached its cluster.
     private void openWatch(Request.Watch watch) {
         long id = watch.id();
-        Runnable open = () -> open(
-                id,
-                session.watch(watch.prefix(), watch.after(), watch.follows()),
-                batches -> requestKeys(id, watch.follows(), batches));
+        Runnable open = () -> open(id, rollouts.watch(watch), batches -> requestKeys(id, watch.follows(), batches));
         if (session.isReady()) {
             open.run();
             return;
@@ -483,12 +491,14 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
         reads.poll(); // there is none if the connection was closed
         stream = null;
         opening = null;
+        rollouts.endRead();
         services.endRead();
         updateReading();
     }
 
     private void cancelReads() {
         reads.clear();
+        rollouts.endRead();
         services.endRead();
         if (opening != null) {
             // Another thread may have opened the stream just now.
@@ -530,9 +540,12 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
     /// While the connection is closing, incoming data is read and ignored, see [Channels#closeWithMessage].
     private boolean canRead() {
         long limit = totalUnansweredBytes.get() < MAX_TOTAL_UNANSWERED_BYTES ? MAX_UNANSWERED_BYTES : 1;
-        boolean hasCapacity = unansweredBytes < limit && reads.isEmpty() && channel.isWritable();
+        // A gate sends its reports during its watch.
+        boolean isReading = reads.size() > (rollouts.hasGate() ? 1 : 0);
+        boolean hasCapacity = unansweredBytes < limit && !isReading && channel.isWritable();
         boolean waitsForNode =
-                unanswered.contains(largeQuery) || unanswered.size() - orderedReplies.size() >= MAX_UNANSWERED_QUERIES;
+                unanswered.contains(largeQuery) || unanswered.contains(rollout)
+                || unanswered.size() - orderedReplies.size() >= MAX_UNANSWERED_QUERIES;
         return closing || hasCapacity && !waitsForNode && !connection.hasReachedFrameLimit();
     }
 

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.UnsafeByteOperations;
 import com.google.protobuf.WireFormat;
+import dev.rumor.client.AttributedValue;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
@@ -13,6 +14,7 @@ import dev.rumor.client.protocol.CatalogMapper;
 import dev.rumor.client.protocol.HealthMapper;
 import dev.rumor.client.protocol.HistoryMapper;
 import dev.rumor.client.protocol.ProtobufMapper;
+import dev.rumor.client.protocol.RolloutMapper;
 import dev.rumor.proto.client.v2.BroadcastRequest;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest;
@@ -55,7 +57,7 @@ public final class ClientCodec {
     private static final int MAX_VERSION_CHARACTERS = 64;
     private static final int DAY_MILLIS = 24 * 60 * 60 * 1000;
 
-    private static final FieldLimits LIMITS = ServiceCodec.addLimits(new FieldLimits(ClientRequest.getDescriptor()))
+    private static final FieldLimits LIMITS = ServiceCodec.addLimits(RolloutRequestCodec.addLimits(new FieldLimits(ClientRequest.getDescriptor())))
             .with(BroadcastRequest.getDescriptor(), BroadcastRequest.RECORDS_FIELD_NUMBER, MAX_RECORDS)
             .with(WriteRequest.getDescriptor(), WriteRequest.CHANGES_FIELD_NUMBER, MAX_RECORDS);
 
@@ -89,13 +91,11 @@ public final class ClientCodec {
                         id,
                         request.getGet().getKey(),
                         request.getGet().getAfter(),
-                        request.getGet().getHistory());
-            case WATCH ->
-                new Request.Watch(
-                        id,
-                        request.getWatch().getPrefix(),
-                        request.getWatch().getAfter(),
-                        request.getWatch().getFollow());
+                        request.getGet().getHistory(),
+                        request.getGet().getStable());
+            case WATCH -> RolloutRequestCodec.decode(id, request.getWatch());
+            case ROLLOUT -> RolloutRequestCodec.decode(id, request.getRollout());
+            case GATE -> RolloutRequestCodec.decode(id, request.getGate());
             case SERVICE -> ServiceCodec.decode(id, request.getService());
             case CATALOG -> ServiceCodec.decode(id, request.getCatalog());
             case ASKED_NOT_SET ->
@@ -103,7 +103,8 @@ public final class ClientCodec {
                         id,
                         Reply.Failed.Code.UNSUPPORTED,
                         "unknown request: this node supports broadcast, read, members, status, receipts, leave, evict,"
-                                + " write, get, watch, history, revert, purge, versions, service and catalog",
+                                + " write, get, watch, history, revert, purge, rollout, gate, versions, service"
+                                + " and catalog",
                         0));
         };
     }
@@ -270,8 +271,10 @@ public final class ClientCodec {
             case Reply.Written written ->
                 message.setWrite(WriteReply.newBuilder()
                         .setWritten(ProtobufMapper.toProtobuf(written.acknowledgement(), written.waitFor())));
-            case Reply.Value value ->
-                message.setGet(values(value.value().stream().toList()));
+            case Reply.Value value -> message.setGet(value.value().map(ClientCodec::value).orElseGet(GetReply::newBuilder));
+            case Reply.Rollout rollout ->
+                message.getRolloutBuilder().setStatus(RolloutMapper.toProtobuf(rollout.status(), rollout.hasChanges()));
+            case Reply.Rollouts rollouts -> message.getRolloutBuilder().addAllIds(rollouts.ids());
             case Reply.History history -> message.setGet(values(history.writes()));
             case Reply.HistoryPage page -> message.setHistory(HistoryMapper.toProtobuf(page.page()));
             case Reply.Reverted reverted ->
@@ -297,6 +300,12 @@ public final class ClientCodec {
             }
         }
         return message.build();
+    }
+
+    private static GetReply.Builder value(AttributedValue value) {
+        return values(List.of(value.value()))
+                .setFlags(value.attributes().flags())
+                .setRollout(value.attributes().rollout());
     }
 
     private static GetReply.Builder values(List<KeyValue> values) {

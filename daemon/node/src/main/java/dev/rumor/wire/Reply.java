@@ -1,10 +1,12 @@
 package dev.rumor.wire;
 
 import dev.rumor.client.Acknowledgement;
+import dev.rumor.client.AttributedValue;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Health;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.Member;
+import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.Wait;
 import dev.rumor.client.protocol.CatalogBatch;
 import dev.rumor.client.protocol.KeyBatch;
@@ -75,7 +77,7 @@ public sealed interface Reply {
     record Written(long id, Acknowledgement acknowledgement, Wait waitFor) implements Reply {}
 
     /// The current value of a key.
-    record Value(long id, Optional<KeyValue> value) implements Reply {}
+    record Value(long id, Optional<AttributedValue> value) implements Reply {}
 
     /// The latest writes of a key, the newest first.
     record History(long id, List<KeyValue> writes) implements Reply {}
@@ -93,6 +95,12 @@ public sealed interface Reply {
 
     /// A part of a list of instances or members.
     record Catalog(long id, CatalogBatch batch) implements Reply {}
+
+    /// @param hasChanges whether to send the keys and values
+    record Rollout(long id, RolloutStatus status, boolean hasChanges) implements Reply {}
+
+    /// The ids of the rollouts, the newest first.
+    record Rollouts(long id, List<String> ids) implements Reply {}
 
     record Receipts(long id, dev.rumor.client.Receipts receipts) implements Reply {}
 

@@ -6,6 +6,7 @@ import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.Wait;
+import dev.rumor.client.protocol.RolloutCall;
 import dev.rumor.client.protocol.ServiceChange;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
@@ -77,13 +78,21 @@ public sealed interface Request {
     /// Return the current value of a key, or its latest writes.
     ///
     /// @param after wait for all changes up to this cursor; may be empty
-    record Get(long id, String key, String after, boolean needsHistory) implements Request {}
+    record Get(long id, String key, String after, boolean needsHistory, boolean isStable) implements Request {}
 
     /// Return the keys with a prefix, and then their changes.
     ///
     /// @param after the last cursor that the client has received; may be empty
     /// @param follows whether to continue with new changes
-    record Watch(long id, String prefix, String after, boolean follows) implements Request {}
+    /// @param isStable whether to ignore rollouts
+    /// @param gate the name of the watch as a gate of rollouts; empty if it is none
+    record Watch(long id, String prefix, String after, boolean follows, boolean isStable, String gate)
+            implements Request {}
+
+    record Rollout(long id, RolloutCall call) implements Request {}
+
+    /// The result of the gate of this connection. It has no reply.
+    record Gate(long id, String cursor, Optional<String> failure) implements Request {}
 
     /// Return one page of earlier values.
     record History(long id, HistoryQuery query) implements Request {}

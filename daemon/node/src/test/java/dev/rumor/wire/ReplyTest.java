@@ -3,6 +3,7 @@ package dev.rumor.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.client.Acknowledgement;
+import dev.rumor.client.AttributedValue;
 import dev.rumor.client.Author;
 import dev.rumor.client.CatalogMember;
 import dev.rumor.client.CheckState;
@@ -10,6 +11,7 @@ import dev.rumor.client.CheckStatus;
 import dev.rumor.client.HistoryEntry;
 import dev.rumor.client.HistoryPage;
 import dev.rumor.client.KeyAttributes;
+import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.Member;
@@ -19,6 +21,8 @@ import dev.rumor.client.RecordId;
 import dev.rumor.client.RecordRange;
 import dev.rumor.client.RevertPlan;
 import dev.rumor.client.Reverted;
+import dev.rumor.client.RolloutStage;
+import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceInstance;
 import dev.rumor.client.Status;
@@ -27,6 +31,7 @@ import dev.rumor.client.Wait;
 import dev.rumor.client.protocol.CatalogBatch;
 import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.client.protocol.RecordBatch;
+import dev.rumor.client.protocol.RolloutMapper;
 import dev.rumor.proto.client.v2.BroadcastReply;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.Failure;
@@ -81,7 +86,9 @@ class ReplyTest {
                 new Reply.Failed(1, Reply.Failed.Code.INVALID, "a topic is too long", 3),
                 accepted(true, Wait.local()),
                 new Reply.Written(9, new Acknowledgement(ID, 1, false, Optional.of(RECEIPTS)), WAIT),
-                new Reply.Value(10, Optional.of(value)),
+                new Reply.Rollout(15, rollout(), true),
+                new Reply.Rollouts(16, List.of("r1")),
+                new Reply.Value(10, Optional.of(new AttributedValue(value, KeyAttributes.NONE))),
                 new Reply.History(11, List.of(value, deleted)),
                 new Reply.HistoryPage(40, historyPage(value)),
                 new Reply.Reverted(41, reverted(), WAIT),
@@ -112,6 +119,17 @@ class ReplyTest {
         RevertPlan.Step step = new RevertPlan.Step("k", Optional.of(ID), Optional.of(ID));
         Acknowledgement written = new Acknowledgement(ID, 1, true, Optional.empty());
         return new Reverted(new RevertPlan("plan", List.of(step), 3, 2), Optional.of(written));
+    }
+
+    private static RolloutStatus rollout() {
+        return new RolloutStatus("r1", RolloutStatus.State.FAILED, "why", "ops", true, "note", "db", TIME, Optional.of(TIME.plusSeconds(1)), List.of(KeyChange.set("k", new byte[] {'v'}), KeyChange.delete("d")), 3, RolloutStage.parseList("1,10%,tag:a=b,all"), 2, Duration.ofMinutes(2), 4, List.of(new RolloutStatus.Host("web-1", 1, RolloutStatus.HostState.FAILED, "check")), true);
+    }
+
+    @Test
+    void aRolloutKeepsAllItsFields() throws IOException {
+        ClientReply reply = encodeAndParse(new Reply.Rollout(1, rollout(), true));
+
+        assertThat(RolloutMapper.fromProtobuf(reply.getRollout().getStatus(), List.of())).isEqualTo(rollout());
     }
 
     private static CatalogBatch catalog() {

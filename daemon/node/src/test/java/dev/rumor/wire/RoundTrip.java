@@ -7,6 +7,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.rumor.client.protocol.HistoryMapper;
 import dev.rumor.client.protocol.ProtobufMapper;
+import dev.rumor.client.protocol.RolloutMapper;
 import dev.rumor.client.protocol.ServiceMapper;
 import dev.rumor.proto.client.v2.BroadcastRequest;
 import dev.rumor.proto.client.v2.CatalogRequest;
@@ -143,12 +144,17 @@ public final class RoundTrip {
                 request.setGet(GetRequest.newBuilder()
                         .setKey(get.key())
                         .setAfter(get.after())
+                        .setStable(get.isStable())
                         .setHistory(get.needsHistory()));
             case Request.Watch watch ->
                 request.setWatch(WatchRequest.newBuilder()
                         .setPrefix(watch.prefix())
                         .setAfter(watch.after())
+                        .setStable(watch.isStable())
+                        .setGate(watch.gate())
                         .setFollow(watch.follows()));
+            case Request.Rollout rollout -> request.setRollout(RolloutMapper.toProtobuf(rollout.call()));
+            case Request.Gate gate -> gate.failure().ifPresent(request.getGateBuilder().setCursor(gate.cursor())::setFailure);
             case Request.Faulty faulty -> throw new IllegalArgumentException("not a valid request: " + faulty);
         }
         return request.build();
