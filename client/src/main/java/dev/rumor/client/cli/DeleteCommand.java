@@ -3,6 +3,7 @@ package dev.rumor.client.cli;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.Health;
 import dev.rumor.client.KeyChange;
+import dev.rumor.client.KeyValue;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.Wait;
@@ -98,7 +99,8 @@ public final class DeleteCommand implements Callable<Integer> {
     private int deletePrefix(RumorClient client, Wait wait) {
         List<InputKey> keys = new ArrayList<>();
         KeyDiff diff = new KeyDiff(stdio.out(), json);
-        client.forEachKey(prefix, value -> {
+        client.forEachStableKey(prefix, stable -> {
+            KeyValue value = stable.value();
             keys.add(InputKey.delete(value.key()));
             if (dryRun) {
                 diff.print(KeyChange.delete(value.key()), value);

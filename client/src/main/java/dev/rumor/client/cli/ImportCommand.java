@@ -130,7 +130,7 @@ public final class ImportCommand implements Callable<Integer> {
         }
         try {
             String prefix = prune ? source.prefix() : plan.commonPrefix();
-            client.forEachKeyWithAttributes(prefix, current -> plan.compare(current, prune, isOutdated));
+            client.forEachStableKey(prefix, current -> plan.compare(current, prune, isOutdated));
         } catch (RumorException e) {
             if (isRequired) {
                 throw e;
