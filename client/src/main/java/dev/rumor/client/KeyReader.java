@@ -35,7 +35,8 @@ final class KeyReader implements Iterator<KeyEvent>, AutoCloseable {
     void report(GateReport.Builder report) {
         try {
             if (!connection.runsRelease02()) {
-                connection.send(List.of(ClientRequest.newBuilder().setGate(report).build()));
+                connection.send(
+                        List.of(ClientRequest.newBuilder().setGate(report).build()));
             }
         } catch (IOException lost) {
             // The reading thread reconnects, and the application then reports the next cursor.

@@ -102,7 +102,8 @@ public final class KeyWatch implements Iterator<KeyEvent>, AutoCloseable {
         cursor = isPastCursor ? "" : cursor;
         // Without a cursor, the node sends all values again, but not the keys that were deleted in the meantime.
         needsReset = hasStarted && cursor.isEmpty();
-        WatchRequest.Builder request = WatchRequest.newBuilder().setPrefix(prefix).setAfter(cursor);
+        WatchRequest.Builder request =
+                WatchRequest.newBuilder().setPrefix(prefix).setAfter(cursor);
         KeyReader reader = KeyReader.start(connection, request.setFollow(true).setGate(gate));
         reader.receive();
         return reader;

@@ -384,8 +384,10 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     private Optional<AttributedValue> get(String key, String cursor, Duration within, boolean isStable) {
         Arguments.required(key, "key");
         Arguments.required(within, "within");
-        GetReply reply = get(GetRequest.newBuilder().setKey(key).setStable(isStable).setAfter(cursor == null ? "" : cursor), within);
-        KeyAttributes attributes = KeyAttributes.NONE.withFlags(reply.getFlags()).withRollout(reply.getRollout());
+        GetReply reply = get(
+                GetRequest.newBuilder().setKey(key).setStable(isStable).setAfter(cursor == null ? "" : cursor), within);
+        KeyAttributes attributes =
+                KeyAttributes.NONE.withFlags(reply.getFlags()).withRollout(reply.getRollout());
         return reply.getValuesCount() > 0
                 ? Optional.of(new AttributedValue(ProtobufMapper.fromProtobuf(reply.getValues(0)), attributes))
                 : Optional.empty();

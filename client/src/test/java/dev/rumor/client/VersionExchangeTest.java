@@ -36,12 +36,16 @@ class VersionExchangeTest {
     }
 
     private void refuseVersions(String text) {
+        refuse(AskedCase.VERSIONS, text);
+    }
+
+    private void refuse(AskedCase kind, String text) {
         Failure failure = Failure.newBuilder()
                 .setCode(Failure.Code.CODE_UNSUPPORTED)
                 .setText(text)
                 .build();
         daemon.on(
-                AskedCase.VERSIONS,
+                kind,
                 (request, client) ->
                         client.reply(request, ClientReply.newBuilder().setFailure(failure)));
     }
@@ -56,6 +60,17 @@ class VersionExchangeTest {
         daemon.withVersions("0.2", "n2");
         try (RumorClient client = connect()) {
             assertThat(client.versions()).isEqualTo(new Versions("0.3.0", "0.2", List.of("n2")));
+        }
+    }
+
+    @Test
+    void rolloutsNeedANewerDaemonThanRelease02() {
+        refuse(AskedCase.ROLLOUT, ANSWER_OF_0_2);
+
+        try (RumorClient client = connect()) {
+            assertThatThrownBy(client::rollouts)
+                    .hasMessageEndingWith("without rollouts; upgrade it to 0.3")
+                    .hasFieldOrPropertyWithValue("code", ErrorCode.NEEDS_UPGRADE);
         }
     }
 

@@ -79,9 +79,6 @@ final class HttpConnectionLimits {
         }
 
         boolean tryStartStream() {
-            if (hasStream) {
-                return true; // one request can wait several times
-            }
             hasStream = isOpen && streams < limits.streams();
             streams += hasStream ? 1 : 0;
             return hasStream;

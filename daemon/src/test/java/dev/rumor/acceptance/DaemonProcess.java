@@ -77,7 +77,7 @@ public final class DaemonProcess implements AutoCloseable {
     public static List<Integer> freePorts(int count) {
         // The end of the range is left for the ports that follow those of firstOfConsecutiveFreePorts.
         List<Integer> ports = ThreadLocalRandom.current()
-                .ints(100_000, RANGE_START, RANGE_START + RANGE_SIZE - 200)
+                .ints(100_000, RANGE_START, RANGE_START + RANGE_SIZE - 400)
                 .filter(RETURNED_PORTS::add)
                 .filter(DaemonProcess::isFree)
                 .limit(count)
@@ -89,11 +89,13 @@ public final class DaemonProcess implements AutoCloseable {
         return ports;
     }
 
-    /// Returns the first of `count` consecutive free ports. The ports 100 above them are also free, for HTTP.
+    /// Returns the first of `count` consecutive free ports. The ports 100, 200 and 300 above them are also free.
     static int firstOfConsecutiveFreePorts(int count) {
         for (int attempt = 0; attempt < 100; attempt++) {
             int first = freePorts(1).getFirst();
-            if (IntStream.range(first, first + count).allMatch(port -> isFree(port) && isFree(port + 100))) {
+            if (IntStream.range(first, first + count)
+                    .flatMap(port -> IntStream.of(port, port + 100, port + 200, port + 300))
+                    .allMatch(DaemonProcess::isFree)) {
                 return first;
             }
         }

@@ -23,7 +23,8 @@ import java.util.stream.IntStream;
 /// A command that keeps running has a terminal of its own until the page ends. If the page repeats the command,
 /// the example continues in the same terminal. `^C` stops the command.
 ///
-/// The examples use the default ports from 7400 and from 7500. This class replaces them with free ports.
+/// The examples use the default ports from 7400 and 7500, and others from 7600 and 7700. This class replaces them
+/// with free ports.
 final class ExampleTerminals implements AutoCloseable {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -31,12 +32,12 @@ final class ExampleTerminals implements AutoCloseable {
     private static final String HOME = "/home/ada";
     private static final int NODES = 5;
 
-    private static final Pattern KEEPS_RUNNING =
-            Pattern.compile("\\./rumor (cluster|daemon|watch|tail(?!.* --limit)).*|curl .*-N.*", Pattern.DOTALL);
+    private static final Pattern KEEPS_RUNNING = Pattern.compile(
+            "\\./rumor (cluster|daemon|watch|tail(?!.* --limit)).*|curl .*-N.*|python3 web.*", Pattern.DOTALL);
 
     private static final Pattern NODES_START = Pattern.compile("\\./rumor (cluster|daemon).*");
 
-    private static final Pattern PORT = Pattern.compile("\\b7([45])0([0-4])\\b");
+    private static final Pattern PORT = Pattern.compile("\\b7([4-7])0([0-4])\\b");
 
     /// Text that differs in each run: cursors, record ids, origins, times, temporary directories, durations.
     private static final Pattern VARIABLE = Pattern.compile(String.join(
@@ -45,6 +46,7 @@ final class ExampleTerminals implements AutoCloseable {
             "(?<=~)[0-9a-z]{6}(/[0-9a-z]{12})?",
             "\\b[0-9a-z]{12}\\b",
             "[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9:.]+Z",
+            "(?<=rollout )[0-9a-f]{10}",
             "/tmp/rumor-[0-9]+",
             "\\bnow\\b",
             "[0-9.]+ (ms|s|min|h|times)\\b( ago)?"));
@@ -134,8 +136,7 @@ final class ExampleTerminals implements AutoCloseable {
     }
 
     private int port(MatchResult match) {
-        int http = match.group(1).equals("5") ? 100 : 0;
-        return firstPort + http + Integer.parseInt(match.group(2));
+        return firstPort + Integer.parseInt(match.group()) - 7400;
     }
 
     /// The output of a program, with the ports and the home directory that the page uses.
@@ -146,8 +147,9 @@ final class ExampleTerminals implements AutoCloseable {
     private String asOnThePage(String line) {
         String text = line.replace(directory.toString(), HOME);
         for (int k = 0; k < NODES; k++) {
-            text = text.replace(String.valueOf(firstPort + k), "740" + k)
-                    .replace(String.valueOf(firstPort + 100 + k), "750" + k);
+            for (int offset = k; offset < 400; offset += 100) {
+                text = text.replace(String.valueOf(firstPort + offset), String.valueOf(7400 + offset));
+            }
         }
         return text;
     }

@@ -4,6 +4,7 @@ import static dev.rumor.releases.Release.CURRENT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.rumor.acceptance.Program;
 import dev.rumor.node.TestTimeout;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -153,6 +154,11 @@ class OldDaemonIT {
 
         cluster.awaitMembers(all);
         cluster.awaitVersion(List.of(lone), "0.2", List.of(n1, n2));
+        for (Host host : List.of(lone, n1)) {
+            Program rollout = cluster.startCommand(CURRENT, List.of(host), "rollout", "start", "cluster", "9");
+            assertThat(rollout.exitCode()).isOne();
+            assertThat(String.join("\n", rollout.errorLines())).contains("upgrade", "0.3");
+        }
         cluster.use(CURRENT, lone, client -> client.set("joined", "3"));
         awaitKeys(all, Map.of("lone", "1", "cluster", "2", "joined", "3"));
         for (Host host : all) {

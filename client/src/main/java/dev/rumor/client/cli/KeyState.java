@@ -17,7 +17,12 @@ import java.util.TreeMap;
 /// @param liveCursor describes these values, also if the watch had no keys
 /// @param withdrawals how often a rollout has withdrawn its values since the watch began
 record KeyState(
-        String id, SortedMap<String, byte[]> values, boolean hadKeys, String cursor, String liveCursor, int withdrawals) {
+        String id,
+        SortedMap<String, byte[]> values,
+        boolean hadKeys,
+        String cursor,
+        String liveCursor,
+        int withdrawals) {
 
     private static final int ID_BYTES = 6;
 

@@ -49,7 +49,8 @@ final class RolloutControlCommand extends RolloutCommand {
         // Another end of the rollout can win against this request.
         boolean hasWorked = switch (action) {
             case ABORT -> status.state().hasEnded() && status.state() != RolloutStatus.State.COMPLETED;
-            case RESUME -> status.state() == RolloutStatus.State.RUNNING || status.state() == RolloutStatus.State.COMPLETED;
+            case RESUME ->
+                status.state() == RolloutStatus.State.RUNNING || status.state() == RolloutStatus.State.COMPLETED;
             case PROMOTE -> status.state() == RolloutStatus.State.COMPLETED;
         };
         if (!hasWorked) {
@@ -63,7 +64,8 @@ final class RolloutControlCommand extends RolloutCommand {
         try (RumorClient client = node.connect()) {
             return switch (action) {
                 case ABORT -> client.abortRollout(id);
-                case RESUME -> tolerated.isPresent() ? client.resumeRollout(id, tolerated.getAsInt()) : client.resumeRollout(id);
+                case RESUME ->
+                    tolerated.isPresent() ? client.resumeRollout(id, tolerated.getAsInt()) : client.resumeRollout(id);
                 case PROMOTE -> client.promoteRollout(id);
             };
         }

@@ -25,7 +25,9 @@ final class RolloutListCommand extends RolloutCommand {
         try (RumorClient client = node.connect()) {
             List<RolloutStatus> all = client.rollouts();
             if (json) {
-                stdio.out().println(JsonObject.array(all.stream().map(RolloutJson::summary).toList()));
+                stdio.out()
+                        .println(JsonObject.array(
+                                all.stream().map(RolloutJson::summary).toList()));
             } else {
                 print(all);
             }

@@ -76,11 +76,14 @@ final class RolloutProgress {
                 return;
             }
             long earlier = before.stream().filter(host -> host.state() == state).count();
-            int named = state == RolloutStatus.HostState.HEALTHY && total > RolloutText.MAX_NAMES ? 0 : RolloutText.MAX_NAMES;
+            int named = state == RolloutStatus.HostState.HEALTHY && total > RolloutText.MAX_NAMES
+                    ? 0
+                    : RolloutText.MAX_NAMES;
             hosts.stream()
                     .filter(host -> !known.contains(host))
                     .limit(Math.max(0, named - earlier))
-                    .forEach(host -> lines.add("  " + host.name() + " " + state.label() + (host.reason().isEmpty() ? "" : ": " + host.reason())));
+                    .forEach(host -> lines.add("  " + host.name() + " " + state.label()
+                            + (host.reason().isEmpty() ? "" : ": " + host.reason())));
             if (hosts.size() > named && (earlier <= named || STEPS * hosts.size() / total > STEPS * earlier / total)) {
                 lines.add("  " + Quantity.number(hosts.size()) + " of " + Quantity.number(total) + " " + state.label());
             }

@@ -58,9 +58,15 @@ final class RolloutStartCommand extends RolloutCommand {
                 .option(named("--stages", "LIST", stagesHelp), RolloutStage::parseList, list -> stages = list)
                 .option(named("--soak", "DURATION", soakHelp), Quantity::parseTimeout, time -> soak = time)
                 .option(named("--file", "FILE", "Use the content of this file."), File::new, path -> file = path)
-                .option(named("--batch", "FILE", "Change the keys in this file, which has the format of export."), File::new, path -> batch = path)
+                .option(
+                        named("--batch", "FILE", "Change the keys in this file, which has the format of export."),
+                        File::new,
+                        path -> batch = path)
                 .parameter(positional(0, "KEY", false, "For example limits/rate."), text -> text, text -> key = text)
-                .parameter(positional(1, "VALUE", false, "Put -- before a value that starts with a dash."), text -> text, text -> value = text);
+                .parameter(
+                        positional(1, "VALUE", false, "Put -- before a value that starts with a dash."),
+                        text -> text,
+                        text -> value = text);
         spec = message.addTo(command).spec();
         return addTolerate(command, count -> tolerated = count);
     }
@@ -90,7 +96,9 @@ final class RolloutStartCommand extends RolloutCommand {
         if (batch != null && (key != null || file != null)) {
             throw new ParameterException(spec.commandLine(), "--batch cannot be combined with KEY and --file");
         } else if (batch != null) {
-            return KeyLines.readAll(batch).stream().map(RolloutStartCommand::change).toList();
+            return KeyLines.readAll(batch).stream()
+                    .map(RolloutStartCommand::change)
+                    .toList();
         } else if (key == null) {
             throw new ParameterException(spec.commandLine(), "start needs KEY or --batch");
         } else if (value != null && file != null) {

@@ -25,7 +25,10 @@ final class RolloutStatusCommand extends RolloutCommand {
     @Override
     CommandBuilder define() {
         return new CommandBuilder("status", this, "Show a rollout with its stages and hosts.")
-                .flag("--follow", "Show the progress, and exit with code 0 only if the values have become stable.", on -> follows = on)
+                .flag(
+                        "--follow",
+                        "Show the progress, and exit with code 0 only if the values have become stable.",
+                        on -> follows = on)
                 .parameter(positional(0, "ID", false, "Default: the newest rollout."), text -> text, text -> {
                     id = text;
                     isNewest = false;
@@ -83,7 +86,10 @@ final class RolloutStatusCommand extends RolloutCommand {
             String name = RolloutText.stage(status, stage);
             RolloutText.byState(status.hostsOf(stage)).forEach((state, hosts) -> {
                 boolean isOpen = state == RolloutStatus.HostState.WAITING || state == RolloutStatus.HostState.SOAKING;
-                table.row(name, isOpen && status.state().hasEnded() ? "no result" : state.label(), RolloutText.names(hosts));
+                table.row(
+                        name,
+                        isOpen && status.state().hasEnded() ? "no result" : state.label(),
+                        RolloutText.names(hosts));
             });
         }
         table.print(stdio.out());

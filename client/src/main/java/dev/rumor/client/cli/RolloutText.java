@@ -28,7 +28,8 @@ final class RolloutText {
     }
 
     static String stage(RolloutStatus status, int index) {
-        return (index + 1) + " of " + status.stages().size() + " (" + status.stages().get(index) + ")";
+        return (index + 1) + " of " + status.stages().size() + " ("
+                + status.stages().get(index) + ")";
     }
 
     static String author(RolloutStatus status) {
@@ -40,12 +41,14 @@ final class RolloutText {
 
     static String keys(RolloutStatus status, int limit) {
         int count = status.changes().size() + status.hiddenKeys();
-        List<String> shown = status.changes().stream().limit(limit).map(KeyChange::key).toList();
+        List<String> shown =
+                status.changes().stream().limit(limit).map(KeyChange::key).toList();
         return shown.isEmpty() ? InputKey.count(count) : list(shown, count);
     }
 
     static String names(List<RolloutStatus.Host> hosts) {
-        List<String> shown = hosts.stream().limit(MAX_NAMES).map(RolloutStatus.Host::name).toList();
+        List<String> shown =
+                hosts.stream().limit(MAX_NAMES).map(RolloutStatus.Host::name).toList();
         return shown.isEmpty() ? "no further host" : list(shown, hosts.size());
     }
 
@@ -55,6 +58,7 @@ final class RolloutText {
     }
 
     static Map<RolloutStatus.HostState, List<RolloutStatus.Host>> byState(List<RolloutStatus.Host> hosts) {
-        return hosts.stream().collect(Collectors.groupingBy(RolloutStatus.Host::state, TreeMap::new, Collectors.toList()));
+        return hosts.stream()
+                .collect(Collectors.groupingBy(RolloutStatus.Host::state, TreeMap::new, Collectors.toList()));
     }
 }

@@ -266,7 +266,8 @@ public final class ProtobufMapper {
         for (dev.rumor.proto.client.v2.KeyEvent event : reply.getEventsList()) {
             KeyValue value = fromProtobuf(event.getValue());
             if (event.getFlags() != 0 || !event.getRollout().isEmpty()) {
-                attributes.put(value, KeyAttributes.NONE.withFlags(event.getFlags()).withRollout(event.getRollout()));
+                attributes.put(
+                        value, KeyAttributes.NONE.withFlags(event.getFlags()).withRollout(event.getRollout()));
             }
             events.add(
                     event.hasLost()

@@ -11,8 +11,7 @@ import org.jspecify.annotations.NullMarked;
 /// @param plan only for [Action#START]
 /// @param tolerated only for [Action#RESUME]
 @NullMarked
-public record RolloutCall(
-        Action action, String rollout, Optional<RolloutPlan> plan, OptionalInt tolerated) {
+public record RolloutCall(Action action, String rollout, Optional<RolloutPlan> plan, OptionalInt tolerated) {
 
     public enum Action {
         START,

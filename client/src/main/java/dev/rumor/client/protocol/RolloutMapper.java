@@ -8,7 +8,7 @@ import dev.rumor.client.Wait;
 import dev.rumor.proto.client.v2.RolloutInfo;
 import dev.rumor.proto.client.v2.RolloutRequest;
 import dev.rumor.proto.client.v2.RolloutSpec;
-import dev.rumor.storage.LogWriter.WriteRequest;
+import dev.rumor.proto.client.v2.WriteRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -28,10 +28,8 @@ public final class RolloutMapper {
     private RolloutMapper() {}
 
     public static RolloutRequest toProtobuf(RolloutCall call) {
-        RolloutRequest.Builder request = RolloutRequest.newBuilder()
-                .setAction(label(call.action()))
-                .setRollout(call.rollout())
-                ;
+        RolloutRequest.Builder request =
+                RolloutRequest.newBuilder().setAction(label(call.action())).setRollout(call.rollout());
         call.plan().ifPresent(plan -> request.setPlan(toProtobuf(plan)));
         call.tolerated().ifPresent(request::setTolerated);
         return request.build();

@@ -180,7 +180,9 @@ class WatchExecTest {
                                 } catch (InterruptedException e) {
                                     throw new IllegalStateException(e);
                                 }
-                            }, false, (state, failure) -> {});
+                            },
+                            false,
+                            (state, failure) -> {});
         }
         assertThat(applied).containsExactly("2");
     }

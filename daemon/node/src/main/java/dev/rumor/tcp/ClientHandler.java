@@ -543,8 +543,8 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
         // A gate sends its reports during its watch.
         boolean isReading = reads.size() > (rollouts.hasGate() ? 1 : 0);
         boolean hasCapacity = unansweredBytes < limit && !isReading && channel.isWritable();
-        boolean waitsForNode =
-                unanswered.contains(largeQuery) || unanswered.contains(rollout)
+        boolean waitsForNode = unanswered.contains(largeQuery)
+                || unanswered.contains(rollout)
                 || unanswered.size() - orderedReplies.size() >= MAX_UNANSWERED_QUERIES;
         return closing || hasCapacity && !waitsForNode && !connection.hasReachedFrameLimit();
     }

@@ -37,7 +37,10 @@ final class RolloutHandler {
             case RESUME -> reply(rollouts.resume(call.rollout(), call.tolerated(), user), one);
             case PROMOTE -> reply(rollouts.promote(call.rollout(), user), one);
             case LIST ->
-                reply(rollouts.list(), all -> new Reply.Rollouts(id, all.stream().map(RolloutStatus::id).toList()));
+                reply(
+                        rollouts.list(),
+                        all -> new Reply.Rollouts(
+                                id, all.stream().map(RolloutStatus::id).toList()));
         };
     }
 

@@ -57,7 +57,8 @@ public final class ClientCodec {
     private static final int MAX_VERSION_CHARACTERS = 64;
     private static final int DAY_MILLIS = 24 * 60 * 60 * 1000;
 
-    private static final FieldLimits LIMITS = ServiceCodec.addLimits(RolloutRequestCodec.addLimits(new FieldLimits(ClientRequest.getDescriptor())))
+    private static final FieldLimits LIMITS = ServiceCodec.addLimits(
+                    RolloutRequestCodec.addLimits(new FieldLimits(ClientRequest.getDescriptor())))
             .with(BroadcastRequest.getDescriptor(), BroadcastRequest.RECORDS_FIELD_NUMBER, MAX_RECORDS)
             .with(WriteRequest.getDescriptor(), WriteRequest.CHANGES_FIELD_NUMBER, MAX_RECORDS);
 
@@ -76,7 +77,11 @@ public final class ClientCodec {
         return switch (request.getAskedCase()) {
             case BROADCAST -> broadcast(id, request.getBroadcast());
             case READ -> read(id, request.getRead());
-            case VERSIONS -> versions(id, request.getVersions().getClient(), request.getVersions().getUser());
+            case VERSIONS ->
+                versions(
+                        id,
+                        request.getVersions().getClient(),
+                        request.getVersions().getUser());
             case MEMBERS -> new Request.Members(id);
             case STATUS -> new Request.Status(id);
             case RECEIPTS -> receipts(id, request.getReceipts());
@@ -271,7 +276,8 @@ public final class ClientCodec {
             case Reply.Written written ->
                 message.setWrite(WriteReply.newBuilder()
                         .setWritten(ProtobufMapper.toProtobuf(written.acknowledgement(), written.waitFor())));
-            case Reply.Value value -> message.setGet(value.value().map(ClientCodec::value).orElseGet(GetReply::newBuilder));
+            case Reply.Value value ->
+                message.setGet(value.value().map(ClientCodec::value).orElseGet(GetReply::newBuilder));
             case Reply.Rollout rollout ->
                 message.getRolloutBuilder().setStatus(RolloutMapper.toProtobuf(rollout.status(), rollout.hasChanges()));
             case Reply.Rollouts rollouts -> message.getRolloutBuilder().addAllIds(rollouts.ids());

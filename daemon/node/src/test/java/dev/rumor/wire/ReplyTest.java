@@ -122,14 +122,32 @@ class ReplyTest {
     }
 
     private static RolloutStatus rollout() {
-        return new RolloutStatus("r1", RolloutStatus.State.FAILED, "why", "ops", true, "note", "db", TIME, Optional.of(TIME.plusSeconds(1)), List.of(KeyChange.set("k", new byte[] {'v'}), KeyChange.delete("d")), 3, RolloutStage.parseList("1,10%,tag:a=b,all"), 2, Duration.ofMinutes(2), 4, List.of(new RolloutStatus.Host("web-1", 1, RolloutStatus.HostState.FAILED, "check")), true);
+        return new RolloutStatus(
+                "r1",
+                RolloutStatus.State.FAILED,
+                "why",
+                "ops",
+                true,
+                "note",
+                "db",
+                TIME,
+                Optional.of(TIME.plusSeconds(1)),
+                List.of(KeyChange.set("k", new byte[] {'v'}), KeyChange.delete("d")),
+                3,
+                RolloutStage.parseList("1,10%,tag:a=b,all"),
+                2,
+                Duration.ofMinutes(2),
+                4,
+                List.of(new RolloutStatus.Host("web-1", 1, RolloutStatus.HostState.FAILED, "check")),
+                true);
     }
 
     @Test
     void aRolloutKeepsAllItsFields() throws IOException {
         ClientReply reply = encodeAndParse(new Reply.Rollout(1, rollout(), true));
 
-        assertThat(RolloutMapper.fromProtobuf(reply.getRollout().getStatus(), List.of())).isEqualTo(rollout());
+        assertThat(RolloutMapper.fromProtobuf(reply.getRollout().getStatus(), List.of()))
+                .isEqualTo(rollout());
     }
 
     private static CatalogBatch catalog() {

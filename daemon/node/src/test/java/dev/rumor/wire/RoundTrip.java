@@ -108,7 +108,9 @@ public final class RoundTrip {
                 request.setRead(encoded);
             }
             case Request.Versions versions ->
-                request.setVersions(VersionsRequest.newBuilder().setClient(versions.client()).setUser(versions.user()));
+                request.setVersions(VersionsRequest.newBuilder()
+                        .setClient(versions.client())
+                        .setUser(versions.user()));
             case Request.Service service -> request.setService(ServiceMapper.toProtobuf(service.change()));
             case Request.Catalog catalog ->
                 request.setCatalog(CatalogRequest.newBuilder()
@@ -154,7 +156,8 @@ public final class RoundTrip {
                         .setGate(watch.gate())
                         .setFollow(watch.follows()));
             case Request.Rollout rollout -> request.setRollout(RolloutMapper.toProtobuf(rollout.call()));
-            case Request.Gate gate -> gate.failure().ifPresent(request.getGateBuilder().setCursor(gate.cursor())::setFailure);
+            case Request.Gate gate ->
+                gate.failure().ifPresent(request.getGateBuilder().setCursor(gate.cursor())::setFailure);
             case Request.Faulty faulty -> throw new IllegalArgumentException("not a valid request: " + faulty);
         }
         return request.build();

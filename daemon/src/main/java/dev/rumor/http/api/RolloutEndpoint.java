@@ -15,6 +15,7 @@ import dev.rumor.http.HttpError;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -57,21 +58,11 @@ record RolloutEndpoint(Sessions sessions, Function<byte[], RolloutPlan> reader, 
         if (wait.isEmpty()) {
             return answer.get();
         }
-        long deadline = System.nanoTime() + wait.get().toNanos();
-        return ApiResponse.after(rollouts.status(id(request)), status -> awaitEnd(rollouts, status, deadline, answer));
-    }
-
-    /// @param answer reads the status again, because the client can lose its rights while it waits
-    private static ApiResponse awaitEnd(
-            Rollouts rollouts, RolloutStatus status, long deadline, Supplier<ApiResponse> answer) {
-        long nanos = deadline - System.nanoTime();
-        if (status.state().hasEnded() || nanos <= 0) {
-            return answer.get();
-        }
-        CompletableFuture<RolloutStatus> change = rollouts.awaitChange(status);
-        CompletableFuture<RolloutStatus> limited = change.copy().completeOnTimeout(status, nanos, TimeUnit.NANOSECONDS);
-        limited.whenComplete((result, failure) -> change.cancel(false));
-        return ApiResponse.longPoll(limited, next -> awaitEnd(rollouts, next, deadline, answer));
+        CompletableFuture<RolloutStatus> end = rollouts.awaitEnd(id(request));
+        CompletableFuture<Boolean> waited =
+                end.thenApply(status -> true).completeOnTimeout(false, wait.get().toNanos(), TimeUnit.NANOSECONDS);
+        waited.whenComplete((result, failure) -> end.cancel(false));
+        return ApiResponse.longPoll(waited, hasEnded -> answer.get());
     }
 
     private static ApiResponse tagged(ApiRequest request, RolloutStatus status, boolean hasValues) {
@@ -96,7 +87,12 @@ record RolloutEndpoint(Sessions sessions, Function<byte[], RolloutPlan> reader, 
     }
 
     ApiResponse resume(ApiRequest request) {
-        return changed(writable(request).resume(id(request), author(request)));
+        Optional<String> count = request.parameter("tolerate");
+        if (!count.orElse("0").matches("[0-9]{1,6}")) {
+            throw HttpError.invalid("the parameter 'tolerate' must be a number from 0 to 999999");
+        }
+        OptionalInt tolerated = count.stream().mapToInt(Integer::parseInt).findFirst();
+        return changed(writable(request).resume(id(request), tolerated, author(request)));
     }
 
     ApiResponse promote(ApiRequest request) {

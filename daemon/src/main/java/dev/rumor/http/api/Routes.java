@@ -34,7 +34,7 @@ public final class Routes {
                 Route.write("POST", "/v1/rollouts", maxBody, rollouts::start, "author"),
                 Route.get("/v1/rollouts/*", rollouts::status, "values", "wait"),
                 Route.write("POST", "/v1/rollouts/*/abort", 0, rollouts::abort, "author"),
-                Route.write("POST", "/v1/rollouts/*/resume", 0, rollouts::resume, "author"),
+                Route.write("POST", "/v1/rollouts/*/resume", 0, rollouts::resume, "author", "tolerate"),
                 Route.write("POST", "/v1/rollouts/*/promote", 0, rollouts::promote, "author"));
     }
 

@@ -965,6 +965,10 @@ paths:
       tags: [rollouts]
       summary: Continue a paused rollout. This node then advances it.
       parameters:
+        - name: tolerate
+          in: query
+          description: The new number of members that may stay silent.
+          schema: { type: integer, minimum: 0 }
         - { $ref: "#/components/parameters/rollout" }
         - { $ref: "#/components/parameters/author" }
       responses:

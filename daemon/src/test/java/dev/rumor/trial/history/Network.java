@@ -21,12 +21,12 @@ import java.util.function.BiPredicate;
 /// Proxies on the loopback interface that carry all connections between the daemons, so that partitions need no
 /// privileges. Each daemon advertises its proxy. The first frame of a connection names the daemon that has opened
 /// it.
-final class Network implements AutoCloseable {
+public final class Network implements AutoCloseable {
 
     private static final int HEADER_BYTES = Framing.PREFACE_BYTES + Framing.LENGTH_BYTES;
 
     /// Separates pairs of daemons. New connections between them fail.
-    static final class Partition {
+    public static final class Partition {
         private final BiPredicate<String, String> separates;
 
         private Partition(BiPredicate<String, String> separates) {
@@ -52,7 +52,7 @@ final class Network implements AutoCloseable {
     private boolean isClosed;
 
     /// Returns the port of a new proxy for the daemon that listens on `port`.
-    synchronized int addProxy(String daemon, int port) {
+    public synchronized int addProxy(String daemon, int port) {
         try {
             ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
             servers.add(server);
@@ -64,7 +64,7 @@ final class Network implements AutoCloseable {
     }
 
     /// @param isSilent whether existing connections remain open, and deliver their data when the partition ends
-    synchronized Partition partition(BiPredicate<String, String> separates, boolean isSilent) {
+    public synchronized Partition partition(BiPredicate<String, String> separates, boolean isSilent) {
         Partition partition = new Partition(separates);
         partitions.add(partition);
         if (!isSilent) {
@@ -73,7 +73,7 @@ final class Network implements AutoCloseable {
         return partition;
     }
 
-    synchronized void heal(Partition partition) {
+    public synchronized void heal(Partition partition) {
         partitions.remove(partition);
         notifyAll();
     }

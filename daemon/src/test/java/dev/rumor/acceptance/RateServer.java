@@ -1,0 +1,86 @@
+package dev.rumor.acceptance;
+
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+
+/// A web server that follows a key with blocking queries of the Consul API. The value [#BAD] breaks it.
+final class RateServer implements AutoCloseable {
+
+    static final String KEY = "limits/rate";
+    static final String BAD = "oops";
+
+    record Seen(String value, long nanos) {}
+
+    private final List<Seen> seen = new CopyOnWriteArrayList<>();
+    private final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    private final HttpClient client =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final Thread reader;
+
+    /// @param effect receives each new value
+    RateServer(int consulPort, Consumer<String> effect) throws IOException {
+        server.createContext("/", exchange -> {
+            exchange.sendResponseHeaders(value().equals(BAD) ? 500 : 200, -1);
+            exchange.close();
+        });
+        server.start();
+        reader = Thread.ofVirtual().start(() -> follow(consulPort, effect));
+    }
+
+    private void follow(int consulPort, Consumer<String> effect) {
+        String index = "0";
+        while (!Thread.currentThread().isInterrupted()) {
+            URI query = URI.create("http://127.0.0.1:" + consulPort + "/v1/kv/" + KEY + "?raw&index=" + index);
+            try {
+                HttpResponse<String> response =
+                        client.send(HttpRequest.newBuilder(query).build(), HttpResponse.BodyHandlers.ofString());
+                index = response.headers().firstValue("X-Consul-Index").orElse("0");
+                if (response.statusCode() == 200 && !response.body().equals(value())) {
+                    effect.accept(response.body());
+                    seen.add(new Seen(response.body(), System.nanoTime()));
+                }
+            } catch (IOException daemonIsDown) {
+                LockSupport.parkNanos(Duration.ofMillis(100).toNanos());
+            } catch (InterruptedException closed) {
+                return;
+            }
+        }
+    }
+
+    int port() {
+        return server.getAddress().getPort();
+    }
+
+    String value() {
+        return seen.isEmpty() ? "" : seen.getLast().value();
+    }
+
+    List<String> values() {
+        return seen.stream().map(Seen::value).toList();
+    }
+
+    long arrival(String value) {
+        return seen.get(values().indexOf(value)).nanos();
+    }
+
+    long millisWith(String value) {
+        return (seen.get(values().indexOf(value) + 1).nanos() - arrival(value)) / 1_000_000;
+    }
+
+    @Override
+    public void close() {
+        reader.interrupt();
+        client.shutdownNow();
+        server.stop(0);
+    }
+}
