@@ -121,12 +121,12 @@ class ArchitectureTest {
     void theClientProtocolUsesOnlyTheNodeApi() {
         DescribedPredicate<JavaClass> own = nameMatching(
                         "dev\\.rumor\\.(tcp\\.(ClientHandler|ClientTransport|ConnectionLimits|FairQueue"
-                                + "|ServiceHandler|CatalogStream)"
+                                + "|ServiceHandler|RolloutHandler|CatalogStream)"
                                 + "|wire\\.(ClientCodec|Request|Reply|Framing|MalformedException))(\\$.*)?")
                 .forSubtype();
         noClasses()
                 .that()
-                .haveNameMatching("dev\\.rumor\\.tcp\\.(ClientHandler|ServiceHandler|CatalogStream)(\\$.*)?")
+                .haveNameMatching("dev\\.rumor\\.tcp\\.(ClientHandler|ServiceHandler|RolloutHandler|CatalogStream)(\\$.*)?")
                 .should()
                 .dependOnClassesThat(OUTSIDE_THE_API.and(DescribedPredicate.not(own)))
                 .check(CLASSES);

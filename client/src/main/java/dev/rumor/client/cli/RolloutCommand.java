@@ -53,7 +53,7 @@ abstract class RolloutCommand implements Callable<Integer> {
     ///
     /// @throws RumorException unless the values have become stable
     void follow(RolloutStatus status) {
-        new RolloutFollower(node, stdio, new RolloutProgress(stdio, json)).follow(status);
+        new RolloutFollower(node, stdio, new RolloutPrinter(stdio, json)).follow(status);
     }
 
     static CommandBuilder addTolerate(CommandBuilder command, Consumer<Integer> field) {

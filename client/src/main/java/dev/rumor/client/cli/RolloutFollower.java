@@ -15,13 +15,13 @@ final class RolloutFollower {
 
     private final NodeOptions node;
     private final Stdio stdio;
-    private final RolloutProgress progress;
+    private final RolloutPrinter progress;
     private boolean isDisconnected;
 
     /// For how long the node has refused the request.
     private Duration refused = Duration.ZERO;
 
-    RolloutFollower(NodeOptions node, Stdio stdio, RolloutProgress progress) {
+    RolloutFollower(NodeOptions node, Stdio stdio, RolloutPrinter progress) {
         this.node = node;
         this.stdio = stdio;
         this.progress = progress;

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class RolloutProgressTest {
+class RolloutPrinterTest {
 
     /// One stage with 1,000 hosts, of which the first ones have this state.
     private static RolloutStatus status(String state, int count, String hostState) {
@@ -40,7 +40,7 @@ class RolloutProgressTest {
     @ValueSource(strings = {"healthy", "failed", "silent"})
     void aThousandHostsNeedFewLines(String state) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        RolloutProgress progress = new RolloutProgress(Stdio.of(InputStream.nullInputStream(), out, out), false);
+        RolloutPrinter progress = new RolloutPrinter(Stdio.of(InputStream.nullInputStream(), out, out), false);
 
         for (int count = 0; count <= 1000; count += 20) {
             progress.show(status("running", count, state));

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// Prints the changes of a rollout as lines, which suit both a terminal and a log. The number of lines does not grow
 /// with the size of a large stage.
 @NullMarked
-final class RolloutProgress {
+final class RolloutPrinter {
 
     /// A large stage reports its healthy hosts in this number of steps.
     private static final int STEPS = 10;
@@ -26,7 +26,7 @@ final class RolloutProgress {
     private @Nullable RolloutStatus last;
     private int begunStages;
 
-    RolloutProgress(Stdio stdio, boolean json) {
+    RolloutPrinter(Stdio stdio, boolean json) {
         this.stdio = stdio;
         this.json = json;
     }
