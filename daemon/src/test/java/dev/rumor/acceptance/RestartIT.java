@@ -94,8 +94,9 @@ class RestartIT {
         Files.move(directory.resolve("backup"), n1.dataDirectory());
 
         start(n1);
-        assertThat(n1.log())
-                .anyMatch(line -> line.contains("has lost records that other members have; its node continues as n1~"));
+        // A node that reaches no member within two seconds is ready before it learns of the loss.
+        String report = "has lost records that other members have; its node continues as n1~";
+        await("its new origin").untilAsserted(() -> assertThat(n1.log()).anyMatch(line -> line.contains(report)));
         assertHasAllRecords(n1);
         broadcast(n1, "third");
         assertHasAllRecords(n1);
