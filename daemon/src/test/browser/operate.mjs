@@ -107,6 +107,7 @@ async function aConflictKeepsTheDraftAndTheOtherWrite(page) {
   await review(page, "mine");
   await api("PUT", "keys/limits/rate?message=faster", "theirs");
   await page.goBack();
+  await shows(page, ".heading", "large");
   await page.goForward();
   await press(page, "Save");
   await shows(page, "[role=alert]", "Conflict");

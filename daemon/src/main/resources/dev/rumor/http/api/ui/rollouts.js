@@ -5,7 +5,7 @@ import { call, readKey, url } from "./api.js";
 import { formatDuration, list, number, plural } from "./format.js";
 import { useLoad, usePoll } from "./hooks.js";
 import { Diff, Reveal, Value } from "./value.js";
-import { Age, Author, Badge, Card, Confirm, Facts, Listing, Pending, Tiles, html, link, tone } from "./widgets.js";
+import { Age, Author, Badge, Card, Confirm, Facts, Field, Listing, Pending, Tiles, html, link, tone } from "./widgets.js";
 
 const POLL_MS = 1000;
 const MAX_NAMED_HOSTS = 40;
@@ -96,13 +96,14 @@ const Progress = ({ rollout }) => html`
 
 export function Rollout({ query: { id = "" } }) {
   const [isShown, setShown] = useState(false), [command, setCommand] = useState(null);
+  const [tolerate, setTolerate] = useState("");
   const { mayChange } = useAccess(), [{ author }] = useNote();
   const result = usePoll(() => call(path(id)), [], { every: POLL_MS }), rollout = result.data;
   if (!rollout) return html`<${Pending} of=${result} />`;
   const mayControl = !rollout.ended && !rollout.hidden_keys && rollout.keys.every(mayChange);
   const hosts = rollout.hosts.toSorted((a, b) => HOST_STATES.indexOf(a.state) - HOST_STATES.indexOf(b.state));
   async function send() {
-    await call(url(`${path(id)}/${command.toLowerCase()}`, { author }), { method: "POST" });
+    await call(url(`${path(id)}/${command.toLowerCase()}`, { author, tolerate: command === "Resume" && tolerate }), { method: "POST" });
     setCommand(null);
     result.reload();
   }
@@ -122,6 +123,9 @@ export function Rollout({ query: { id = "" } }) {
       <${Card} key=${command} title=${command}>
         <${Confirm} label="${command} rollout" isDangerous=${command !== "Resume"} onConfirm=${send} onCancel=${() => setCommand(null)}>
           <p>${COMMANDS[command]}</p>
+          ${command === "Resume" && html`
+            <${Field} label="Tolerated silent hosts" type="number" min="0" placeholder=${rollout.tolerate}
+              value=${tolerate} onValue=${setTolerate} />`}
         <//>
       <//>`}
     <${Progress} rollout=${rollout} />
