@@ -1,11 +1,11 @@
 package dev.rumor.history;
 
-/// Chooses the revisions that a full history keeps. It first [counts][#count] all keys, and then [shrinks][#shrink]
-/// each of them.
+/// Chooses the revisions that a full history keeps. It first [counts][#count] all keys, and then
+/// [shrinks][#shrink] each of them.
 ///
 /// Earlier values, the names of deleted keys, and the authors of current values have separate shares, so that an
-/// import of many new keys removes no earlier value. Each share loses its oldest part. The age of a value begins when
-/// it is replaced.
+/// import of many new keys removes no earlier value. Each share loses its oldest part. The age of a value begins
+/// when it is replaced.
 final class HistoryShrinker {
 
     /// An age class is the beginning of a `float`, so neighbours differ by about 1 %.

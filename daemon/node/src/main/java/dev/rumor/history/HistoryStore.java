@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 
-/// The files of the history. Each batch of revisions becomes a file, and files are merged when they are too many or
-/// too large. One thread uses this class at a time, and never the event loop.
+/// The files of the history. Each batch of revisions becomes a file, and files are merged when they are too many
+/// or too large. One thread uses this class at a time, and never the event loop.
 final class HistoryStore {
 
     private static final int MAX_FILES = 48;

@@ -28,10 +28,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/// Collects the writes that the map applies, and the values that they replace. The methods belong to the event loop.
+/// Collects the writes that the map applies, and the values that they replace. The methods belong to the event
+/// loop.
 ///
-/// The revisions remain in memory until they fill a batch or the map is saved. They need no sync, because a starting
-/// node applies the records after its saved map again. A *checkpoint* shows that the files have all earlier ones.
+/// The revisions remain in memory until they fill a batch or the map is saved. They need no sync, because a
+/// starting node applies the records after its saved map again. A *checkpoint* shows that the files have all
+/// earlier ones.
 public final class KeyHistory {
 
     private static final long MAX_BATCH_MEMORY = Math.min(8 << 20, Runtime.getRuntime().maxMemory() / 128);
