@@ -91,7 +91,7 @@ class RolloutCommandsTest {
         assertThat(run(0, "rollout resume --tolerate 2 --json " + id)).contains("\"tolerate\":2");
 
         run(0, "rollout abort " + id);
-        assertThat(start.get()).contains("is known to have a gate", "rumor: rollout " + id + " aborted");
+        assertThat(start.get()).contains("is known to have a gate", "rumor: rollout " + id + " aborted by ");
         assertThat(run(0, "get a")).isEqualTo("old");
         assertThat(run(6, "rollout promote " + id)).contains("ended");
     }

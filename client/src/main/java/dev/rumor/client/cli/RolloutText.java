@@ -24,7 +24,10 @@ final class RolloutText {
     }
 
     static String state(RolloutStatus status) {
-        return status.state().label() + (status.reason().isEmpty() ? "" : ": " + status.reason());
+        String label = status.state().label();
+        String reason = status.reason();
+        // The reason of an abort already begins with the state.
+        return (reason + " ").startsWith(label + " ") ? reason : label + (reason.isEmpty() ? "" : ": " + reason);
     }
 
     static String stage(RolloutStatus status, int index) {
