@@ -346,6 +346,7 @@ public final class Rumor implements AutoCloseable {
     /// Starts a staged rollout, which this node advances. The future completes when this node has stored the plan.
     ///
     /// ```java
+    /// var changes = List.of(KeyChange.set("limits/rate", "200".getBytes(UTF_8)));
     /// String id = rumor.startRollout(RolloutPlan.of(changes).stages("1,10%,all")).join().id();
     /// boolean isStable = rumor.awaitRollout(id).join().state() == RolloutStatus.State.COMPLETED;
     /// ```
