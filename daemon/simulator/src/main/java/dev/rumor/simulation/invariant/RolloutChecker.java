@@ -134,11 +134,13 @@ public final class RolloutChecker implements SimulationObserver {
         }
     }
 
+    /// A copy of a map can bring the final values one by one, so this checks what a client reads.
     private static void checkValues(SimulatedHost host, Model rollout) {
         for (Draft change : rollout.request.changes()) {
-            KeyEntry shown = host.replica().rollouts().staged().find(change.key());
+            KeyEntry staged = host.replica().rollouts().staged().find(change.key());
+            KeyEntry shown = staged != null ? staged : host.replica().map().get(change.key());
             Violation.unless(
-                    shown != null && Arrays.equals(shown.value(), change.value()),
+                    Arrays.equals(shown == null ? null : shown.value(), change.value()),
                     "%s shows only a part of %s",
                     host,
                     rollout.id);

@@ -108,6 +108,17 @@ class SwarmIT {
         assertThat(Swarm.findViolation(seed)).as(behaviour).isNull();
     }
 
+    @ParameterizedTest(name = "{1}")
+    @CsvSource({
+        "1738, an older stable value does not hide a staged one",
+        "1953, a member does not soak while clients cannot read",
+        "2629, a copy of a map shows that a final write has lost",
+        "2856, a member that has lost a definition does not return to its values"
+    })
+    void rolloutsSurviveRareCombinationsOfFaults(long seed, String behaviour) {
+        assertThat(Swarm.findViolation(seed, true)).as(behaviour).isNull();
+    }
+
     /// After an intended change of the protocol or the simulator, record new hashes with
     /// -Dsimulation.hashes.update=true.
     @Test
