@@ -126,7 +126,8 @@ class ArchitectureTest {
                 .forSubtype();
         noClasses()
                 .that()
-                .haveNameMatching("dev\\.rumor\\.tcp\\.(ClientHandler|ServiceHandler|RolloutHandler|CatalogStream)(\\$.*)?")
+                .haveNameMatching(
+                        "dev\\.rumor\\.tcp\\.(ClientHandler|ServiceHandler|RolloutHandler|CatalogStream)(\\$.*)?")
                 .should()
                 .dependOnClassesThat(OUTSIDE_THE_API.and(DescribedPredicate.not(own)))
                 .check(CLASSES);

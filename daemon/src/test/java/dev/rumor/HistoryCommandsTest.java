@@ -70,7 +70,9 @@ class HistoryCommandsTest {
         run(0, "delete m/a --message delete");
         run(0, "set --message batch --batch " + file);
         run(0, "delete --prefix m/ --message prefix");
-        assertThat(json(run(0, "revert m/a --message revert --json")).at("/changes/0/action").asText())
+        assertThat(json(run(0, "revert m/a --message revert --json"))
+                        .at("/changes/0/action")
+                        .asText())
                 .isEqualTo("add");
         assertThat(run(0, "history m/a --json").lines())
                 .map(line -> json(line).get("message").asText())
@@ -106,7 +108,8 @@ class HistoryCommandsTest {
     @Test
     void aLargeRevertFirstSaysThatItIsNotAtomic() throws IOException {
         Instant time = mark("large/kept");
-        List<String> lines = IntStream.range(0, 1_200).mapToObj(k -> "K" + k + "=1").toList();
+        List<String> lines =
+                IntStream.range(0, 1_200).mapToObj(k -> "K" + k + "=1").toList();
         run(0, "import --prefix large/ " + Files.write(directory.resolve("large.env"), lines));
         assertThat(run(0, "history --prefix large/ --json").lines().distinct()).hasSize(1_201);
         assertThat(run(0, "revert --prefix large/ --to " + time))

@@ -105,11 +105,7 @@ class SimulateCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "some, 'is not a stage'",
-        "tag:canary, cannot select by tag",
-        "all --no-links, cannot be combined"
-    })
+    @CsvSource({"some, 'is not a stage'", "tag:canary, cannot select by tag", "all --no-links, cannot be combined"})
     void anInvalidRolloutIsRefused(String arguments, String message) {
         assertThat(run(SMALL + " --rollout " + arguments)).isEqualTo(2);
         assertThat(err()).contains(message);

@@ -94,9 +94,13 @@ class VersionExchangeTest {
     @Test
     void release02AcceptsPlainWritesButHasNoHistory() {
         refuseVersions(ANSWER_OF_0_2);
-        Failure unknown = Failure.newBuilder().setCode(Failure.Code.CODE_UNSUPPORTED).build();
+        Failure unknown =
+                Failure.newBuilder().setCode(Failure.Code.CODE_UNSUPPORTED).build();
         for (AskedCase each : List.of(AskedCase.HISTORY, AskedCase.REVERT, AskedCase.PURGE)) {
-            daemon.on(each, (request, client) -> client.reply(request, ClientReply.newBuilder().setFailure(unknown)));
+            daemon.on(
+                    each,
+                    (request, client) ->
+                            client.reply(request, ClientReply.newBuilder().setFailure(unknown)));
         }
         ClientReply.Builder members = ClientReply.newBuilder().setMembers(MembersReply.getDefaultInstance());
         daemon.on(AskedCase.MEMBERS, (request, client) -> client.reply(request, members));

@@ -102,8 +102,8 @@ final class AgentHealth {
     }
 
     private static List<Instance> instances(AgentReads agent, Predicate<ServiceDefinition> matches) {
-        Map<String, List<CheckRow>> byOwner =
-                agent.checkRows().collect(Collectors.groupingBy(row -> row.state().serviceId()));
+        Map<String, List<CheckRow>> byOwner = agent.checkRows()
+                .collect(Collectors.groupingBy(row -> row.state().serviceId()));
         return agent.local().services().stream()
                 .filter(matches)
                 .map(service -> new Instance(

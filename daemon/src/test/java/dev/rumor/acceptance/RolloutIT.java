@@ -75,9 +75,10 @@ class RolloutIT {
                 .withInterval(Duration.ofSeconds(1))
                 .withTimeout(Duration.ofMinutes(1));
         try (RumorClient client = daemon.client()) {
-            await("all members").untilAsserted(() -> assertThat(client.members())
-                    .filteredOn(each -> each.state().equals("active"))
-                    .hasSize(HOSTS));
+            await("all members")
+                    .untilAsserted(() -> assertThat(client.members())
+                            .filteredOn(each -> each.state().equals("active"))
+                            .hasSize(HOSTS));
             client.register(ServiceDefinition.of("web", server.port()).withCheck(check));
         }
     }

@@ -36,7 +36,8 @@ class KeysAndEventsIT {
 
     @BeforeAll
     static void start(@TempDir Path directory) throws IOException {
-        first = ConsulPort.start("n1", Map.of("consul-local-cas", "true", "tag", "canary")).ready();
+        first = ConsulPort.start("n1", Map.of("consul-local-cas", "true", "tag", "canary"))
+                .ready();
         secondSettings = Map.of("seeds", "" + TestNodes.address(first.node().rumor()), "data-dir", "" + directory);
         second = ConsulPort.start("n2", secondSettings).ready();
     }
@@ -72,14 +73,16 @@ class KeysAndEventsIT {
     void aBlockedQueryNoticesAStagedValueWhichCasCannotPublish() {
         first.ok("PUT kv/staged old");
         String query = "GET kv/staged?raw&index=";
-        CompletableFuture<Answer> staging = first.begin(query + first.ok("GET kv/staged").index());
+        CompletableFuture<Answer> staging =
+                first.begin(query + first.ok("GET kv/staged").index());
         RolloutPlan plan = RolloutPlan.of(List.of(KeyChange.set("staged", new byte[] {'n'})))
                 .stages("tag:canary,all")
                 .soak(Duration.ofHours(1));
         String id = first.node().rumor().startRollout(plan).join().id();
         assertThat(staging.join().body()).isEqualTo("n");
         long index = staging.join().index();
-        assertThat(first.expect(412, "PUT kv/staged?cas=" + index + " newer").body()).contains("rollout " + id);
+        assertThat(first.expect(412, "PUT kv/staged?cas=" + index + " newer").body())
+                .contains("rollout " + id);
 
         CompletableFuture<Answer> returning = first.begin(query + index);
         first.node().rumor().abortRollout(id).join();

@@ -109,7 +109,9 @@ final class RandomRequests {
         return switch (random.nextInt(14)) {
             case 0 -> "agent/services?" + filter(() -> serviceTerm(""));
             case 1 -> "agent/checks?" + filter(() -> checkTerm(""));
-            case 2 -> pick("agent/service/%s", "agent/health/service/id/%s?format=text").formatted(id());
+            case 2 ->
+                pick("agent/service/%s", "agent/health/service/id/%s?format=text")
+                        .formatted(id());
             case 3 -> pick("catalog/datacenters", "catalog/services" + meta, "catalog/services");
             case 4 -> "catalog/nodes" + meta + filter(() -> textTerm(pick("Node", "Meta.zone", "Meta.none")));
             case 5 -> "catalog/service/" + name + tags + filter(() -> serviceTerm("Service"));

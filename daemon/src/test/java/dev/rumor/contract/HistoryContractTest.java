@@ -56,7 +56,8 @@ class HistoryContractTest {
         Path secret = Files.writeString(directory.resolve("secret"), ClusterSecrets.generate());
         List<String> rights = new ArrayList<>(List.of("ops admin", "app get shown/ set hidden/ get own/ set own/"));
         for (String name : List.of("ops", "app")) {
-            Token token = Token.generate(name, Token.Trust.ofKeys(ClusterSecrets.read(secret).publicKeys()));
+            Token token = Token.generate(
+                    name, Token.Trust.ofKeys(ClusterSecrets.read(secret).publicKeys()));
             TOKENS.put(name, token);
             Files.writeString(directory.resolve(name), token.encode());
             rights.add(name + " token " + token.id());
@@ -88,7 +89,8 @@ class HistoryContractTest {
                 yield new HistoryFrontEnd.Client(client);
             }
             case HTTP -> {
-                HttpFrontEnd http = new HttpFrontEnd(node.httpAddress().orElseThrow(), TOKENS.get(name).bearer());
+                HttpFrontEnd http = new HttpFrontEnd(
+                        node.httpAddress().orElseThrow(), TOKENS.get(name).bearer());
                 CLOSERS.add(http::close);
                 yield new HistoryFrontEnd.Http(http);
             }
@@ -103,7 +105,9 @@ class HistoryContractTest {
     }
 
     private static List<String> values(String prefix) {
-        return node.rumor().list(prefix).stream().map(each -> each.text().orElseThrow()).toList();
+        return node.rumor().list(prefix).stream()
+                .map(each -> each.text().orElseThrow())
+                .toList();
     }
 
     private static void assertFails(ErrorCode code, ThrowingCallable request) {
@@ -138,7 +142,8 @@ class HistoryContractTest {
         history.revert(toFirst, "back");
         assertThat(values(key)).containsExactly("1");
         history.purge(key);
-        assertThat(history.read(HistoryQuery.ofKey(key)).findValuesAsText("message")).containsExactly("back");
+        assertThat(history.read(HistoryQuery.ofKey(key)).findValuesAsText("message"))
+                .containsExactly("back");
         assertFails(ErrorCode.NOT_KNOWN, () -> history.revert(toFirst, ""));
     }
 
@@ -160,7 +165,8 @@ class HistoryContractTest {
         JsonNode plan = history.plan(revert);
         assertThat(plan.findValuesAsText("action")).containsExactly("change", "add", "delete");
         assertThat(values(prefix)).containsExactly("new", "new");
-        assertThat(history.revert(revert.plan(plan.get("plan").asText()), "").has("id")).isTrue();
+        assertThat(history.revert(revert.plan(plan.get("plan").asText()), "").has("id"))
+                .isTrue();
         assertThat(values(prefix)).containsExactly("old a", "old b");
         assertThat(history.revert(revert, "").has("id")).isFalse();
     }
@@ -170,8 +176,10 @@ class HistoryContractTest {
     void failuresHaveTheSameCodes(Kind kind) {
         HistoryFrontEnd history = open(kind, "ops");
         assertFails(ErrorCode.INVALID, () -> history.read(HistoryQuery.ofKey("")));
-        assertFails(ErrorCode.INVALID, () -> history.read(HistoryQuery.ofKey("a").limit(0)));
-        assertFails(ErrorCode.INVALID, () -> history.read(HistoryQuery.ofKey("a").page("no page")));
+        assertFails(
+                ErrorCode.INVALID, () -> history.read(HistoryQuery.ofKey("a").limit(0)));
+        assertFails(
+                ErrorCode.INVALID, () -> history.read(HistoryQuery.ofKey("a").page("no page")));
         assertFails(ErrorCode.NOT_KNOWN, () -> history.revert(Revert.ofKey("unknown"), ""));
         assertFails(ErrorCode.TOO_LARGE, () -> history.write(KeyChange.delete("a"), "m".repeat(1025)));
     }

@@ -46,7 +46,8 @@ interface HistoryFrontEnd {
 
         @Override
         public JsonNode revert(Revert revert, String message) {
-            return json(HistoryJson.reverted(client.revert(revert, message, Wait.local()), false).toString());
+            return json(HistoryJson.reverted(client.revert(revert, message, Wait.local()), false)
+                    .toString());
         }
 
         @Override
@@ -63,12 +64,14 @@ interface HistoryFrontEnd {
 
         @Override
         public JsonNode read(HistoryQuery query) {
-            return json(HistoryJson.page(JavaFrontEnds.call(rumor.readHistory(query)::join)).toString());
+            return json(HistoryJson.page(JavaFrontEnds.call(rumor.readHistory(query)::join))
+                    .toString());
         }
 
         @Override
         public JsonNode plan(Revert revert) {
-            return json(HistoryJson.plan(JavaFrontEnds.call(rumor.planRevert(revert)::join)).toString());
+            return json(HistoryJson.plan(JavaFrontEnds.call(rumor.planRevert(revert)::join))
+                    .toString());
         }
 
         @Override

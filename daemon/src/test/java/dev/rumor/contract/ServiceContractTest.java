@@ -70,13 +70,16 @@ class ServiceContractTest {
     @BeforeAll
     static void start() throws IOException {
         Path secret = Files.writeString(directory.resolve("secret"), ClusterSecrets.generate());
-        Token token = Token.generate("app", Token.Trust.ofKeys(ClusterSecrets.read(secret).publicKeys()));
+        Token token = Token.generate(
+                "app", Token.Trust.ofKeys(ClusterSecrets.read(secret).publicKeys()));
         String rights = "app token " + token.id() + "\napp register app* discover app*";
         Map<String, String> settings = new HashMap<>(
                 Map.of("name", "n1", "listen", "127.0.0.1:0", "http", "127.0.0.1:0", "ephemeral", "true"));
         settings.put("tag", "zone=a");
         settings.put("secret-file", secret.toString());
-        settings.put("access-file", Files.writeString(directory.resolve("access"), rights).toString());
+        settings.put(
+                "access-file",
+                Files.writeString(directory.resolve("access"), rights).toString());
         node = DaemonNode.start(ProgramSettings.config(settings), NodeObserver.NONE);
         rumor = node.rumor();
         rumor.ready().join();
@@ -166,7 +169,8 @@ class ServiceContractTest {
         // 200 instances of 48 KiB.
         ServiceDefinition large =
                 ServiceDefinition.of("app-large", 80).withTags(Collections.nCopies(8, "€".repeat(2048)));
-        IntStream.range(0, 200).forEach(k -> rumor.register(large.withId("large-" + k)).join());
+        IntStream.range(0, 200)
+                .forEach(k -> rumor.register(large.withId("large-" + k)).join());
         assertThat(client.instances("app-large")).hasSize(200).isEqualTo(rumor.instances("app-large"));
         IntStream.range(0, 200).forEach(k -> rumor.deregister("large-" + k).join());
     }

@@ -83,8 +83,11 @@ final class HistoryCommand implements Callable<Integer> {
         require((key == null) != (prefix == null), "history needs either KEY or --prefix");
         require(!diff || !json, "--diff and --json cannot be combined");
         require(purge || !yes && wait.isLocal(), "--yes and --wait need --purge");
-        require(!purge || key != null && !diff && limit == Long.MAX_VALUE, "--purge excludes --prefix, --diff and --limit");
-        HistoryQuery query = key != null ? HistoryQuery.ofKey(key) : HistoryQuery.ofPrefix(Objects.requireNonNull(prefix));
+        require(
+                !purge || key != null && !diff && limit == Long.MAX_VALUE,
+                "--purge excludes --prefix, --diff and --limit");
+        HistoryQuery query =
+                key != null ? HistoryQuery.ofKey(key) : HistoryQuery.ofPrefix(Objects.requireNonNull(prefix));
         if (purge && !yes) {
             require(stdio.isInteractive(), "not a terminal; use --yes to confirm");
             if (!stdio.confirm("Remove the earlier values of '" + key + "' on all members? This cannot be undone.")) {

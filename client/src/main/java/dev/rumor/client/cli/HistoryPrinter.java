@@ -56,7 +56,9 @@ final class HistoryPrinter {
             out.println("");
         }
         String time = Timestamps.format(value.time());
-        new Table().row(time, value.id().toString(), author(entry), entry.message()).print(out);
+        new Table()
+                .row(time, value.id().toString(), author(entry), entry.message())
+                .print(out);
         HistoryReader older = new HistoryReader(client, HistoryQuery.ofKey(value.key()));
         if (older.skipTo(value.id()).isEmpty() || entry.followsGap()) {
             out.println("(this node may lack the write before this one)");

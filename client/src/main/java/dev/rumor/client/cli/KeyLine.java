@@ -35,8 +35,19 @@ final class KeyLine {
 
     /// Must contain every field that `export` and `get` print. A write does not use `id`, `time`, `staged` and
     /// `rollout`.
-    private static final List<String> FIELDS =
-            List.of("key", "value", "value_base64", "deleted", "expires", "while_up", FLAGS, "id", "node", "time", "staged", "rollout");
+    private static final List<String> FIELDS = List.of(
+            "key",
+            "value",
+            "value_base64",
+            "deleted",
+            "expires",
+            "while_up",
+            FLAGS,
+            "id",
+            "node",
+            "time",
+            "staged",
+            "rollout");
 
     /// @param text the content of a string, or else the JSON text as it was written
     private record Field(JsonToken type, String text) {}

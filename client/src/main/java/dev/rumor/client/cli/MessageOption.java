@@ -11,7 +11,9 @@ final class MessageOption {
     CommandBuilder addTo(CommandBuilder command) {
         return command.option(
                 CommandBuilder.named(
-                        "--message", "TEXT", "The reason for the change, at most 1,024 bytes. 'rumor history' shows it."),
+                        "--message",
+                        "TEXT",
+                        "The reason for the change, at most 1,024 bytes. 'rumor history' shows it."),
                 value -> value,
                 value -> text = value);
     }

@@ -127,7 +127,8 @@ final class RevertCommand implements Callable<Integer> {
         if (json) {
             return;
         }
-        String time = revert.time().map(each -> " to " + Timestamps.format(each)).orElse("");
+        String time =
+                revert.time().map(each -> " to " + Timestamps.format(each)).orElse("");
         stdio.printError(
                 plan.changes() == 0
                         ? "nothing to revert" + time + ": no value differs"
@@ -141,7 +142,9 @@ final class RevertCommand implements Callable<Integer> {
         }
         plan.steps().forEach(step -> print(step, client));
         if (plan.changes() > plan.steps().size()) {
-            stdio.out().println("... and " + Quantity.number(plan.changes() - plan.steps().size()) + " more");
+            stdio.out()
+                    .println("... and "
+                            + Quantity.number(plan.changes() - plan.steps().size()) + " more");
         }
     }
 
@@ -149,7 +152,8 @@ final class RevertCommand implements Callable<Integer> {
         HistoryReader history = new HistoryReader(client, HistoryQuery.ofKey(step.key()));
         Optional<KeyValue> current = step.current().flatMap(history::skipTo);
         Optional<KeyValue> restored = step.restored().flatMap(history::skipTo);
-        if (current.isPresent() == step.current().isPresent() && restored.isPresent() == step.restored().isPresent()) {
+        if (current.isPresent() == step.current().isPresent()
+                && restored.isPresent() == step.restored().isPresent()) {
             KeyChange change = restored.map(value -> KeyChange.set(step.key(), value.value()))
                     .orElseGet(() -> KeyChange.delete(step.key()));
             new KeyDiff(stdio.out(), false).print(change, current.orElse(null));

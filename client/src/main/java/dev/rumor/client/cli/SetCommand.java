@@ -139,7 +139,8 @@ public final class SetCommand implements Callable<Integer> {
     }
 
     private KeyChange change() throws IOException {
-        KeyChange change = KeyChange.set(key, readValue(value, file, stdio)).ttl(ttl).whileUp(whileUp);
+        KeyChange change =
+                KeyChange.set(key, readValue(value, file, stdio)).ttl(ttl).whileUp(whileUp);
         if (ifAbsent) {
             return change.ifAbsent();
         }

@@ -82,7 +82,9 @@ public final class HistoryMapper {
                 .setPlan(revert.plan())
                 .setMessage(message);
         revert.time().ifPresent(time -> request.setTimeMs(time.toEpochMilli()));
-        return wait.isLocal() ? request : request.setWait(ProtobufMapper.toProtobuf(wait).getWait());
+        return wait.isLocal()
+                ? request
+                : request.setWait(ProtobufMapper.toProtobuf(wait).getWait());
     }
 
     /// @throws IllegalArgumentException if the id is invalid; the message is for users
@@ -120,7 +122,9 @@ public final class HistoryMapper {
 
     public static PurgeRequest.Builder purgeRequest(String key, String message, Wait wait) {
         PurgeRequest.Builder request = PurgeRequest.newBuilder().setKey(key).setMessage(message);
-        return wait.isLocal() ? request : request.setWait(ProtobufMapper.toProtobuf(wait).getWait());
+        return wait.isLocal()
+                ? request
+                : request.setWait(ProtobufMapper.toProtobuf(wait).getWait());
     }
 
     private static Optional<Instant> time(boolean isPresent, long millis) {

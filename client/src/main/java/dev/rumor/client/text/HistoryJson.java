@@ -18,7 +18,8 @@ public final class HistoryJson {
         if (!page.next().isEmpty()) {
             json.put("next", page.next());
         }
-        return json.put("entries", page.entries().stream().map(HistoryJson::entry).toList());
+        return json.put(
+                "entries", page.entries().stream().map(HistoryJson::entry).toList());
     }
 
     public static JsonObject entry(HistoryEntry entry) {
@@ -26,7 +27,8 @@ public final class HistoryJson {
         if (entry.attributes().flags() != 0) {
             json.put("consul_flags", Long.toUnsignedString(entry.attributes().flags()));
         }
-        entry.author().ifPresent(author -> json.put("author", author.name()).put("author_verified", author.isVerified()));
+        entry.author()
+                .ifPresent(author -> json.put("author", author.name()).put("author_verified", author.isVerified()));
         if (!entry.message().isEmpty()) {
             json.put("message", entry.message());
         }

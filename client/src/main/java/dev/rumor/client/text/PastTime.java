@@ -32,14 +32,13 @@ public final class PastTime {
     private PastTime() {}
 
     /// @param now its zone applies to a text without one
-    /// @throws IllegalArgumentException if the text is invalid, ambiguous or in the future; the message is for users
+    /// @throws IllegalArgumentException if the text is invalid, ambiguous or in the future; the message is for
+    ///     users
     public static Instant parse(String text, ZonedDateTime now) {
         String value = UserText.value(text).replaceAll("\\h+", " ");
         Instant time;
         try {
-            time = age(value)
-                    .map(age -> now.toInstant().minus(age))
-                    .orElseGet(() -> timestamp(value, now));
+            time = age(value).map(age -> now.toInstant().minus(age)).orElseGet(() -> timestamp(value, now));
         } catch (DateTimeException invalid) {
             throw notATime(value);
         }
@@ -70,7 +69,8 @@ public final class PastTime {
         }
         String zoneName = parts.group("zone");
         ZoneId zone = zoneName == null ? now.getZone() : ZoneId.of(zoneName.toUpperCase(Locale.ROOT));
-        LocalDateTime local = day(parts.group("day"), now.withZoneSameInstant(zone).toLocalDate())
+        LocalDateTime local = day(
+                        parts.group("day"), now.withZoneSameInstant(zone).toLocalDate())
                 .atTime(timeOfDay(parts.group("time")));
         List<ZoneOffset> offsets = zone.getRules().getValidOffsets(local);
         if (offsets.size() != 1) {

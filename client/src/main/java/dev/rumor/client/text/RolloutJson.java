@@ -47,7 +47,9 @@ public final class RolloutJson {
 
     public static JsonObject withValues(RolloutStatus status) {
         return status(status)
-                .put("changes", status.changes().stream().map(RolloutJson::change).toList());
+                .put(
+                        "changes",
+                        status.changes().stream().map(RolloutJson::change).toList());
     }
 
     /// A staged value names its rollout.

@@ -54,7 +54,8 @@ public interface Rollouts {
     /// methods.
     interface Gate {
 
-        /// The watcher has applied all changes up to the cursor of a `Live` event. An invalid cursor proves nothing.
+        /// The watcher has applied all changes up to the cursor of a `Live` event. An invalid cursor proves
+        /// nothing.
         void succeeded(String cursor);
 
         /// Fails the rollouts whose staged values the watcher had at this cursor.

@@ -4,6 +4,7 @@ import dev.rumor.protocol.Event;
 import dev.rumor.protocol.log.Hash;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.state.Change;
+import dev.rumor.state.HistorySource;
 import dev.rumor.state.KeyEntry;
 import dev.rumor.state.LoggedRecord;
 import dev.rumor.state.Snapshot;
@@ -11,7 +12,6 @@ import dev.rumor.state.StateEvent;
 import dev.rumor.state.StateMap;
 import dev.rumor.state.StateRecord;
 import dev.rumor.state.StateRecordId;
-import dev.rumor.state.HistorySource;
 import dev.rumor.state.SystemKeys;
 import dev.rumor.state.WriteVersion;
 import java.io.IOException;
@@ -36,7 +36,8 @@ import org.slf4j.Logger;
 /// earlier ones.
 public final class KeyHistory {
 
-    private static final long MAX_BATCH_MEMORY = Math.min(8 << 20, Runtime.getRuntime().maxMemory() / 128);
+    private static final long MAX_BATCH_MEMORY =
+            Math.min(8 << 20, Runtime.getRuntime().maxMemory() / 128);
     private static final int MAX_WAITING_BATCHES = 3;
     private static final int LINE_MEMORY = 512;
 

@@ -10,8 +10,8 @@ final class MergedRevisions implements Revisions.Source {
 
     private record Head(Revisions revisions, Revisions.Source rest) {}
 
-    private final PriorityQueue<Head> heads = new PriorityQueue<>(
-            (first, second) -> first.revisions.key().compareTo(second.revisions.key()));
+    private final PriorityQueue<Head> heads =
+            new PriorityQueue<>((first, second) -> first.revisions.key().compareTo(second.revisions.key()));
 
     MergedRevisions(List<Revisions.Source> sources) throws IOException {
         for (Revisions.Source each : sources) {

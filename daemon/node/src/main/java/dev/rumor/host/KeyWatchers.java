@@ -245,7 +245,9 @@ public final class KeyWatchers {
             index.all().forEach(KeyWatcher::reset);
         }
         Position position = new Position(current.cursor());
-        Position stable = current.staged().isEmpty() ? position : new Position(current.stable().cursor());
+        Position stable = current.staged().isEmpty()
+                ? position
+                : new Position(current.stable().cursor());
         if (before != current.staged()) {
             passStaged(before, current, position);
         }
@@ -267,22 +269,24 @@ public final class KeyWatchers {
     }
 
     private void passStaged(StagedKeys before, ShownKeys current, Position position) {
-        Stream.concat(before.without(current.staged()), current.staged().without(before)).forEach(staged -> {
-            AttributedValue next = current.changeAfter(staged);
-            RecordId id = next.value().id();
-            // Until a reset, the Java client drops a value that is older than the last one of the same origin.
-            boolean looksRepeated = id.origin().equals(staged.id().origin()) && id.number() < staged.id().number();
-            index.forEachMatch(staged.key(), watcher -> {
-                if (watcher.isStable()) {
-                    return;
-                }
-                if (looksRepeated) {
-                    watcher.reset();
-                } else {
-                    watcher.changed(next, position);
-                }
-            });
-        });
+        Stream.concat(before.without(current.staged()), current.staged().without(before))
+                .forEach(staged -> {
+                    AttributedValue next = current.changeAfter(staged);
+                    RecordId id = next.value().id();
+                    // Until a reset, the Java client drops a value that is older than the last one of the same origin.
+                    boolean looksRepeated = id.origin().equals(staged.id().origin())
+                            && id.number() < staged.id().number();
+                    index.forEachMatch(staged.key(), watcher -> {
+                        if (watcher.isStable()) {
+                            return;
+                        }
+                        if (looksRepeated) {
+                            watcher.reset();
+                        } else {
+                            watcher.changed(next, position);
+                        }
+                    });
+                });
     }
 
     /// Returns false if the node has stopped.

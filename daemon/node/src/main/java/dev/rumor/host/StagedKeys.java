@@ -36,7 +36,8 @@ public final class StagedKeys {
         this.source = source;
         source.byKey().forEach((key, entry) -> {
             AttributedValue plain = KeyMapper.attributed(entry);
-            KeyAttributes marked = plain.attributes().withRollout(entry.attributes().rollout());
+            KeyAttributes marked =
+                    plain.attributes().withRollout(entry.attributes().rollout());
             values.put(key, new AttributedValue(plain.value(), marked));
             marks.add(StagedMarks.of(entry.version().id()));
         });
@@ -76,7 +77,8 @@ public final class StagedKeys {
         Stream<AttributedValue> staged = values.tailMap(first).values().stream()
                 .takeWhile(each -> each.value().key().startsWith(prefix))
                 .filter(each -> !each.value().isDeleted());
-        return StreamSupport.stream(new Merge(staged.iterator(), unstaged(stable).iterator()), false);
+        return StreamSupport.stream(
+                new Merge(staged.iterator(), unstaged(stable).iterator()), false);
     }
 
     Stream<AttributedValue> unstaged(Stream<KeyEntry> stable) {
@@ -113,7 +115,9 @@ public final class StagedKeys {
         public boolean tryAdvance(Consumer<? super AttributedValue> action) {
             AttributedValue left = nextStaged == null && staged.hasNext() ? staged.next() : nextStaged;
             AttributedValue right = nextStable == null && stable.hasNext() ? stable.next() : nextStable;
-            boolean isLeft = right == null || left != null && left.value().key().compareTo(right.value().key()) < 0;
+            boolean isLeft = right == null
+                    || left != null
+                            && left.value().key().compareTo(right.value().key()) < 0;
             nextStaged = isLeft ? null : left;
             nextStable = isLeft ? right : null;
             AttributedValue next = isLeft ? left : right;

@@ -31,6 +31,7 @@ final class RolloutMetrics {
     }
 
     private void add(String name, String unit, String help, ToDoubleFunction<RolloutCounts> value, String... tags) {
-        meters.gauge(name, unit, help, () -> source.get().map(value::applyAsDouble).orElse(Double.NaN), tags);
+        meters.gauge(
+                name, unit, help, () -> source.get().map(value::applyAsDouble).orElse(Double.NaN), tags);
     }
 }

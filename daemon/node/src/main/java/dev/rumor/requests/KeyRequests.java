@@ -306,7 +306,9 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait, boole
         String first = changes.isEmpty() ? "" : changes.getFirst().key();
         Runnable write = () -> {
             refuseStagedConditions(changes);
-            boolean existed = keys().map().get(first) != null || staged().find(first) != null || !rights.allows(Rights.Action.GET, first);
+            boolean existed = keys().map().get(first) != null
+                    || staged().find(first) != null
+                    || !rights.allows(Rights.Action.GET, first);
             answer.onCancel(keys().write(
                             changes,
                             attributes,

@@ -44,7 +44,9 @@ record RolloutRequests(NodeRequests parts, ClientSession session, Principal clie
             }
             long now = System.currentTimeMillis();
             RolloutRequest request = new RolloutRequest(
-                    plan.changes().stream().map(each -> KeyMapper.draft(each, Map.of(), now)).toList(),
+                    plan.changes().stream()
+                            .map(each -> KeyMapper.draft(each, Map.of(), now))
+                            .toList(),
                     plan.stages().stream().map(RolloutStage::toString).toList(),
                     plan.soak(),
                     plan.tolerated(),
@@ -93,7 +95,8 @@ record RolloutRequests(NodeRequests parts, ClientSession session, Principal clie
                     ErrorCode.INVALID, "the number of tolerated members is at least 0, not " + tolerated.getAsInt()));
         }
         return control(id, engine -> {
-            String author = authorship(user, "").author().map(Attributes.Author::name).orElse("a client");
+            String author =
+                    authorship(user, "").author().map(Attributes.Author::name).orElse("a client");
             parts.log().info("{} at {} resumes the rollout {}", TerminalText.escape(author), client.address(), id);
             return engine.resume(id, tolerated.orElse(-1));
         });
@@ -134,7 +137,8 @@ record RolloutRequests(NodeRequests parts, ClientSession session, Principal clie
         rollouts.submit(request, answer.then(stored -> {
             RolloutProgress rollout = rollouts.status(id)
                     .orElseThrow(() -> new NodeException(
-                            ErrorCode.OUTCOME_UNKNOWN, "the node has stored the rollout " + id + " but cannot read it"));
+                            ErrorCode.OUTCOME_UNKNOWN,
+                            "the node has stored the rollout " + id + " but cannot read it"));
             answer.succeeded(new RolloutView(rollout, client.rights()).status());
         }));
     }

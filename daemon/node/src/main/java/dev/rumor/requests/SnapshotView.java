@@ -28,7 +28,8 @@ record SnapshotView(ShownKeys snapshot, KeyWatchers watchers, Principal client) 
         return rights.watchDenial(prefix).isPresent()
                 ? Collections.emptyIterator()
                 : snapshot.stream(prefix, from)
-                        .filter(entry -> rights.allows(Rights.Action.GET, entry.value().key()))
+                        .filter(entry ->
+                                rights.allows(Rights.Action.GET, entry.value().key()))
                         .iterator();
     }
 
@@ -39,7 +40,8 @@ record SnapshotView(ShownKeys snapshot, KeyWatchers watchers, Principal client) 
         Stream<String> onlyStaged = snapshot.staged().stream(prefix, prefix, Stream.empty())
                 .map(each -> each.value().key())
                 .filter(key -> snapshot.stable().get(key) == null);
-        return Stream.concat(snapshot.stable().stream(prefix).map(KeyEntry::key), onlyStaged).iterator();
+        return Stream.concat(snapshot.stable().stream(prefix).map(KeyEntry::key), onlyStaged)
+                .iterator();
     }
 
     @Override

@@ -121,7 +121,8 @@ final class CommandGates {
         }
 
         boolean covers(List<String> keys) {
-            return keys.stream().anyMatch(key -> key.startsWith(prefix) && rights.get().allows(Rights.Action.GET, key));
+            return keys.stream()
+                    .anyMatch(key -> key.startsWith(prefix) && rights.get().allows(Rights.Action.GET, key));
         }
 
         Gate gate(long mark) {

@@ -77,6 +77,7 @@ final class RolloutFile {
     private static String encode(byte[] bytes) {
         CRC32C checksum = new CRC32C();
         checksum.update(bytes);
-        return HexFormat.of().toHexDigits((int) checksum.getValue()) + HexFormat.of().formatHex(bytes);
+        return HexFormat.of().toHexDigits((int) checksum.getValue())
+                + HexFormat.of().formatHex(bytes);
     }
 }

@@ -135,10 +135,11 @@ public final class RolloutMonitor {
             return;
         }
         int others = now.values().size() - 1;
-        String text = TerminalText.escape("rollout " + now.id() + " of '" + now.values().getFirst().key() + "'"
-                + (others == 0 ? "" : " and " + others + " more") + ": "
-                + now.phase().name().toLowerCase(Locale.ROOT) + " in stage " + (now.stage() + 1) + " of "
-                + now.stages().size() + (now.reason().isEmpty() ? "" : "; " + now.reason()));
+        String text = TerminalText.escape(
+                "rollout " + now.id() + " of '" + now.values().getFirst().key() + "'"
+                        + (others == 0 ? "" : " and " + others + " more") + ": "
+                        + now.phase().name().toLowerCase(Locale.ROOT) + " in stage " + (now.stage() + 1) + " of "
+                        + now.stages().size() + (now.reason().isEmpty() ? "" : "; " + now.reason()));
         if (now.phase() == Phase.FAILED || now.phase() == Phase.PAUSED) {
             log.warn("{}", text);
         } else {

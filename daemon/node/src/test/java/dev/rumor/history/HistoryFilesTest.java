@@ -99,7 +99,9 @@ class HistoryFilesTest {
     }
 
     private void set(String key, String... values) {
-        write(Stream.of(values).map(each -> Draft.put(key, each.getBytes(UTF_8))).toList());
+        write(Stream.of(values)
+                .map(each -> Draft.put(key, each.getBytes(UTF_8)))
+                .toList());
     }
 
     private void forgetDeletions() {
@@ -138,7 +140,8 @@ class HistoryFilesTest {
         set("a", "oops");
 
         RecordId current = page("a").entries().getFirst().value().id();
-        assertThat(changes(revert)).containsExactly(KeyChange.set("a", "2".getBytes(UTF_8)).ifMatch(current));
+        assertThat(changes(revert))
+                .containsExactly(KeyChange.set("a", "2".getBytes(UTF_8)).ifMatch(current));
         assertThat(page("a").begins()).isEqualTo(revert.time());
         assertThatThrownBy(() -> changes(tooEarly)).hasMessageContaining("'a' does not reach back");
     }
@@ -167,7 +170,8 @@ class HistoryFilesTest {
         write(List.of(Draft.delete("a")));
         forgetDeletions();
         save();
-        List<KeyValue> all = page("a").entries().stream().map(HistoryEntry::value).toList();
+        List<KeyValue> all =
+                page("a").entries().stream().map(HistoryEntry::value).toList();
         assertThat(all).hasSize(4);
         for (Path file : List.of(directory.resolve("history"), directory.resolve("history-1"))) {
             byte[] intact = Files.readAllBytes(file);
@@ -225,12 +229,18 @@ class HistoryFilesTest {
         Revert revert = toNow("p/");
         write(List.of(Draft.delete("p/deleted")));
         forgetDeletions();
-        write(IntStream.range(0, 40).mapToObj(k -> Draft.put("busy", new byte[30_000])).toList());
-        write(IntStream.range(0, 5_000).mapToObj(k -> Draft.put("new/" + k, new byte[100])).toList());
+        write(IntStream.range(0, 40)
+                .mapToObj(k -> Draft.put("busy", new byte[30_000]))
+                .toList());
+        write(IntStream.range(0, 5_000)
+                .mapToObj(k -> Draft.put("new/" + k, new byte[100]))
+                .toList());
         assertThat(changes(revert)).hasSize(1);
         assertThat(page("busy").entries()).hasSizeGreaterThan(1);
 
-        write(IntStream.range(0, 3_000).mapToObj(k -> Draft.put("new/" + k, new byte[1])).toList());
+        write(IntStream.range(0, 3_000)
+                .mapToObj(k -> Draft.put("new/" + k, new byte[1]))
+                .toList());
         assertThatThrownBy(() -> changes(revert)).hasMessageContaining("'p/deleted' does not reach back");
         assertThat(changes(Revert.ofKey("new/2800")).getFirst().value()).hasSize(100);
 

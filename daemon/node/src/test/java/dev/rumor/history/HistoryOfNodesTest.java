@@ -102,7 +102,8 @@ class HistoryOfNodesTest {
         Rumor node = nodes.start("n1", Map.of("max-payload", "1KiB"));
         List<KeyChange> full = List.of(KeyChange.set("a", new byte[1_024]), KeyChange.set("b", new byte[980]));
         Session session = session(node, "admin");
-        session.write(full, Map.of(), new WriteNote("€".repeat(500), ""), Wait.local()).join();
+        session.write(full, Map.of(), new WriteNote("€".repeat(500), ""), Wait.local())
+                .join();
         assertThat(page(node, "a").entries().getFirst().author()).contains(new Author("€".repeat(64), false));
         assertThat(node.versions().cluster()).isEqualTo("0.2");
 
@@ -146,9 +147,11 @@ class HistoryOfNodesTest {
         Stream.of("p/changed", "p/new", "q/1", "q/2", "q/3").forEach(key -> set(node, key, "new"));
         node.delete("p/deleted").join();
 
-        assertThat(node.revert(Revert.ofPrefix("p/", time)).join().plan().changes()).isEqualTo(3);
+        assertThat(node.revert(Revert.ofPrefix("p/", time)).join().plan().changes())
+                .isEqualTo(3);
         assertThat(node.list("p/")).map(each -> each.text().orElseThrow()).containsExactly("old", "old", "old");
-        assertThat(node.revert(Revert.ofPrefix("p/", time)).join().acknowledgement()).isEmpty();
+        assertThat(node.revert(Revert.ofPrefix("p/", time)).join().acknowledgement())
+                .isEmpty();
 
         Revert revert = Revert.ofPrefix("q/", time);
         assertFails(node.revert(revert), "not atomic");

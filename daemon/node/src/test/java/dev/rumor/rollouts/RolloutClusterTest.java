@@ -140,7 +140,9 @@ class RolloutClusterTest {
         CompletableFuture<Boolean> returning = during.awaitChange("r/b", false);
         assertThat(canary.abortRollout(id).join().state()).isEqualTo(State.ABORTED);
         until(() -> returning.isDone() && copy.live.equals(stable));
-        assertThat(copy.received).as("release 0.2 drops an older id without a reset").contains("reset");
+        assertThat(copy.received)
+                .as("release 0.2 drops an older id without a reset")
+                .contains("reset");
         watch.close();
     }
 
@@ -171,7 +173,12 @@ class RolloutClusterTest {
         until(() -> copy.received.size() >= 2);
         assertThat(copy.received).containsExactly("new", "new");
         Session session = session(canary, "admin");
-        assertThat(session.getAttributed("p", "").join().orElseThrow().attributes().isStaged()).isFalse();
+        assertThat(session.getAttributed("p", "")
+                        .join()
+                        .orElseThrow()
+                        .attributes()
+                        .isStaged())
+                .isFalse();
         assertFails(session.rollouts().abort(id, ""), ErrorCode.CONDITION_FAILED, "already ended: completed");
         watch.close();
     }
@@ -179,7 +186,8 @@ class RolloutClusterTest {
     @Test
     void aConditionCannotNameAStagedValueButAPlainWriteWins() {
         String id = stage(plan(set("c", "new")));
-        List<KeyChange> update = List.of(set("c", "newer").ifMatch(canary.get("c").orElseThrow().id()));
+        List<KeyChange> update =
+                List.of(set("c", "newer").ifMatch(canary.get("c").orElseThrow().id()));
         for (Rumor node : NODES.all()) {
             assertFails(session(node, "admin").write(update, Wait.local()), ErrorCode.CONDITION_FAILED, id);
         }
@@ -198,16 +206,21 @@ class RolloutClusterTest {
         });
         web.start();
         try {
-            CheckDefinition check = CheckDefinition.http("http://127.0.0.1:" + web.getAddress().getPort());
-            canary.addCheck(check.withId("web").withInterval(Duration.ofSeconds(1))).join();
+            CheckDefinition check =
+                    CheckDefinition.http("http://127.0.0.1:" + web.getAddress().getPort());
+            canary.addCheck(check.withId("web").withInterval(Duration.ofSeconds(1)))
+                    .join();
             until(() -> plain.catalogMembers().getFirst().checks().stream()
                     .anyMatch(each -> each.id().equals("web") && each.status() == CheckStatus.PASSING));
             // Without a soak time, only the wait for a new run of the check can stop the value.
-            RolloutStatus started = plain.startRollout(plan(set("web", "bad")).soak(Duration.ZERO)).join();
+            RolloutStatus started = plain.startRollout(plan(set("web", "bad")).soak(Duration.ZERO))
+                    .join();
             assertThat(started.hasGates()).isTrue();
             RolloutStatus ended = plain.awaitRollout(started.id()).join();
             assertThat(ended.reason()).contains("canary", "the check 'web' failed");
-            assertThat(ended.hosts()).map(RolloutStatus.Host::state).containsExactly(HostState.FAILED, HostState.WAITING);
+            assertThat(ended.hosts())
+                    .map(RolloutStatus.Host::state)
+                    .containsExactly(HostState.FAILED, HostState.WAITING);
             assertThat(canary.get("web")).isEmpty();
             until(() -> gauge("rumor.rollout.failure.timestamp") > 0);
         } finally {

@@ -55,12 +55,18 @@ class RolloutRestartTest {
         until(() -> plain.catalogMembers().getFirst().tags().containsKey("canary"));
         // This gate never reports, so the second stage does not end.
         session(plain, "admin").rollouts().openGate("healthy", "reload").join();
-        String healthy = plain.startRollout(plan(set("healthy", "new")).soak(Duration.ZERO)).join().id();
-        String ended = plain.startRollout(plan(set("healthy/ended", "new")).soak(Duration.ZERO)).join().id();
+        String healthy = plain.startRollout(plan(set("healthy", "new")).soak(Duration.ZERO))
+                .join()
+                .id();
+        String ended = plain.startRollout(plan(set("healthy/ended", "new")).soak(Duration.ZERO))
+                .join()
+                .id();
         String soaking = plain.startRollout(plan(set("soaking", "new"))).join().id();
         awaitText(canary, "soaking", "new");
-        until(() -> canary.rollout(healthy).stage() == 1 && canary.rollout(ended).stage() == 1);
-        CompletableFuture<RolloutStatus> waiting = session(canary, "admin").rollouts().awaitEnd(healthy);
+        until(() ->
+                canary.rollout(healthy).stage() == 1 && canary.rollout(ended).stage() == 1);
+        CompletableFuture<RolloutStatus> waiting =
+                session(canary, "admin").rollouts().awaitEnd(healthy);
         canary.close();
         assertFails(waiting, ErrorCode.STOPPED, "stop");
 

@@ -56,7 +56,8 @@ final class RolloutSteps {
     }
 
     static void assertFails(CompletableFuture<?> request, ErrorCode code, String message) {
-        NodeException failure = NodeException.of(request.handle((result, thrown) -> thrown).join());
+        NodeException failure =
+                NodeException.of(request.handle((result, thrown) -> thrown).join());
         assertThat(failure.code()).as(failure.getMessage()).isEqualTo(code);
         assertThat(failure).hasMessageContaining(message);
     }

@@ -67,7 +67,8 @@ final class HistoryEndpoint {
         int limit = request.parameter("limit").map(HistoryEndpoint::parseLimit).orElse(keys.limit());
         HistoryQuery query = keys.limit(limit).page(request.parameter("page").orElse(""));
         return reads.run(
-                request, () -> ApiResponse.after(sessions.of(request).history().read(query, ""), HistoryEndpoint::page));
+                request,
+                () -> ApiResponse.after(sessions.of(request).history().read(query, ""), HistoryEndpoint::page));
     }
 
     /// The node checks the range.
@@ -81,7 +82,9 @@ final class HistoryEndpoint {
 
     private static ApiResponse page(HistoryPage page) {
         long bytes = page.entries().stream()
-                .mapToLong(each -> BatchStream.EVENT_BYTES + KeyEndpoint.size(each.value()) + each.message().length())
+                .mapToLong(each -> BatchStream.EVENT_BYTES
+                        + KeyEndpoint.size(each.value())
+                        + each.message().length())
                 .sum();
         return ApiResponse.encoding(bytes, () -> ApiResponse.json(HistoryJson.page(page)));
     }
@@ -92,7 +95,8 @@ final class HistoryEndpoint {
         Wait wait = BroadcastEndpoint.parseWait(request);
         History history = sessions.of(request).history();
         if (KeyEndpoint.flag(request, "dry_run")) {
-            return ApiResponse.after(history.plan(revert), plan -> reverted(new Reverted(plan, Optional.empty()), wait));
+            return ApiResponse.after(
+                    history.plan(revert), plan -> reverted(new Reverted(plan, Optional.empty()), wait));
         }
         KeyEndpoint.checkWritable(isReadOnly);
         return ApiResponse.after(
@@ -108,7 +112,8 @@ final class HistoryEndpoint {
     }
 
     private static ApiResponse reverted(Reverted result, Wait wait) {
-        boolean isReached = result.acknowledgement().map(Acknowledgement::reached).orElse(true);
+        boolean isReached =
+                result.acknowledgement().map(Acknowledgement::reached).orElse(true);
         return ApiResponse.encoding(
                 STEP_BYTES * result.plan().steps().size(),
                 () -> written(isReached, HistoryJson.reverted(result, !wait.isLocal())));

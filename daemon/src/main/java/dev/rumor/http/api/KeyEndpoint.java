@@ -91,7 +91,8 @@ final class KeyEndpoint {
         return request.prefers(ApiResponse.JSON, BYTES)
                 ? ApiResponse.encoding(
                         size(value),
-                        () -> ApiResponse.of(status, ApiResponse.JSON, headers, RolloutJson.value(value, attributes) + "\n"))
+                        () -> ApiResponse.of(
+                                status, ApiResponse.JSON, headers, RolloutJson.value(value, attributes) + "\n"))
                 : new ApiResponse.Full(status, BYTES, headers, value.value());
     }
 

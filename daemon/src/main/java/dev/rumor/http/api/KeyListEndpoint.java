@@ -43,7 +43,8 @@ final class KeyListEndpoint {
         String prefix = request.parameter("prefix").orElse("");
         if (!request.prefers(ApiResponse.EVENT_STREAM, ApiResponse.JSON_LINES)) {
             return ApiResponse.after(
-                    KeyEndpoint.reading(request, sessions.of(request, MAX_LIST_WAIT)).list(prefix),
+                    KeyEndpoint.reading(request, sessions.of(request, MAX_LIST_WAIT))
+                            .list(prefix),
                     values -> new ApiResponse.Streamed(ApiResponse.JSON_LINES, lines(values)));
         }
         String cursor = request.header("last-event-id").orElse("");

@@ -59,8 +59,8 @@ record RolloutEndpoint(Sessions sessions, Function<byte[], RolloutPlan> reader, 
             return answer.get();
         }
         CompletableFuture<RolloutStatus> end = rollouts.awaitEnd(id(request));
-        CompletableFuture<Boolean> waited =
-                end.thenApply(status -> true).completeOnTimeout(false, wait.get().toNanos(), TimeUnit.NANOSECONDS);
+        CompletableFuture<Boolean> waited = end.thenApply(status -> true)
+                .completeOnTimeout(false, wait.get().toNanos(), TimeUnit.NANOSECONDS);
         waited.whenComplete((result, failure) -> end.cancel(false));
         return ApiResponse.longPoll(waited, hasEnded -> answer.get());
     }

@@ -64,7 +64,8 @@ class HttpRolloutsIT {
         assertThat(http.send(node, "POST", path + "/abort", "").body()).contains("aborted");
         await().until(() -> http.get(node, "/v1/keys/a").body().equals("old"));
         String tag = http.get(node, path).headers().firstValue("etag").orElseThrow();
-        HttpRequest again = http.request(node, path).header("If-None-Match", tag).build();
+        HttpRequest again =
+                http.request(node, path).header("If-None-Match", tag).build();
         assertThat(http.send(again).statusCode()).isEqualTo(304);
     }
 

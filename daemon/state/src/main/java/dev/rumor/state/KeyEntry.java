@@ -118,8 +118,8 @@ public record KeyEntry(
     /// if the other value had expired.
     boolean conflictsWith(KeyEntry other) {
         boolean isExpired = other.isTombstone() && !other.lifetime.isPermanent();
-        boolean isUndo = attributes.rank() != null
-                && Rank.of(this).equals(Rank.of(other).undo());
+        boolean isUndo =
+                attributes.rank() != null && Rank.of(this).equals(Rank.of(other).undo());
         return (isUndo || !writes.covers(other.version)) && !isExpired && !Arrays.equals(value, other.value);
     }
 

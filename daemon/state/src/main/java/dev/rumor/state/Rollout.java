@@ -110,7 +110,8 @@ final class Rollout {
         }
         Set<String> own = new TreeSet<>(keys);
         return other.definition.items().stream()
-                .anyMatch(each -> own.contains(each.key()) && !Rank.of(each.base()).isFinalWriteOf(id));
+                .anyMatch(each ->
+                        own.contains(each.key()) && !Rank.of(each.base()).isFinalWriteOf(id));
     }
 
     private @Nullable KeyEntry visible(String key) {

@@ -138,7 +138,8 @@ public final class RolloutEngine {
         }
         // The conditions and limits of a plain write apply now, with room for the largest rank.
         Rank largest = new Rank(StateRecord.MAX_TIMESTAMP, Integer.MAX_VALUE, id);
-        Preparation trial = replica.prepare(request.changes(), request.attributes().withRank(largest));
+        Preparation trial =
+                replica.prepare(request.changes(), request.attributes().withRank(largest));
         if (!(trial instanceof Preparation.Ready(StateRecord unused))) {
             return trial;
         }

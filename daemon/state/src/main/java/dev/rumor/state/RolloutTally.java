@@ -92,8 +92,10 @@ final class RolloutTally {
             return "";
         }
         List<HostProgress> silent = hosts(HostPhase.SILENT);
-        List<String> names =
-                silent.stream().limit(MAX_NAMES).map(each -> each.origin().name()).toList();
+        List<String> names = silent.stream()
+                .limit(MAX_NAMES)
+                .map(each -> each.origin().name())
+                .toList();
         return "no report from " + String.join(", ", names)
                 + (silent.size() > MAX_NAMES ? " and " + (silent.size() - MAX_NAMES) + " more" : "");
     }

@@ -109,7 +109,9 @@ final class RolloutWriter {
         RolloutTally tally = tally(rollout);
         if (!tally.failure().isEmpty()) {
             write(tally.end(RolloutEnd.Cause.FAILED, tally.failure()));
-        } else if (tally.isStageHealthy() && rollout.hasAllBases() && host.status().isCaughtUp()) {
+        } else if (tally.isStageHealthy()
+                && rollout.hasAllBases()
+                && host.status().isCaughtUp()) {
             if (rollout.stage() + 1 < rollout.definition.stages().size()) {
                 write(Draft.put(RolloutKeys.stage(rollout.id, rollout.stage() + 1), new byte[0]));
                 return;

@@ -94,7 +94,8 @@ final class RolloutCluster {
 
         String get(String key) {
             KeyEntry staged = engine().staged().find(key);
-            return Objects.requireNonNullElse(TestNode.text(staged == null ? replica.map().get(key) : staged), "-");
+            return Objects.requireNonNullElse(
+                    TestNode.text(staged == null ? replica.map().get(key) : staged), "-");
         }
 
         private void observe() {
@@ -107,7 +108,8 @@ final class RolloutCluster {
         public void changed(List<StateEvent> events) {
             observe();
             for (StateEvent event : events) {
-                if (event instanceof StateEvent.Conflict conflict && !SystemKeys.contains(conflict.lost().key())) {
+                if (event instanceof StateEvent.Conflict conflict
+                        && !SystemKeys.contains(conflict.lost().key())) {
                     conflicts.add(TestNode.text(conflict.lost()) + " < " + TestNode.text(conflict.winner()));
                 }
             }

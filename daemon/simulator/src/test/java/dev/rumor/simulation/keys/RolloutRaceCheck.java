@@ -46,7 +46,8 @@ final class RolloutRaceCheck {
         StateMap map = host.replica().map();
         for (Draft change : changes) {
             KeyEntry entry = map.find(change.key());
-            long plain = entry == null ? map.removedTimestamp() : entry.version().timestamp();
+            long plain =
+                    entry == null ? map.removedTimestamp() : entry.version().timestamp();
             Set<String> earlier = new HashSet<>();
             for (Value value : staged) {
                 if (entry != null
@@ -87,9 +88,8 @@ final class RolloutRaceCheck {
             }
         }
         for (String key : keys) {
-            List<String> problems = explanations(key)
-                    .map(value -> findProblem(value, phases))
-                    .toList();
+            List<String> problems =
+                    explanations(key).map(value -> findProblem(value, phases)).toList();
             if (!problems.contains("")) {
                 return key + " has a wrong value: " + problems + "; the rollouts are " + phases;
             }
@@ -136,8 +136,7 @@ final class RolloutRaceCheck {
         return phases.containsKey(id)
                 ? phases.get(id) == Phase.COMPLETED
                 : hasFinalWrite(id)
-                        && history.of(SystemKeys.of("rollout/" + id)).stream()
-                                .noneMatch(holders::survives);
+                        && history.of(SystemKeys.of("rollout/" + id)).stream().noneMatch(holders::survives);
     }
 
     /// A plain write that was made before the final write has raced with it, and must end the whole rollout.

@@ -1,6 +1,5 @@
 package dev.rumor.simulation.swarm;
 
-import dev.rumor.protocol.log.Run;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
