@@ -62,6 +62,7 @@ async function anEditKeepsLineEndingsFlagsAndLifetime(page) {
   await visit(page, "ini");
   await review(page, "a=1\nb=3\n");
   assert.deepEqual(await page.locator("del, ins").allInnerTexts(), ["- b=2␍", "+ b=3␍"]);
+  await shows(page, "#review", "a rollout changes only permanent values");
   await save(page);
   const [after] = await entries("ini");
   assert.equal(await stored("ini"), "\uFEFFa=1\r\nb=3\r\n");

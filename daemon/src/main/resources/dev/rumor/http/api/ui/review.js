@@ -73,7 +73,9 @@ export function Review({ draft, update, close, isShown, onSaved }) {
           <p>The key will be deleted. <button type="button" class="quiet" onClick=${() => setShowsDiff(true)}>Show its value</button></p>`}
         ${effects(draft, plan).map(sentence => sentence && html`<p class="notice warm">${sentence}</p>`)}
         ${noteFields}
-        <${Plan} plan=${plan} setPlan=${setPlan} />
+        ${!plan && (base?.expires || base?.while_up)
+          ? html`<p class="soft small">All hosts get the change at once, because a rollout changes only permanent values.</p>`
+          : html`<${Plan} plan=${plan} setPlan=${setPlan} />`}
       <//>
     <//>`;
 }
