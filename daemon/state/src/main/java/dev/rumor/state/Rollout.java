@@ -170,6 +170,12 @@ final class Rollout {
         }
     }
 
+    /// The reports are stored by name, and a member list can contain two directories with one name.
+    boolean isReporter(Origin member) {
+        KeyEntry reports = visible(RolloutKeys.reports(member.name()));
+        return reports != null && reports.version().id().origin().equals(member);
+    }
+
     // --- the end
 
     /// Null until a member has written an end.
@@ -200,6 +206,17 @@ final class Rollout {
             }
         }
         return rival.isEmpty() ? "" : "the later rollout " + rival + " changes the same key";
+    }
+
+    /// Whether another write has replaced a key, before or after a final write that has not arrived. The write can be
+    /// an emergency fix, so a member must not show the other staged values with it.
+    boolean isOvertaken() {
+        return definition.items().stream().anyMatch(each -> {
+            KeyEntry current = map.find(each.key());
+            Base base = base(each);
+            return base == Base.REPLACED
+                    || base == Base.UNDECIDED && !Rank.of(current).isFinalWriteOf(id);
+        });
     }
 
     boolean hasAllBases() {

@@ -90,7 +90,7 @@ final class RolloutParticipant {
                 leave(rollout.id);
             } else if (rollout.position(own) < 0) {
                 withdraw(rollout, "the member has joined the cluster again");
-            } else {
+            } else if (!rollout.isOvertaken()) {
                 for (int k = 0; k < rollout.keys.size(); k++) {
                     Rollout.Base base = rollout.base(rollout.definition.items().get(k));
                     if (base == Rollout.Base.SAME || base == Rollout.Base.OLDER) {
@@ -109,7 +109,7 @@ final class RolloutParticipant {
             return;
         }
         RolloutNote note = note(rollout);
-        if (note == null || note.hasLeft()) {
+        if (note == null || note.hasLeft() || rollout.isOvertaken()) {
             return;
         }
         boolean areGatesPassing = checkGates(rollout);

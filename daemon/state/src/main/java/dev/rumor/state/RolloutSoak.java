@@ -45,10 +45,11 @@ final class RolloutSoak {
         return nextProbe;
     }
 
-    /// Members that have left the cluster are not missing.
+    /// Members that have left the cluster are not missing. One must still answer, because a member that is cut off
+    /// can remove all others.
     void membersChanged(Status status) {
         int members = status.members().size();
-        neededPeers = Math.min(neededPeers, members / 2);
+        neededPeers = Math.min(neededPeers, Math.max(1, members / 2));
         hasLostMajority = 2 * Rollout.presentMembers(status).size() < Math.min(presentBefore, members);
     }
 

@@ -39,7 +39,8 @@ final class RolloutTally {
         for (RolloutDefinition.Target target : rollout.definition.targets()) {
             Origin origin = target.origin();
             RolloutNote report = hasFailed && origin.equals(status.origin()) ? own : rollout.report(origin);
-            HostPhase phase = end == null ? phase(target, report != null, isLate) : end.phase(hosts.size());
+            boolean hasReported = report != null && rollout.isReporter(origin);
+            HostPhase phase = end == null ? phase(target, hasReported, isLate) : end.phase(hosts.size());
             String reason = end == null ? "" : end.failures().getOrDefault(origin.name(), "");
             if (report != null && report.hasLeft()) {
                 phase = HostPhase.FAILED;

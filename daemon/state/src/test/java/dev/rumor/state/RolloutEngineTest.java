@@ -293,8 +293,10 @@ class RolloutEngineTest {
         second.receive(starter);
         second.write(put("k", "later"));
         canary.receive(second);
-        assertThat(List.of(canary.get("k"), canary.get("added"))).containsExactly("later", "new");
+        assertThat(canary.get("k")).isEqualTo("later");
+        assertThat(canary.engine().staged().byKey()).isEmpty();
         cluster.run(15);
+        assertThat(canary.get("added")).isEqualTo("new");
         assertEnded(Phase.COMPLETED, "later");
     }
 
