@@ -36,6 +36,7 @@ public final class RolloutWorkload {
     private final Applications applications;
     private final RolloutRaceCheck races;
     private final RolloutConvergence convergence;
+    private final int maxKeys;
     private final int maxSoakMillis;
 
     /// One of this number of steps has a request.
@@ -54,7 +55,8 @@ public final class RolloutWorkload {
         this.random = random;
         this.keys = List.of("a", "b", "c").subList(0, 1 + random.nextInt(3));
         // A map near its limit forgets deletions at once.
-        simulation.useKeys(new Limits(random.nextInt(4) == 0 ? keys.size() + 1 : 100_000, 1L << 30, 1 << 20));
+        this.maxKeys = random.nextInt(4) == 0 ? keys.size() + 1 : 100_000;
+        simulation.useKeys(new Limits(maxKeys, 1L << 30, 1 << 20));
         this.applications = new Applications(simulation);
         this.races = new RolloutRaceCheck(simulation);
         this.convergence = new RolloutConvergence(simulation, keys);
@@ -147,7 +149,7 @@ public final class RolloutWorkload {
     public Map<String, Long> finish() {
         Map<String, Phase> phases = settle();
         phases.values().stream().filter(Phase.PAUSED::equals).forEach(_ -> count("paused"));
-        for (int round = 0; phases.isEmpty() || phases.containsValue(Phase.PAUSED); round++) {
+        for (int round = 0; phases.isEmpty() && hasRoom() || phases.containsValue(Phase.PAUSED); round++) {
             Violation.unless(round < 50, "a repaired cluster cannot start or end rollouts: %s", phases);
             if (phases.isEmpty()) {
                 start(randomHost());
@@ -163,6 +165,11 @@ public final class RolloutWorkload {
             }
         });
         return outcomes;
+    }
+
+    /// A full map refuses new keys, also in a rollout.
+    private boolean hasRoom() {
+        return simulation.host(0).replica().map().size() < maxKeys;
     }
 
     private Map<String, Phase> settle() {

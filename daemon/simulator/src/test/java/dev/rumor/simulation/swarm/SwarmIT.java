@@ -113,7 +113,10 @@ class SwarmIT {
         "1738, an older stable value does not hide a staged one",
         "1953, a member does not soak while clients cannot read",
         "2629, a copy of a map shows that a final write has lost",
-        "2856, a member that has lost a definition does not return to its values"
+        "2856, a member that has lost a definition does not return to its values",
+        "5197, a report does not count for an earlier directory of its member",
+        "5244, a member leaves all staged values after a plain write of one key",
+        "8814, a member that is cut off does not become healthy by removing the others"
     })
     void rolloutsSurviveRareCombinationsOfFaults(long seed, String behaviour) {
         assertThat(Swarm.findViolation(seed, true)).as(behaviour).isNull();
