@@ -264,21 +264,39 @@ final class Rollout {
     }
 
     /// The writes that restore the keys which still have the final values.
-    List<Draft> undo() {
+    List<Draft> undo(RolloutIndex index) {
         List<Draft> drafts = new ArrayList<>();
         for (RolloutDefinition.Item item : definition.items()) {
             KeyEntry current = map.find(item.key());
             // A comparison of maps deletes a value under its own version.
             if (current != null
-                    && Rank.of(current).isFinalWriteOf(id)
+                    && source(current, index).isFinalWriteOf(id)
                     && current.isTombstone() == (item.value() == null)) {
                 Attributes attributes = Attributes.NONE
                         .withFlags(item.base().attributes().flags())
                         .withMessage("undo of the rollout " + id)
-                        .withRank(finalRank(item).undo());
+                        .withRank(undoRank(Rank.of(current)));
                 drafts.add(new Draft(item.key(), item.base().value(), Lifetime.PERMANENT, null, attributes));
             }
         }
         return drafts;
+    }
+
+    /// An undo that replaces another one keeps its step, and wins as the later write.
+    private Rank undoRank(Rank current) {
+        return current.isUndo() ? new Rank(current.timestamp(), current.step(), id) : current.undo();
+    }
+
+    /// The rank of the write that has introduced a value. The undo of a rollout can restore the final value of an
+    /// earlier one, which may need an undo too.
+    private static Rank source(KeyEntry entry, RolloutIndex index) {
+        Rank rank = Rank.of(entry);
+        Rollout undone = rank.isUndo() ? index.find(rank.rollout()) : null;
+        if (undone == null || !undone.keys.contains(entry.key())) {
+            return rank;
+        }
+        int item = undone.keys.indexOf(entry.key());
+        KeyEntry base = undone.definition.items().get(item).base();
+        return Rank.of(base).compare(rank) < 0 ? source(base, index) : rank;
     }
 }

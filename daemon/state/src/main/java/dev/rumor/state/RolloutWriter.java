@@ -84,7 +84,7 @@ final class RolloutWriter {
         RolloutNote note = participant.note(rollout);
         boolean isAdvancer = rollout.advancer().equals(own.name());
         if (cause != null && cause.undoesFinalWrite()) {
-            List<Draft> undo = rollout.undo();
+            List<Draft> undo = rollout.undo(index);
             if (!undo.isEmpty() && (isAdvancer || hasTurn(rollout.id, own))) {
                 undo.add(Draft.put(RolloutKeys.undone(rollout.id), new byte[0]));
                 write(undo, Attributes.NONE);
