@@ -116,7 +116,8 @@ class SwarmIT {
         "2856, a member that has lost a definition does not return to its values",
         "5197, a report does not count for an earlier directory of its member",
         "5244, a member leaves all staged values after a plain write of one key",
-        "8814, a member that is cut off does not become healthy by removing the others"
+        "8814, a member that is cut off does not become healthy by removing the others",
+        "12948, an undo does not leave the value of another undone rollout"
     })
     void rolloutsSurviveRareCombinationsOfFaults(long seed, String behaviour) {
         assertThat(Swarm.findViolation(seed, true)).as(behaviour).isNull();
