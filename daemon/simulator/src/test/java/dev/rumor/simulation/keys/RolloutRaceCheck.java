@@ -142,7 +142,10 @@ final class RolloutRaceCheck {
     /// A plain write that was made before the final write has raced with it, and must end the whole rollout.
     private boolean canFollow(Value current, Value completed) {
         if (current.plain <= completed.plain) {
-            return current.earlier.contains(completed.rollout);
+            // Two rollouts that delete a key do not conflict, so a later one can follow either of them.
+            return staged.stream()
+                    .filter(each -> each.key.equals(current.key) && current.earlier.contains(each.rollout))
+                    .anyMatch(each -> Arrays.equals(each.bytes, completed.bytes));
         }
         int finalWrite = finalWrites(completed.rollout).findFirst().orElseThrow().index;
         return history.of(current.key).stream()
