@@ -208,7 +208,7 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "the write that arrives last wins",
                     184,
                     "state/StateMap.java",
-                    "boolean isWinner = written.version().compareTo(known.version()) > 0;",
+                    "boolean isWinner = written.compareOrder(known) > 0;",
                     "boolean isWinner = true;"),
             new PlantedBug(
                     "a node with a slow clock cannot replace newer values",
@@ -238,14 +238,14 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "a lost update is not reported",
                     8,
                     "state/KeyEntry.java",
-                    "return !writes.covers(other.version) && !isExpired",
+                    "return (isUndo || !writes.covers(other.version)) && !isExpired",
                     "return writes.covers(other.version) && !isExpired"),
             new PlantedBug(
                     "a write names only the write that it replaces, and a conflict is reported only if two"
                             + " writes name the same one",
                     8,
                     "state/KeyEntry.java",
-                    "return !writes.covers(other.version) && !isExpired",
+                    "return (isUndo || !writes.covers(other.version)) && !isExpired",
                     "return writes.newest().stream().skip(1).findFirst()"
                             + ".equals(other.writes.newest().stream().skip(1).findFirst()) && !isExpired"),
             new PlantedBug(
