@@ -302,6 +302,16 @@
                     </tokenfilter>
                   </filterchain>
                 </copy>
+                <!-- RE2/J has the same terms, with another copyright notice. -->
+                <copy file="${portable}/licenses/protobuf-java/LICENSE" tofile="${portable}/licenses/re2j/LICENSE">
+                  <filterchain>
+                    <tokenfilter>
+                      <filetokenizer/>
+                      <replaceregex pattern="^.*?(?=\s+Redistribution and use)" flags="s"
+                                    replace="Copyright (c) 2009 The Go Authors. All rights reserved."/>
+                    </tokenfilter>
+                  </filterchain>
+                </copy>
                 <copy todir="${program}">
                   <fileset dir="${portable}" excludes="lib/*-osx-*.jar lib/*-linux-aarch_64.jar lib/*-riscv64.jar"/>
                 </copy>
