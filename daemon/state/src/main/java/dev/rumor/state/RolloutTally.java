@@ -24,6 +24,7 @@ final class RolloutTally {
     private final Rollout rollout;
     private final Set<Origin> present;
     private final @Nullable RolloutEnd end;
+    private final boolean isLate;
     private final List<HostProgress> hosts = new ArrayList<>();
 
     /// @param own the note of this member, which can be newer than its report
@@ -32,15 +33,14 @@ final class RolloutTally {
         this.present = Rollout.presentMembers(status);
         KeyEntry endEntry = rollout.endEntry();
         this.end = endEntry == null ? null : RolloutEnd.decode(endEntry.value());
-        boolean isLate =
-                nanos - rollout.stageNanos() >= rollout.definition.soak().toNanos() + GRACE_NANOS;
+        this.isLate = nanos - rollout.stageNanos() >= rollout.definition.soak().toNanos() + GRACE_NANOS;
         boolean hasFailed =
                 own != null && (own.step() == RolloutNote.Step.GATE_FAILED || own.hasLeft() && rollout.isRunning());
         for (RolloutDefinition.Target target : rollout.definition.targets()) {
             Origin origin = target.origin();
             RolloutNote report = hasFailed && origin.equals(status.origin()) ? own : rollout.report(origin);
             boolean hasReported = report != null && rollout.isReporter(origin);
-            HostPhase phase = end == null ? phase(target, hasReported, isLate) : end.phase(hosts.size());
+            HostPhase phase = end == null ? phase(target, hasReported) : end.phase(hosts.size());
             String reason = end == null ? "" : end.failures().getOrDefault(origin.name(), "");
             if (report != null && report.hasLeft()) {
                 phase = HostPhase.FAILED;
@@ -51,7 +51,7 @@ final class RolloutTally {
     }
 
     /// An absent member cannot report a later failure, so its earlier report does not count.
-    private HostPhase phase(RolloutDefinition.Target target, boolean hasReported, boolean isLate) {
+    private HostPhase phase(RolloutDefinition.Target target, boolean hasReported) {
         if (target.stage() > rollout.stage()) {
             return HostPhase.WAITING;
         } else if (!present.contains(target.origin())) {
@@ -88,6 +88,9 @@ final class RolloutTally {
         String advancer = rollout.advancer();
         if (present.stream().noneMatch(each -> each.name().equals(advancer))) {
             return "the advancing member " + advancer + " is absent; resume or abort the rollout on another member";
+        }
+        if (isLate && !rollout.hasAllBases()) { // damaged disks can have lost them for good
+            return "this member lacks the values that the rollout replaces; if they do not arrive, abort the rollout";
         }
         if (!failure().isEmpty() || !isTooSilent()) {
             return "";
