@@ -253,6 +253,10 @@ public final class KeyHistory {
         };
     }
 
+    public boolean isPurged(KeyEntry entry) {
+        return purges.covers(entry.key(), entry.version().timestamp());
+    }
+
     /// The latest write of each writer of this key, unless it was purged.
     public Stream<WriteVersion> unpurgedWrites(KeyEntry entry) {
         return entry.writes().newest().stream()

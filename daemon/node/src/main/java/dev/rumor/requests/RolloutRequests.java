@@ -77,7 +77,7 @@ record RolloutRequests(NodeRequests parts, ClientSession session, Principal clie
 
     private List<RolloutStatus> listNow() {
         return parts.keys().rollouts().list().stream()
-                .map(each -> new RolloutView(each, client.rights()))
+                .map(this::view)
                 .filter(RolloutView::isVisible)
                 .map(RolloutView::status)
                 .toList();
@@ -139,7 +139,7 @@ record RolloutRequests(NodeRequests parts, ClientSession session, Principal clie
                     .orElseThrow(() -> new NodeException(
                             ErrorCode.OUTCOME_UNKNOWN,
                             "the node has stored the rollout " + id + " but cannot read it"));
-            answer.succeeded(new RolloutView(rollout, client.rights()).status());
+            answer.succeeded(view(rollout).status());
         }));
     }
 
@@ -168,11 +168,15 @@ record RolloutRequests(NodeRequests parts, ClientSession session, Principal clie
         });
     }
 
+    private RolloutView view(RolloutProgress rollout) {
+        return new RolloutView(rollout, client.rights(), parts.keys().history());
+    }
+
     private RolloutView find(String id) {
         return parts.keys()
                 .rollouts()
                 .status(id)
-                .map(each -> new RolloutView(each, client.rights()))
+                .map(this::view)
                 .filter(RolloutView::isVisible)
                 .orElseThrow(() -> new NodeException(
                         ErrorCode.NOT_KNOWN, "this node does not know the rollout " + MalformedException.quote(id)));

@@ -6,6 +6,7 @@ import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.RolloutStatus.HostState;
 import dev.rumor.client.RolloutStatus.State;
 import dev.rumor.client.security.Rights;
+import dev.rumor.history.KeyHistory;
 import dev.rumor.state.Attributes;
 import dev.rumor.state.KeyEntry;
 import dev.rumor.state.RolloutProgress;
@@ -14,10 +15,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// Applies the rights of a client to a rollout.
-record RolloutView(RolloutProgress rollout, Rights rights) {
+/// Applies the rights of a client, and the purges of the history, to a rollout.
+record RolloutView(RolloutProgress rollout, Rights rights, KeyHistory history) {
 
-    private static final String HIDDEN = "the details need the right to get all keys of the rollout";
+    private static final String HIDDEN = "the details need the right to get all keys of the rollout, and a purge hides them";
 
     boolean isVisible() {
         return rollout.values().stream().anyMatch(each -> mayGet(each) || maySet(each));
@@ -38,6 +39,7 @@ record RolloutView(RolloutProgress rollout, Rights rights) {
     RolloutStatus status() {
         List<KeyChange> changes = rollout.values().stream()
                 .filter(this::mayGet)
+.filter(each -> !rollout.phase().hasEnded() || !history.isPurged(each))
                 .map(each -> each.isVisible() ? KeyChange.set(each.key(), each.value()) : KeyChange.delete(each.key()))
                 .toList();
         int hidden = rollout.values().size() - changes.size();

@@ -1784,7 +1784,7 @@ components:
         started: { $ref: "#/components/schemas/Time" }
         ended: { $ref: "#/components/schemas/Time" }
         keys: { type: array, items: { type: string } }
-        hidden_keys: { type: integer, description: The number of further keys that the client may not read. }
+        hidden_keys: { type: integer, description: The number of further keys that the client may not read or that were purged. }
         soak_ms: { type: integer }
         tolerate: { type: integer }
         has_gates: { type: boolean, description: Whether a selected member is known to have a gate. }

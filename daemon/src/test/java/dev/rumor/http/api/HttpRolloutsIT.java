@@ -10,6 +10,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -67,6 +68,32 @@ class HttpRolloutsIT {
         HttpRequest again =
                 http.request(node, path).header("If-None-Match", tag).build();
         assertThat(http.send(again).statusCode()).isEqualTo(304);
+    }
+
+    @Test
+    void aPurgeHidesTheValuesOfEarlierRollouts() {
+        http.send(node, "PUT", "/v1/keys/password", "old");
+        String path = "/v1/rollouts/" + start("{'changes':[{'key':'password','value':'secret'}],'soak':'1h'}");
+        http.send(node, "POST", path + "/abort", "");
+        assertThat(http.get(node, path + "?values").body()).contains("aborted", "secret");
+
+        node.purgeHistory("password").join();
+
+        assertThat(http.get(node, path + "?values").body()).contains("aborted").doesNotContain("secret");
+        path = "/v1/rollouts/" + start("{'changes':[{'key':'password','value':'later'}],'soak':'1h'}");
+        http.send(node, "POST", path + "/abort", "");
+        assertThat(http.get(node, path + "?values").body()).contains("later");
+    }
+
+    @Test
+    void theETagChangesWithTheStagingAndWithTheReturn() {
+        http.send(node, "PUT", "/v1/keys/tagged", "old");
+        Callable<String> tag = () -> http.get(node, "/v1/keys/tagged").headers().firstValue("etag").orElseThrow();
+        String stable = await().until(tag, each -> !each.isEmpty());
+        String id = start("{'changes':[{'key':'tagged','value':'new'}],'soak':'1h'}");
+        await().until(tag, each -> !each.equals(stable));
+        http.send(node, "POST", "/v1/rollouts/" + id + "/abort", "");
+        await().until(tag, stable::equals);
     }
 
     @Test
