@@ -91,6 +91,13 @@ class HistoryCommandsTest {
     }
 
     @Test
+    void aDiffOmitsTheLinesBetweenTwoEdits() {
+        run(0, "set far one\ntwo\nthree");
+        run(0, "set far 1\ntwo\nthree\nfour");
+        assertThat(run(0, "history far --diff --limit 1")).endsWith("\n- far:1  one\n+ far:1  1\n+ far:4  four\n");
+    }
+
+    @Test
     void valuesMessagesAndAuthorsStayText() {
         String user = System.setProperty("user.name", "user\u202e");
         try {

@@ -8,12 +8,19 @@ import dev.rumor.client.text.TerminalText;
 import dev.rumor.client.text.Utf8;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntFunction;
+import com.github.difflib.DiffUtils;
+import com.github.difflib.patch.AbstractDelta;
+import com.github.difflib.patch.Chunk;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// Prints the changes of `--dry-run`.
+/// Prints the changes of `--dry-run` and `--diff`.
 @NullMarked
 record KeyDiff(Output out, boolean json) {
+
+    /// The time for a comparison can grow with the square of the lines. A larger part counts as one change.
+    private static final int MAX_COMPARED_LINES = 5_000;
 
     /// @param before the current value, if the key exists
     void print(KeyChange change, @Nullable KeyValue before) {
@@ -38,7 +45,6 @@ record KeyDiff(Output out, boolean json) {
                 .orElseGet(() -> List.of("(" + Quantity.bytes(value.length) + " of binary data)"));
     }
 
-    /// Omits the equal lines at the start and at the end.
     private void printChangedLines(String key, List<String> before, List<String> after) {
         int common = before.equals(after) ? 0 : Math.min(before.size(), after.size());
         int head = 0;
@@ -51,11 +57,24 @@ record KeyDiff(Output out, boolean json) {
             tail++;
         }
         boolean isNumbered = before.size() > 1 || after.size() > 1;
-        for (int k = head; k < before.size() - tail; k++) {
-            line("-", isNumbered ? key + ":" + (k + 1) : key, before.get(k));
+        List<String> removed = before.subList(head, before.size() - tail);
+        List<String> added = after.subList(head, after.size() - tail);
+        int first = head + 1;
+        IntFunction<String> place = index -> isNumbered ? key + ":" + (first + index) : key;
+        if (common == 0 || removed.size() + added.size() > MAX_COMPARED_LINES) {
+            printLines("-", new Chunk<>(0, removed), place);
+            printLines("+", new Chunk<>(0, added), place);
+            return;
         }
-        for (int k = head; k < after.size() - tail; k++) {
-            line("+", isNumbered ? key + ":" + (k + 1) : key, after.get(k));
+        for (AbstractDelta<String> delta : DiffUtils.diff(removed, added).getDeltas()) {
+            printLines("-", delta.getSource(), place);
+            printLines("+", delta.getTarget(), place);
+        }
+    }
+
+    private void printLines(String sign, Chunk<String> lines, IntFunction<String> place) {
+        for (int k = 0; k < lines.size(); k++) {
+            line(sign, place.apply(lines.getPosition() + k), lines.getLines().get(k));
         }
     }
 
