@@ -1,5 +1,8 @@
 package dev.rumor.client.cli;
 
+import com.github.difflib.DiffUtils;
+import com.github.difflib.patch.AbstractDelta;
+import com.github.difflib.patch.Chunk;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.text.JsonObject;
@@ -9,9 +12,6 @@ import dev.rumor.client.text.Utf8;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntFunction;
-import com.github.difflib.DiffUtils;
-import com.github.difflib.patch.AbstractDelta;
-import com.github.difflib.patch.Chunk;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 

@@ -18,7 +18,8 @@ import java.util.Optional;
 /// Applies the rights of a client, and the purges of the history, to a rollout.
 record RolloutView(RolloutProgress rollout, Rights rights, KeyHistory history) {
 
-    private static final String HIDDEN = "the details need the right to get all keys of the rollout, and a purge hides them";
+    private static final String HIDDEN =
+            "the details need the right to get all keys of the rollout, and a purge hides them";
 
     boolean isVisible() {
         return rollout.values().stream().anyMatch(each -> mayGet(each) || maySet(each));
@@ -39,7 +40,7 @@ record RolloutView(RolloutProgress rollout, Rights rights, KeyHistory history) {
     RolloutStatus status() {
         List<KeyChange> changes = rollout.values().stream()
                 .filter(this::mayGet)
-.filter(each -> !rollout.phase().hasEnded() || !history.isPurged(each))
+                .filter(each -> !rollout.phase().hasEnded() || !history.isPurged(each))
                 .map(each -> each.isVisible() ? KeyChange.set(each.key(), each.value()) : KeyChange.delete(each.key()))
                 .toList();
         int hidden = rollout.values().size() - changes.size();

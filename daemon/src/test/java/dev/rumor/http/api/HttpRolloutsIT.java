@@ -88,7 +88,8 @@ class HttpRolloutsIT {
     @Test
     void theETagChangesWithTheStagingAndWithTheReturn() {
         http.send(node, "PUT", "/v1/keys/tagged", "old");
-        Callable<String> tag = () -> http.get(node, "/v1/keys/tagged").headers().firstValue("etag").orElseThrow();
+        Callable<String> tag = () ->
+                http.get(node, "/v1/keys/tagged").headers().firstValue("etag").orElseThrow();
         String stable = await().until(tag, each -> !each.isEmpty());
         String id = start("{'changes':[{'key':'tagged','value':'new'}],'soak':'1h'}");
         await().until(tag, each -> !each.equals(stable));
