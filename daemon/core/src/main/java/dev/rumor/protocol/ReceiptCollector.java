@@ -216,7 +216,9 @@ final class ReceiptCollector {
 
             if (known != null
                     && log != null
-                    && (!routes.trustsForwardedReceipts() || logs.isMoved(log.origin, known.upTo()))
+                    && (!routes.trustsForwardedReceipts()
+                            || logs.isMoved(log.origin, known.upTo())
+                            || table.isContradicted(known, each.upTo()))
                     && !log.positions.contains(known.upTo())) {
                 table.remove(known);
                 known = null;

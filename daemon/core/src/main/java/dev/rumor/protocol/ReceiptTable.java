@@ -2,6 +2,7 @@ package dev.rumor.protocol;
 
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.message.Message.Receipt;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -134,6 +135,15 @@ final class ReceiptTable {
     Receipt newest(Origin member, Origin origin) {
         LogReceipts others = receipts.get(origin);
         return others == null ? null : others.newest.get(member);
+    }
+
+    /// Whether the receipt is inferred, and its member now states fewer records. The vector of a clone can
+    /// cause such a receipt, and the member has no reason to send a newer one.
+    boolean isContradicted(Receipt receipt, Position stated) {
+        LogReceipts others = receipts.get(receipt.origin());
+        return others != null
+                && others.inferred.contains(receipt.member())
+                && stated.number() < receipt.upTo().number();
     }
 
     void remove(Receipt receipt) {
