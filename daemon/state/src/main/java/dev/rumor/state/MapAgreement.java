@@ -145,7 +145,7 @@ final class MapAgreement {
         StateRecordId id = entry.version().id();
         boolean isAbsent = other.entries().get(entry.key()) == null;
         // Nobody repeats such a deletion if its record is lost, so this node must not wait for it.
-        boolean isDeletedEverywhere = own == null && isAbsent && entry.isTombstone();
+        boolean isDeletedEverywhere = entry.isTombstone() && (own == null && isAbsent || hasEnded(own, entry, other));
         boolean isNeeded = !ownProgress.includes(entry.version()) && isNewer(entry, own) && !isDeletedEverywhere;
         if (isNeeded
                 && gaps.contains(id.origin())
@@ -167,6 +167,14 @@ final class MapAgreement {
                 disputedKey = entry.key();
             }
         }
+    }
+
+    /// Whether the entry belonged to a membership, and neither of the other two maps has a value that it would end.
+    private static boolean hasEnded(KeyEntry own, KeyEntry entry, ReportedMap other) {
+        KeyEntry ofOther = other.entries().get(entry.key());
+        return entry.lifetime().isWhileUp()
+                && (own == null || own.isTombstone())
+                && (ofOther == null || ofOther.isTombstone());
     }
 
     List<KeyEntry> accepted() {

@@ -119,7 +119,8 @@ class SwarmIT {
         "8814, a member that is cut off does not become healthy by removing the others",
         "12948, an undo does not leave the value of another undone rollout",
         "44615, a rollout pauses if the value that it replaces is lost",
-        "45301, the vector of a dead clone does not block commits in a tree"
+        "45301, the vector of a dead clone does not block commits in a tree",
+        "55741, a secure member does not wait for the lost record of an ended report"
     })
     void rolloutsSurviveRareCombinationsOfFaults(long seed, String behaviour) {
         assertThat(Swarm.findViolation(seed, true)).as(behaviour).isNull();
