@@ -98,6 +98,13 @@ class HistoryCommandsTest {
     }
 
     @Test
+    void aRevertWithoutAWriteConfirmsNoOtherMember() {
+        String id = run(0, "set same value").strip();
+        run(0, "revert same --to " + id);
+        run(1, "revert same --wait all --to " + id);
+    }
+
+    @Test
     void valuesMessagesAndAuthorsStayText() {
         String user = System.setProperty("user.name", "user\u202e");
         try {

@@ -17,6 +17,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -73,6 +74,20 @@ class RolloutCommandsTest {
                                 .map(value -> value.attributes().rollout())
                                 .orElse(""),
                         id -> !id.isEmpty());
+    }
+
+    @Test
+    void aRevertNamesTheOpenRolloutOfItsKey() throws Exception {
+        run(0, "set undo/a older");
+        run(0, "set undo/a good");
+        Future<String> start = background.submit(() -> run(1, "rollout start undo/a bad --soak 1h"));
+        String id = awaitStaged("undo/a");
+
+        assertThat(run(6, "revert undo/a")).contains("rumor rollout abort " + id);
+        assertThat(run(6, "revert --prefix undo/ --to " + Instant.now())).contains("rumor rollout abort " + id);
+        run(0, "rollout abort " + id);
+        start.get();
+        assertThat(run(0, "get undo/a")).isEqualTo("good");
     }
 
     @Test

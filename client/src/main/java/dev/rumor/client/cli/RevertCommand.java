@@ -100,10 +100,13 @@ final class RevertCommand implements Callable<Integer> {
             } else {
                 result.acknowledgement().ifPresent(written -> stdio.out().println(written.first()));
             }
-            summarise("reverted ", result.plan(), revert);
-            return result.acknowledgement()
+            int code = result.acknowledgement()
                     .map(written -> MissingReceipts.report(written, wait, stdio))
                     .orElse(ExitCode.DONE.number());
+            if (code == ExitCode.DONE.number()) {
+                summarise("reverted ", result.plan(), revert);
+            }
+            return code;
         }
     }
 

@@ -17,9 +17,13 @@ import dev.rumor.history.Authorship;
 import dev.rumor.history.HistoryPager;
 import dev.rumor.history.KeyHistory;
 import dev.rumor.history.RevertPlanner;
+import dev.rumor.host.RequestHandler;
+import dev.rumor.state.KeyEntry;
+import dev.rumor.state.RolloutProgress;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import java.util.function.Predicate;
 
 /// The requests of one client for earlier values.
 record HistoryRequests(ClientSession session, KeyRequests keys) implements History {
@@ -93,6 +97,7 @@ record HistoryRequests(ClientSession session, KeyRequests keys) implements Histo
     private record Progress(RevertPlanner.Planned planned, WriteNote note, Wait last, Answer<Reverted> answer) {}
 
     private void begin(Revert revert, Progress progress) {
+        refuseDuringRollout(revert);
         RevertPlan plan = progress.planned().plan();
         if (!revert.plan().isEmpty() && !revert.plan().equals(plan.id())) {
             throw new NodeException(
@@ -111,10 +116,30 @@ record HistoryRequests(ClientSession session, KeyRequests keys) implements Histo
             }
             progress.answer().whenComplete((result, failure) -> permit.release());
         }
-        if (plan.changes() == 0) {
+        if (plan.changes() == 0 && RequestHandler.needsMembers(progress.last())) {
+            throw new NodeException(
+                    ErrorCode.NOT_KNOWN,
+                    "no value differs on this node, so there is no write to wait for;"
+                            + " 'rumor status ID' shows which members have an earlier write");
+        } else if (plan.changes() == 0) {
             progress.answer().succeeded(new Reverted(plan, Optional.empty()));
         } else {
             write(progress, 0, 0);
+        }
+    }
+
+    /// The history has only stable values. A user who wants to undo a staged value would undo the write before it.
+    private void refuseDuringRollout(Revert revert) {
+        Predicate<String> isReverted =
+                key -> revert.isPrefix() ? key.startsWith(revert.key()) : key.equals(revert.key());
+        for (RolloutProgress rollout : keys.parts().keys().rollouts().list()) {
+            if (!rollout.phase().hasEnded()
+                    && rollout.values().stream().map(KeyEntry::key).anyMatch(isReverted)) {
+                throw new NodeException(
+                        ErrorCode.CONDITION_FAILED,
+                        "a rollout of these keys is open, so nothing was reverted;" + " 'rumor rollout abort "
+                                + rollout.id() + "' restores the stable values");
+            }
         }
     }
 

@@ -53,7 +53,10 @@ record RolloutRequests(NodeRequests parts, ClientSession session, Principal clie
                     authorship(user, plan.message()));
             String id = HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong(), ID_DIGITS);
             // The stages need the tags and checks of the members.
-            after(session.services().catalog(), answer, () -> submit(id, engine -> engine.start(id, request), answer));
+            after(
+                    session.services().catalog(),
+                    answer,
+                    () -> submit(id, any -> true, engine -> engine.start(id, request), answer));
         });
     }
 
@@ -85,7 +88,10 @@ record RolloutRequests(NodeRequests parts, ClientSession session, Principal clie
 
     @Override
     public CompletableFuture<RolloutStatus> abort(String id, String user) {
-        return control(id, engine -> engine.abort(id, authorship(user, "")));
+        return control(
+                id,
+                state -> state.hasEnded() && state != RolloutStatus.State.COMPLETED,
+                engine -> engine.abort(id, authorship(user, "")));
     }
 
     @Override
@@ -94,7 +100,7 @@ record RolloutRequests(NodeRequests parts, ClientSession session, Principal clie
             return CompletableFuture.failedFuture(new NodeException(
                     ErrorCode.INVALID, "the number of tolerated members is at least 0, not " + tolerated.getAsInt()));
         }
-        return control(id, engine -> {
+        return control(id, any -> true, engine -> {
             String author =
                     authorship(user, "").author().map(Attributes.Author::name).orElse("a client");
             parts.log().info("{} at {} resumes the rollout {}", TerminalText.escape(author), client.address(), id);
@@ -104,10 +110,11 @@ record RolloutRequests(NodeRequests parts, ClientSession session, Principal clie
 
     @Override
     public CompletableFuture<RolloutStatus> promote(String id, String user) {
-        return control(id, engine -> engine.promote(id, authorship(user, "")));
+        return control(id, RolloutStatus.State.COMPLETED::equals, engine -> engine.promote(id, authorship(user, "")));
     }
 
-    private CompletableFuture<RolloutStatus> control(String id, Function<RolloutEngine, Preparation> request) {
+    private CompletableFuture<RolloutStatus> control(
+            String id, Predicate<RolloutStatus.State> hasWorked, Function<RolloutEngine, Preparation> request) {
         return session.start(answer -> whenReady(answer, () -> {
             RolloutView view = find(id);
             if (!view.mayControl()) {
@@ -118,7 +125,7 @@ record RolloutRequests(NodeRequests parts, ClientSession session, Principal clie
             if (state.hasEnded()) {
                 throw NodeException.conditionFailed("the rollout " + id + " has already ended: " + state.label(), null);
             }
-            submit(id, engine -> checked(request.apply(engine), view), answer);
+            submit(id, hasWorked, engine -> checked(request.apply(engine), view), answer);
         }));
     }
 
@@ -132,14 +139,26 @@ record RolloutRequests(NodeRequests parts, ClientSession session, Principal clie
         return prepared;
     }
 
-    private void submit(String id, Function<RolloutEngine, Preparation> request, Answer<RolloutStatus> answer) {
+    /// @param hasWorked false if another end of the rollout has won against this request
+    private void submit(
+            String id,
+            Predicate<RolloutStatus.State> hasWorked,
+            Function<RolloutEngine, Preparation> request,
+            Answer<RolloutStatus> answer) {
         RolloutAccess rollouts = parts.keys().rollouts();
         rollouts.submit(request, answer.then(stored -> {
             RolloutProgress rollout = rollouts.status(id)
                     .orElseThrow(() -> new NodeException(
                             ErrorCode.OUTCOME_UNKNOWN,
                             "the node has stored the rollout " + id + " but cannot read it"));
-            answer.succeeded(view(rollout).status());
+            RolloutStatus status = view(rollout).status();
+            if (!hasWorked.test(status.state())) {
+                throw new NodeException(
+                        ErrorCode.OUTCOME_UNKNOWN,
+                        "the node has stored the request, but the state of the rollout " + id + " is "
+                                + status.state().label());
+            }
+            answer.succeeded(status);
         }));
     }
 

@@ -169,6 +169,7 @@ class RolloutClusterTest {
         assertThat(text(plain, "p")).isEqualTo("old");
         Copy copy = new Copy();
         ListenerSubscription watch = canary.watch("p", "", copy);
+        until(() -> !copy.received.isEmpty());
         assertThat(plain.promoteRollout(id).join().state()).isEqualTo(State.COMPLETED);
         until(() -> copy.received.size() >= 2);
         assertThat(copy.received).containsExactly("new", "new");
