@@ -87,7 +87,7 @@ class LauncherIT {
                 """;
             try (Program shell = Program.start(directory, "bash", "-c", script)) {
                 assertThat(shell.exitCode()).isZero();
-                assertThat(shell.outputLines()).containsExactly("broadcast", "--delivery-budget", "read");
+                assertThat(shell.outputLines()).containsExactly("broadcast", "--delivery-budget", "read revert");
                 assertThat(shell.errorLines()).isEmpty();
             }
         }

@@ -17,6 +17,7 @@ import dev.rumor.wire.ClientCodec;
 import dev.rumor.wire.FrameGenerator;
 import dev.rumor.wire.Framing;
 import dev.rumor.wire.MalformedException;
+import dev.rumor.wire.Request;
 import dev.rumor.wire.PeerCodec;
 import dev.rumor.wire.SampleMessages;
 import io.netty.buffer.ByteBuf;
@@ -176,8 +177,9 @@ class StrangerIT extends SecuredNodes {
         FrameGenerator generator = FrameGenerator.forClients(1);
         for (int k = 0; k < 2_000; k++) {
             byte[] frame = generator.next();
+            boolean hasReply;
             try {
-                ClientCodec.decodeRequest(ByteBuffer.wrap(frame));
+                hasReply = !(ClientCodec.decodeRequest(ByteBuffer.wrap(frame)) instanceof Request.Gate);
             } catch (MalformedException wouldCloseTheConnection) {
                 continue;
             }
@@ -186,7 +188,7 @@ class StrangerIT extends SecuredNodes {
                         socket,
                         ByteBuffer.allocate(Integer.BYTES).putInt(frame.length).array(),
                         frame);
-                replies.skipNBytes(replies.readInt());
+                if (hasReply) { replies.skipNBytes(replies.readInt()); }
             }
         }
         assertThat(node.host().dropCount(DropReason.PERMISSION_DENIED)).isGreaterThan(50);

@@ -108,9 +108,10 @@ class HttpSecurityIT {
     @Test
     void onlyHealthChecksAndStaticPagesAreOpen() throws Exception {
         start("metrics", false);
-        List<String> open = List.of("GET /", "GET /live", "GET /ready", "GET /openapi.yaml");
+        List<String> open = List.of("GET /", "GET /live", "GET /ready", "GET /openapi.yaml", "GET /ui/{file}");
         for (String operation : new OpenApi(send(null, "GET /openapi.yaml").body()).operations()) {
-            expect(open.contains(operation) ? 200 : 401, null, operation.replaceAll("[{}]", ""));
+            String request = operation.replace("{file}", "access.js").replaceAll("[{}]", "");
+            expect(open.contains(operation) ? 200 : 401, null, request);
         }
         expect(401, Token.generate("billing", billing.trust()), "GET /v1/status");
         expect(200, billing, "GET /v1/status", "GET /v1/members");
