@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /// Applies the map of another member only where a second member confirms it. The entries of a map have no
 /// signatures, so a compromised member could otherwise report values and progress in the name of any origin.
@@ -77,7 +78,10 @@ final class CopyVerifier {
     }
 
     private List<StateEvent> apply(ReportedMap first, ReportedMap second, Set<Origin> trusted) {
-        MapAgreement agreement = new MapAgreement(map, first, second, trusted, follower::available, follower.gaps());
+        // A gap prevents trimming. The log can then fill up, and receives no records of other origins either.
+        List<Origin> gaps = follower.gaps();
+        Predicate<Origin> isStalled = origin -> gaps.contains(origin) || ignoresGaps && !gaps.isEmpty();
+        MapAgreement agreement = new MapAgreement(map, first, second, trusted, follower::available, isStalled);
         needsAnotherMap = agreement.disputedKey() != null;
         if (needsAnotherMap) {
             host.copyRefused(

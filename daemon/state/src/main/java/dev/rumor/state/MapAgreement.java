@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /// The entries and the progress on which the maps of two members agree.
@@ -19,7 +20,7 @@ final class MapAgreement {
     private final ReportedMap second;
     private final Set<Origin> trusted;
     private final ToLongFunction<Origin> lastRecord;
-    private final List<Origin> gaps;
+    private final Predicate<Origin> isStalled;
     private final MapProgress ownProgress;
     private final MapProgress progress;
     private final List<KeyEntry> accepted = new ArrayList<>();
@@ -36,19 +37,19 @@ final class MapAgreement {
 
     /// @param trusted the origins whose new records need only the report of the first member
     /// @param lastRecord returns the end of a log of this node
-    /// @param gaps the origins whose next records this node lacks
+    /// @param isStalled whether the next records of an origin may never reach this node
     MapAgreement(
             StateMap own,
             ReportedMap first,
             ReportedMap second,
             Set<Origin> trusted,
             ToLongFunction<Origin> lastRecord,
-            List<Origin> gaps) {
+            Predicate<Origin> isStalled) {
         this.first = first;
         this.second = second;
         this.trusted = trusted;
         this.lastRecord = lastRecord;
-        this.gaps = gaps;
+        this.isStalled = isStalled;
         ownProgress = own.progress();
         progress = commonProgress();
         bothKnowOwnDeletions = first.progress().includesDeletionsOf(ownProgress)
@@ -148,7 +149,7 @@ final class MapAgreement {
         boolean isDeletedEverywhere = entry.isTombstone() && (own == null && isAbsent || hasEnded(own, entry, other));
         boolean isNeeded = !ownProgress.includes(entry.version()) && isNewer(entry, own) && !isDeletedEverywhere;
         if (isNeeded
-                && gaps.contains(id.origin())
+                && isStalled.test(id.origin())
                 && source.member().equals(id.origin().name())) {
             accept(own, entry); // the record may never arrive, and its writer could sign any value
         } else if (!progress.includes(entry.version())) {

@@ -341,7 +341,7 @@ public final class RolloutEngine {
         collectNanos = 0;
         for (Rollout each : running) {
             if (replica.isReady()) { // a soak proves nothing while clients cannot read
-                participant.proceed(each, origin);
+                participant.proceed(each, index.all(), origin);
             }
             if (each.advancer().equals(origin.name())) {
                 collectNanos = Math.max(collectNanos, each.definition.targets().size() * COLLECT_NANOS_PER_MEMBER);

@@ -103,8 +103,8 @@ final class RolloutParticipant {
     }
 
     /// Begins, checks or ends the soak of a running rollout.
-    void proceed(Rollout rollout, Origin own) {
-        if (note(rollout) == null && rollout.position(own) >= 0 && rollout.hasAllBases()) {
+    void proceed(Rollout rollout, Collection<Rollout> all, Origin own) {
+        if (note(rollout) == null && rollout.position(own) >= 0 && rollout.hasAllBases() && !showsKeyOf(rollout, all)) {
             begin(rollout, own);
             return;
         }
@@ -122,6 +122,13 @@ final class RolloutParticipant {
                 put(rollout.id, new RolloutNote(RolloutNote.Step.HEALTHY, "", note.checks()));
             }
         }
+    }
+
+    /// A rollout can arrive before the end of its predecessor. Its bases do not reveal this if the predecessor has
+    /// deleted a key that was already absent.
+    private boolean showsKeyOf(Rollout rollout, Collection<Rollout> all) {
+        Set<String> keys = new TreeSet<>(rollout.keys);
+        return all.stream().filter(this::isShowing).flatMap(each -> each.keys.stream()).anyMatch(keys::contains);
     }
 
     private void begin(Rollout rollout, Origin own) {

@@ -21,7 +21,7 @@ class MapAgreementTest {
         reported.merge(new SyncMessage.Content("a", "z", List.of(source.find("key"))), source.progress());
         reported.advance(source.progress());
         return new MapAgreement(
-                own, reported, new ReportedMap("this node", own), Set.of(WRITER), _ -> LOG_END, List.of());
+                own, reported, new ReportedMap("this node", own), Set.of(WRITER), _ -> LOG_END, List.of()::contains);
     }
 
     @Test

@@ -120,7 +120,9 @@ class SwarmIT {
         "12948, an undo does not leave the value of another undone rollout",
         "44615, a rollout pauses if the value that it replaces is lost",
         "45301, the vector of a dead clone does not block commits in a tree",
-        "55741, a secure member does not wait for the lost record of an ended report"
+        "55741, a secure member does not wait for the lost record of an ended report",
+        "136460, a member does not mix a rollout with its predecessor",
+        "145992, a secure member passes a gap although other records do not arrive"
     })
     void rolloutsSurviveRareCombinationsOfFaults(long seed, String behaviour) {
         assertThat(Swarm.findViolation(seed, true)).as(behaviour).isNull();
