@@ -17,8 +17,8 @@ import dev.rumor.wire.ClientCodec;
 import dev.rumor.wire.FrameGenerator;
 import dev.rumor.wire.Framing;
 import dev.rumor.wire.MalformedException;
-import dev.rumor.wire.Request;
 import dev.rumor.wire.PeerCodec;
+import dev.rumor.wire.Request;
 import dev.rumor.wire.SampleMessages;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -188,7 +188,9 @@ class StrangerIT extends SecuredNodes {
                         socket,
                         ByteBuffer.allocate(Integer.BYTES).putInt(frame.length).array(),
                         frame);
-                if (hasReply) { replies.skipNBytes(replies.readInt()); }
+                if (hasReply) {
+                    replies.skipNBytes(replies.readInt());
+                }
             }
         }
         assertThat(node.host().dropCount(DropReason.PERMISSION_DENIED)).isGreaterThan(50);

@@ -128,7 +128,10 @@ final class RolloutParticipant {
     /// deleted a key that was already absent.
     private boolean showsKeyOf(Rollout rollout, Collection<Rollout> all) {
         Set<String> keys = new TreeSet<>(rollout.keys);
-        return all.stream().filter(this::isShowing).flatMap(each -> each.keys.stream()).anyMatch(keys::contains);
+        return all.stream()
+                .filter(this::isShowing)
+                .flatMap(each -> each.keys.stream())
+                .anyMatch(keys::contains);
     }
 
     private void begin(Rollout rollout, Origin own) {

@@ -49,16 +49,24 @@ public final class TombstoneRetention {
                     .filter(log -> log.committed() < follower.available(log.origin()))
                     .forEach(log -> committed.put(log.origin(), log.committed()));
         }
-        Predicate<KeyEntry> isCommitted = tombstone -> {
+        Predicate<KeyEntry> isRemovable = tombstone -> {
             StateRecordId id = tombstone.version().id();
-            return id.number() <= committed.getOrDefault(id.origin(), Long.MAX_VALUE);
+            return id.number() <= committed.getOrDefault(id.origin(), Long.MAX_VALUE) && !mayBeUndone(tombstone);
         };
         boolean hasRoom = usesLessThan(2);
         if (!hasRoom) {
             // The deleted value can still be on its way if its writer is not a member.
-            map.removeTombstones(nanos, 0, 0, isCommitted.and(tombstone -> map.hasApplied(tombstone.writes())));
+            map.removeTombstones(nanos, 0, 0, isRemovable.and(tombstone -> map.hasApplied(tombstone.writes())));
         }
-        map.removeTombstones(nanos, RESUME_NANOS, hasRoom ? KEPT : 0, isCommitted);
+        map.removeTombstones(nanos, RESUME_NANOS, hasRoom ? KEPT : 0, isRemovable);
+    }
+
+    /// A late abort restores a key that its rollout has deleted. Only the tombstone shows that no client has
+    /// deleted the key again. The limit for ended rollouts also limits these tombstones.
+    private boolean mayBeUndone(KeyEntry tombstone) {
+        Rank rank = tombstone.attributes().rank();
+        KeyEntry plan = rank == null ? null : map.find(RolloutKeys.definition(rank.rollout()));
+        return plan != null && plan.isVisible();
     }
 
     /// Whether the map is smaller than all limits, divided by this number.

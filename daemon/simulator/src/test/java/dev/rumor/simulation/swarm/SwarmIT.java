@@ -121,6 +121,7 @@ class SwarmIT {
         "44615, a rollout pauses if the value that it replaces is lost",
         "45301, the vector of a dead clone does not block commits in a tree",
         "55741, a secure member does not wait for the lost record of an ended report",
+        "128511, an undo restores a deleted key in a map without room for tombstones",
         "136460, a member does not mix a rollout with its predecessor",
         "145992, a secure member passes a gap although other records do not arrive"
     })
