@@ -184,8 +184,8 @@ final class HistoryFile {
             int total = PREFIX_BYTES + header + value.length();
             int end = in.position() + total;
             String previous = key;
-            key = RevisionCodec.text(in.position(in.position() + PREFIX_BYTES + 2 * Integer.BYTES));
-            revision = RevisionCodec.decode(in, value, origins);
+            key = RevisionCodec.text(in.position(in.position() + PREFIX_BYTES + 2 * Integer.BYTES), previous);
+            revision = RevisionCodec.decode(in, value, revision, origins);
             if (position > indexedUpTo + Math.max(READ_BYTES, size / MAX_INDEX_ENTRIES) && !key.equals(previous)) {
                 index.put(key, position);
                 indexedUpTo = position;

@@ -133,7 +133,7 @@ final class HistoryStore {
     Revisions.Source read(String from, List<Revisions> unwritten) throws IOException {
         List<Revisions.Source> sources = sources(files, from);
         sources.add(Revisions.Source.of(unwritten.stream().map(Revisions::copy).iterator()));
-        return changing(new MergedRevisions(sources), purges::applyTo);
+        return changing(MergedRevisions.of(sources), purges::applyTo);
     }
 
     private static List<Revisions.Source> sources(List<HistoryFile> some, String from) throws IOException {
@@ -221,7 +221,7 @@ final class HistoryStore {
     }
 
     private Revisions.Source merged(List<HistoryFile> some) throws IOException {
-        return changing(new MergedRevisions(sources(some, "")), key -> {
+        return changing(MergedRevisions.of(sources(some, "")), key -> {
             if (isStopping) {
                 throw new CancellationException();
             }

@@ -1,5 +1,6 @@
 package dev.rumor.history;
 
+import static io.netty.buffer.ByteBufUtil.utf8Bytes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rumor.protocol.log.Origin;
@@ -9,6 +10,7 @@ import dev.rumor.state.WriteVersion;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /// Encodes a revision without its value. Numbers are big-endian. A text is a length of two bytes, and UTF-8.
 final class RevisionCodec {
@@ -27,10 +29,10 @@ final class RevisionCodec {
     static long size(String key, Revision revision) {
         Authorship by = revision.authorship();
         int optional = (revision.flags() == 0 ? 0 : 8) + (revision.lifetime().isPermanent() ? 0 : 8);
-        int texts = key.getBytes(UTF_8).length
+        int texts = utf8Bytes(key)
                 + revision.version().id().origin().name().length()
-                + by.label().getBytes(UTF_8).length
-                + by.message().getBytes(UTF_8).length;
+                + utf8Bytes(by.label())
+                + utf8Bytes(by.message());
         return 59L + optional + texts + revision.value().length();
     }
 
@@ -57,16 +59,19 @@ final class RevisionCodec {
         out.putLong(revision.earlier());
     }
 
+    /// @param previous the result shares its equal parts with this revision
     /// @param origins those of earlier calls, by tag
-    static Revision decode(ByteBuffer in, OldValue value, Map<Integer, Origin> origins) {
+    static Revision decode(ByteBuffer in, OldValue value, @Nullable Revision previous, Map<Integer, Origin> origins) {
         int bits = in.get();
-        String name = text(in);
+        Origin origin = previous == null ? null : previous.version().id().origin();
+        String name = text(in, origin == null ? "" : origin.name());
         int tag = in.getInt();
-        Origin origin = origins.get(tag);
+        origin = origin != null && origin.tag() == tag ? origin : origins.get(tag);
         if (origin == null || !origin.name().equals(name)) {
             origin = new Origin(name, tag);
             origins.put(tag, origin);
         }
+        Authorship by = previous == null ? Authorship.NONE : previous.authorship();
         StateRecordId id = new StateRecordId(origin, in.getLong());
         return new Revision(
                 new WriteVersion(in.getLong(), id),
@@ -74,7 +79,7 @@ final class RevisionCodec {
                 value,
                 new Lifetime((bits & WHILE_UP) != 0, (bits & EXPIRES) == 0 ? Lifetime.NEVER : in.getLong()),
                 (bits & HAS_FLAGS) == 0 ? 0 : in.getLong(),
-                new Authorship(text(in), text(in)),
+                new Authorship(text(in, by.label()), text(in, by.message())),
                 (bits & OF_ROLLOUT) != 0,
                 PASTS[bits % WHILE_UP],
                 in.getLong());
@@ -85,10 +90,16 @@ final class RevisionCodec {
         out.putChar((char) bytes.length).put(bytes);
     }
 
-    static String text(ByteBuffer in) {
+    /// @param likely is returned instead of a copy if it is the same ASCII text
+    static String text(ByteBuffer in, String likely) {
         int length = in.getChar();
-        in.position(in.position() + length);
-        return length == 0 ? "" : new String(in.array(), in.position() - length, length, UTF_8);
+        int start = in.position();
+        byte[] bytes = in.position(start + length).array();
+        boolean isSame = length == likely.length();
+        for (int k = length - 1; isSame && k >= 0; k--) {
+            isSame = bytes[start + k] == likely.charAt(k);
+        }
+        return isSame ? likely : new String(bytes, start, length, UTF_8);
     }
 
     static int checksum(byte[] bytes, int offset, int length) {
