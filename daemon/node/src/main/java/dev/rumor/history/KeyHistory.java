@@ -15,11 +15,8 @@ import dev.rumor.state.StateRecordId;
 import dev.rumor.state.SystemKeys;
 import dev.rumor.state.WriteVersion;
 import java.io.IOException;
-import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
@@ -54,8 +51,7 @@ public final class KeyHistory {
     private final HistoryWorker worker;
     private final Semaphore largeRevert = new Semaphore(1);
 
-    private Map<String, Revisions> batch = new HashMap<>();
-    private long batchMemory;
+    private HistoryBatch batch;
     private long horizon;
 
     /// Whether the next events of the map come from records that this class has seen.
@@ -70,6 +66,7 @@ public final class KeyHistory {
             HistoryOptions options, StateMap map, boolean joins, ScheduledExecutorService loop, Runnable progressed) {
         this.options = options;
         this.map = map;
+        this.batch = new HistoryBatch(options.values());
         HistoryMedium medium =
                 options.directory().<HistoryMedium>map(DiskMedium::new).orElseGet(MemoryMedium::new);
         this.store = new HistoryStore(medium, options, purges);
@@ -116,22 +113,10 @@ public final class KeyHistory {
                 lines.add(id, change, by);
             }
             if (options.values() > 0 && !SystemKeys.contains(change.key())) {
-                Revisions key = batch.computeIfAbsent(change.key(), Revisions::new);
-                addEntry(key, map.find(change.key()));
-                add(key, Revision.of(version, logged.clock() >>> Run.CLOCK_COUNTER_BITS, change, by));
+                Revision write = Revision.of(version, logged.clock() >>> Run.CLOCK_COUNTER_BITS, change, by);
+                batch.add(change.key(), map.find(change.key()), write);
             }
         }
-    }
-
-    /// The files lack the current value of a key, so it is added when the map replaces it.
-    private void addEntry(Revisions key, @Nullable KeyEntry entry) {
-        if (entry != null && (key.all().isEmpty() || !key.all().getLast().isWrite(entry.version()))) {
-            add(key, Revision.of(entry));
-        }
-    }
-
-    private void add(Revisions key, Revision revision) {
-        batchMemory += key.add(revision) - key.keepNewest(options.values());
     }
 
     public void changed(List<StateEvent> events) {
@@ -142,6 +127,7 @@ public final class KeyHistory {
                 } else if (!isApplyingRecords && options.values() > 0) {
                     changedWithoutRecord(before, after);
                 }
+                batch.changed(after);
             }
         }
         applied();
@@ -154,17 +140,13 @@ public final class KeyHistory {
             recordsMissed();
         }
         if (before != null) {
-            Revisions key = batch.computeIfAbsent(after.key(), Revisions::new);
-            add(key, Revision.of(before));
-            addEntry(key, after);
+            batch.add(before, after);
         }
     }
 
     private void systemEntryChanged(KeyEntry entry) {
         purges.add(entry).ifPresent(key -> {
-            if (batch.containsKey(key)) {
-                purges.applyTo(batch.get(key));
-            }
+            batch.select(key, false).forEach(purges::applyTo);
             worker.update(0, () -> store.scrub(key));
         });
     }
@@ -172,7 +154,7 @@ public final class KeyHistory {
     /// The map has applied the records of the previous calls of [#applying].
     public void applied() {
         isApplyingRecords = false;
-        if (batchMemory > Math.min(MAX_BATCH_MEMORY, options.maxBytes() / 4)) {
+        if (batch.memory() > Math.min(MAX_BATCH_MEMORY, options.maxBytes() / 4)) {
             flush(() -> {});
         }
         List<Supplier<String>> taken = options.logsChanges() ? lines.take() : List.of();
@@ -210,28 +192,14 @@ public final class KeyHistory {
         if (options.values() == 0) {
             return;
         }
-        Collection<Revisions> full = batch.values();
+        HistoryBatch full = batch;
         long missed = horizon;
         HistoryWorker.Update write = () -> {
             store.raiseHorizon(missed);
-            List<Revisions> sorted = sorted(full);
-            sorted.forEach(this::removeCurrentValue);
-            store.add(sorted);
+            store.add(full.finish());
         };
-        worker.update(batchMemory, write, beforeManifest, () -> store.saveManifest(false), store::mergeIfNeeded);
-        batch = new HashMap<>();
-        batchMemory = 0;
-    }
-
-    private static List<Revisions> sorted(Collection<Revisions> keys) {
-        return keys.stream().sorted(Comparator.comparing(Revisions::key)).toList();
-    }
-
-    private void removeCurrentValue(Revisions key) {
-        KeyEntry current = map.get(key.key());
-        if (current != null && key.all().getLast().isWrite(current.version())) {
-            key.removeValue(key.all().size() - 1);
-        }
+        worker.update(batch.memory(), write, beforeManifest, () -> store.saveManifest(false), store::mergeIfNeeded);
+        batch = new HistoryBatch(options.values());
     }
 
     // --- requests
@@ -241,15 +209,13 @@ public final class KeyHistory {
     }
 
     private <T> HistoryStore.Task<T> prepare(String key, boolean isPrefix, Query<T> query) {
-        Stream<Revisions> selected = isPrefix
-                ? batch.values().stream().filter(each -> each.key().startsWith(key))
-                : Stream.ofNullable(batch.get(key));
-        List<Revisions> unwritten = selected.map(Revisions::copy).toList();
+        List<Revisions> unwritten = batch.select(key, isPrefix).map(Revisions::copy).toList();
         Snapshot snapshot = map.snapshot();
         long missed = options.values() == 0 ? System.currentTimeMillis() : horizon;
         return () -> {
             store.raiseHorizon(missed);
-            return query.run(new HistoryView(key, isPrefix, snapshot, sorted(unwritten), store));
+            List<Revisions> sorted = unwritten.stream().sorted(Comparator.comparing(Revisions::key)).toList();
+            return query.run(new HistoryView(key, isPrefix, snapshot, sorted, store));
         };
     }
 
