@@ -51,7 +51,8 @@ public final class HistoryMapper {
                     .setValue(ProtobufMapper.toProtobuf(entry.value()))
                     .setFlags(entry.attributes().flags())
                     .setMessage(entry.message())
-                    .setFollowsGap(entry.followsGap());
+                    .setFollowsGap(entry.followsGap())
+                    .setLost(entry.isLost());
             entry.author().ifPresent(author -> write.setAuthor(author.name()).setAuthorVerified(author.isVerified()));
         }
         return reply.build();
@@ -71,7 +72,8 @@ public final class HistoryMapper {
                 KeyAttributes.NONE.withFlags(write.getFlags()),
                 write.hasAuthor() ? Optional.of(author) : Optional.empty(),
                 write.getMessage(),
-                write.getFollowsGap());
+                write.getFollowsGap(),
+                write.getLost());
     }
 
     public static RevertRequest.Builder toProtobuf(Revert revert, String message, Wait wait) {

@@ -32,6 +32,9 @@ public final class HistoryJson {
         if (!entry.message().isEmpty()) {
             json.put("message", entry.message());
         }
+        if (entry.isLost()) {
+            json.put("lost", true);
+        }
         return entry.followsGap() ? json.put("follows_gap", true) : json;
     }
 

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// Selects a page of the history. It has only this page in memory, however many keys there are.
 public final class HistoryPager {
@@ -44,7 +45,7 @@ public final class HistoryPager {
         }
     }
 
-    private record Found(Revision revision, boolean followsGap) {}
+    private record Found(Revision revision, boolean followsGap, @Nullable Revision next) {}
 
     private final HistoryQuery query;
     private final Place after;
@@ -78,7 +79,7 @@ public final class HistoryPager {
                 break;
             }
             last = each.getKey();
-            entries.add(found.revision().toEntry(last.key(), found.followsGap()));
+            entries.add(found.revision().toEntry(last.key(), found.followsGap(), found.next()));
         }
         return new HistoryPage(
                 entries,
@@ -98,7 +99,8 @@ public final class HistoryPager {
             }
             Place place = new Place(order, key.key());
             if (Place.ORDER.compare(place, after) > 0) {
-                newest.put(place, new Found(each, key.unknownBefore(k) > 0));
+                Revision next = k + 1 < key.all().size() ? key.all().get(k + 1) : null;
+                newest.put(place, new Found(each, key.unknownBefore(k) > 0, next));
                 if (isFull) {
                     newest.pollLastEntry();
                 }

@@ -12,6 +12,7 @@ import dev.rumor.state.Lifetime;
 import dev.rumor.state.WriteVersion;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -134,7 +135,22 @@ record Revision(
         return new Revision(version, millis, newValue, lifetime, flags, authorship, isOfRollout, newPast, earlier);
     }
 
-    HistoryEntry toEntry(String key, boolean followsGap) throws IOException {
+    /// Whether the next write has replaced this one without knowing it. As for the conflicts of watchers, nothing
+    /// is lost if both have the same value, or if this value had expired.
+    private boolean isLostTo(Revision next) throws IOException {
+        boolean isUnseen = (next.past == Past.REPLACED || next.past == Past.CREATED)
+                && next.earlier < timestamp()
+                && !next.version.id().origin().equals(version.id().origin());
+        if (!isUnseen || lifetime.expiresMillis() <= next.millis) {
+            return false;
+        }
+        return hasValue() && next.hasValue()
+                ? !Arrays.equals(value.read(), next.value.read())
+                : isDeletion() != next.isDeletion();
+    }
+
+    /// @param next the following write of the key
+    HistoryEntry toEntry(String key, boolean followsGap, @Nullable Revision next) throws IOException {
         Optional<Instant> expires = Optional.of(lifetime.expiresMillis())
                 .filter(each -> each != Lifetime.NEVER)
                 .map(Instant::ofEpochMilli);
@@ -144,6 +160,7 @@ record Revision(
                 KeyAttributes.NONE.withFlags(flags),
                 authorship.author(),
                 authorship.message(),
-                followsGap);
+                followsGap,
+                next != null && isLostTo(next));
     }
 }

@@ -111,7 +111,7 @@ class ReplyTest {
 
     private static HistoryPage historyPage(KeyValue value) {
         Optional<Author> author = Optional.of(new Author("ops", true));
-        HistoryEntry entry = new HistoryEntry(value, KeyAttributes.NONE.withFlags(7), author, "why", true);
+        HistoryEntry entry = new HistoryEntry(value, KeyAttributes.NONE.withFlags(7), author, "why", true, false);
         return new HistoryPage(List.of(entry), "next", Optional.of(TIME));
     }
 
