@@ -1517,6 +1517,7 @@ components:
         author: { type: string }
         author_verified: { description: Whether `author` is the name of a token or certificate., type: boolean }
         message: { type: string }
+        lost: { description: A node that had not received this write has replaced its value., const: true }
         follows_gap: { description: The node may lack writes of this key directly before this one., const: true }
       additionalProperties: false
     Reverted:
