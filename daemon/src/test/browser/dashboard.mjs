@@ -8,12 +8,14 @@ export async function press(page, ...buttons) {
   for (const name of buttons) await page.getByRole("button", { name, exact: true }).first().click();
 }
 
-// Fails if the page reports an error or contacts another host. The API answers 404 and 412 in normal use.
+// Fails if the page reports an error or contacts another host. The API answers 404 and 412 in normal use, and
+// /ready answers 503.
 export async function open(url, options, check) {
   const context = await browser.newContext(options);
   const page = await context.newPage();
   const errors = [];
-  const isExpected = message => message.location().url.includes("/v1/") && /status of (404|412)/.test(message.text());
+  const isExpected = message => message.location().url.endsWith("/ready")
+    || message.location().url.includes("/v1/") && /status of (404|412)/.test(message.text());
   page.setDefaultTimeout(60_000);
   page.on("pageerror", error => errors.push(error.stack));
   page.on("console", message => message.type() === "error" && !isExpected(message) && errors.push(message.text()));

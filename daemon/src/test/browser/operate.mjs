@@ -1,11 +1,12 @@
 // Changes keys in the dashboard of a cluster of two nodes. DashboardIT starts the nodes and runs this script.
-// Arguments: the URL of n1, the directory for the screenshots, and the URL of n2, which is read-only.
+// Arguments: the URL of n1, the directory for the screenshots, the URL of n2, which is read-only, and that of a node
+// whose seed refuses it.
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { browser } from "./chromium.mjs";
 import { open, press, shows } from "./dashboard.mjs";
 
-const [, , url, screenshots, readOnlyUrl] = process.argv;
+const [, , url, screenshots, readOnlyUrl, unreadyUrl] = process.argv;
 const MARKUP = "<img src=x><u>&amp;</u>";
 
 async function api(method, path, body) {
@@ -82,7 +83,7 @@ async function binaryValuesAndMixedLineEndingsStayIntact(page) {
   await shows(page, "[role=alert]", "not valid Base64");
   await page.setInputFiles("[type=file]", { name: "blob", mimeType: "application/octet-stream", buffer });
   await page.getByRole("alert").waitFor({ state: "detached" });
-  await page.locator("#editor button.main:enabled").waitFor();
+  await page.locator("#editor button.main:not([aria-disabled=true])").waitFor();
   await press(page, "Review");
   await save(page);
   await press(page, "Show values");
@@ -111,7 +112,8 @@ async function aConflictKeepsTheDraftAndTheOtherWrite(page) {
   await shows(page, ".heading", "large");
   await page.goForward();
   await press(page, "Save");
-  await shows(page, "[role=alert]", "Conflict");
+  await shows(page, "[role=alert]:focus", /Conflict.*faster/);
+  await press(page, "Back", "Review");
   assert.deepEqual(await page.locator("del, ins").allInnerTexts(), ["- theirs", "+ mine"]);
   assert.equal(await stored("limits/rate"), "theirs");
   await page.screenshot({ path: `${screenshots}/conflict.png` });
@@ -130,9 +132,68 @@ async function aRevertRestoresADeletedKeyOrAFolder(page) {
   await page.goto(`${url}#/history?prefix=limits/`);
   await shows(page, "#history", "limits/burst");
   await revertTo("first");
-  await save(page, "Revert 2 keys");
+  await page.locator("summary", { hasText: "limits/rate" }).click();
+  await shows(page, "#review ins", "100");
+  await api("PUT", "keys/limits/late", "1");
+  await press(page, "Revert 2 keys");
+  await shows(page, "[role=alert]", "nothing was reverted");
+  await save(page, "Revert 3 keys");
   assert.equal(await stored("limits/rate"), "100");
   assert.equal((await entries("limits/")).length, 1);
+}
+
+async function oddKeysCanBeToldApartAndEdited(page) {
+  for (const key of ["odd/", "odd/ ", "odd//a", "odd/a\u202Eb"]) await api("PUT", `keys/${encodeURIComponent(key)}`, "\0\0");
+  await page.goto(`${url}#/keys?prefix=odd/`);
+  await shows(page, "#key-count", "3 keys");
+  assert.deepEqual(await page.locator("#keys td a").allInnerTexts(), ["odd/", "␣", "/", "a‹U+202E›b"]);
+  await page.getByRole("link", { name: "␣" }).click();
+  await shows(page, "#key", "Size");
+  await press(page, "Show values");
+  await shows(page, "#key pre", "00 00");
+  await page.goto(`${url}#/new?prefix=..`);
+  await page.fill("textarea", "dots");
+  await press(page, "Review");
+  await save(page);
+  assert.deepEqual((await entries(".")).map(each => [each.key, each.size]), [["..", 4]]);
+}
+
+async function aDiffShowsTheChangeInALongLine(page) {
+  const line = middle => "a".repeat(60_000) + middle + "z".repeat(200);
+  await api("PUT", "keys/compact", line("old"));
+  await visit(page, "compact");
+  await review(page, line("new"));
+  await shows(page, "ins", /^\+ ‹59,970 equal characters›a{30}newz{30}‹170 equal characters›$/);
+  await press(page, "Back", "Discard");
+}
+
+async function aHeldEnterDeletesNothingAndAStagedDeletionIsNoAbsence(page) {
+  await api("PUT", "keys/obsolete", "1");
+  await visit(page, "obsolete");
+  await page.getByRole("button", { name: "Delete" }).focus();
+  await page.keyboard.down("Enter");
+  await page.waitForSelector("#review input:focus");
+  await page.keyboard.down("Enter");
+  await page.keyboard.up("Enter");
+  await page.getByLabel("Roll out in stages").check();
+  await page.getByLabel("Stages, such as").fill("tag:host=n1,all");
+  await page.getByLabel("Soak time").fill("1h");
+  await api("PUT", "keys/obsolete", "2");
+  await press(page, "Start rollout", "Start rollout anyway");
+  await page.waitForSelector("#rollout");
+  await page.goBack();
+  await shows(page, "#key", "stable value still exists");
+  await shows(page, "#history li", "n1");
+  assert.deepEqual(await page.locator("main button").allInnerTexts(), ["Show values", "Delete", "Edit"]);
+}
+
+// DashboardIT has written both keys on both nodes while the other node was stopped.
+async function aWriteThatWasLostEarlierIsShown(page) {
+  await visit(page, "race");
+  await shows(page, "#history li", /on n2.*Lost in a conflict: n1/);
+  await api("PUT", "keys/race/equal", "later");
+  const history = JSON.parse(await api("GET", "history?prefix=race"));
+  assert.deepEqual(history.entries.filter(each => each.lost).map(each => each.value), ["loser"]);
 }
 
 async function rollOut(page, value) {
@@ -141,8 +202,9 @@ async function rollOut(page, value) {
   await page.getByLabel("Message").fill(MARKUP);
   await page.getByLabel("Roll out in stages").check();
   await page.getByLabel("Stages, such as").fill("tag:host=n1,all");
-  await page.getByLabel("Soak time").fill("1h");
-  await press(page, "Start rollout");
+  await page.getByLabel("Soak time").fill("90m");
+  await press(page, "Back", "Review", "Start rollout");
+  await shows(page, "#rollout", "1 h 30 min");
   await shows(page, "#rollout", MARKUP);
 }
 
@@ -162,6 +224,8 @@ async function aRolloutIsShownAbortedAndPromoted(page) {
   assert.equal(await page.inputValue("textarea"), "100", "the editor begins with the stable value");
   await press(page, "Discard");
   await page.getByRole("link", { name: "rollout", exact: true }).click();
+  await press(page, "Abort", "Cancel");
+  await shows(page, "button:focus", "Abort");
   await press(page, "Abort", "Abort rollout");
   await shows(page, "#rollout .badge", "aborted");
   assert.equal(await stored("limits/rate"), "100");
@@ -194,6 +258,10 @@ await open(url, { viewport: { width: 1100, height: 800 } }, async page => {
   await aRevertRestoresADeletedKeyOrAFolder(page);
   await aRolloutIsShownAbortedAndPromoted(page);
   await aFailingCheckEndsARollout(page);
+  await aWriteThatWasLostEarlierIsShown(page);
+  await oddKeysCanBeToldApartAndEdited(page);
+  await aDiffShowsTheChangeInALongLine(page);
+  await aHeldEnterDeletesNothingAndAStagedDeletionIsNoAbsence(page);
 });
 
 await open(`${readOnlyUrl}#/key?name=limits/rate`, { viewport: { width: 375, height: 740 } }, async page => {
@@ -202,5 +270,7 @@ await open(`${readOnlyUrl}#/key?name=limits/rate`, { viewport: { width: 375, hei
   assert.deepEqual(await page.locator("main button").allInnerTexts(), ["Show values"]);
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 375);
 });
+
+await open(unreadyUrl, {}, page => shows(page, "#summary.bad", /Not ready.*--seeds/));
 
 await browser.close();

@@ -34,7 +34,7 @@ await open({ viewport: { width: 1280, height: 900 } }, async page => {
   await shows(page, "#result", /is stored by 4 members, but not yet by n5/);
   await page.locator("#spread .late", { hasText: "n5" }).first().waitFor();
   await page.locator("#delivery .half").first().waitFor();
-  assert.match(await text(page, "#rate-now"), /now/);
+  await shows(page, "#rate-now", / now$/);
 
   await page.keyboard.press("Tab");
   await page.keyboard.type("news");
@@ -63,13 +63,19 @@ await open({ viewport: { width: 1280, height: 900 } }, async page => {
   await page.evaluate(() => getSelection().selectAllChildren(document.querySelector("#members td")));
   await (await page.waitForResponse("**/v1/members")).finished();
   await page.evaluate(() => new Promise(requestAnimationFrame));
-  assert.equal(await page.evaluate(() => getSelection().toString()), "n1");
+  assert.equal(await page.evaluate(() => getSelection().toString()), "n5");
 
   await page.keyboard.press("2");
   await shows(page, "#key-count", "2 folders");
   await page.getByRole("link", { name: "hosts/" }).click();
   await press(page, "Next");
   await shows(page, "#key-count", "100 keys on page 2");
+  await page.keyboard.press("Enter");
+  await shows(page, "#key-count", "100 keys on page 3");
+  await page.locator("#keys td a").first().click();
+  await shows(page, "#key", "Size");
+  await page.goBack();
+  await shows(page, "#key-count", "100 keys on page 3");
   await page.fill("#prefix", "flags/");
   await shows(page, "#key-count", "2 keys");
   assert.match(await text(page, "#keys tbody"), /^a\s+9 B\s/);

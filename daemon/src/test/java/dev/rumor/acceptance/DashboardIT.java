@@ -79,12 +79,32 @@ class DashboardIT {
     @Test
     void anOperatorEditsRevertsAndRollsOutKeys() throws Exception {
         Browser browser = Browser.required();
+        writeOnSecondNodeWhileFirstIsStopped();
         DaemonNode server = start("n1", Map.of("http", "127.0.0.1:0", "tag", "host=n1"));
+        writeRace(server.rumor(), "winner");
         String seed = server.rumor().address().toString();
         DaemonNode readOnly = start("n2", Map.of("seeds", seed, "http", "127.0.0.1:0", "http-read-only", "true"));
         await().until(() -> nodes.stream().allMatch(each -> TestNodes.seesCompleteCluster(each.rumor(), 2)));
         Files.createDirectories(SCREENSHOTS);
-        browser.check("operate.mjs", url(server), SCREENSHOTS, url(readOnly));
+        DaemonNode unready = start("n3", Map.of("seeds", seed, "http", "127.0.0.1:0", "cluster", "other"));
+        browser.check("operate.mjs", url(server), SCREENSHOTS, url(readOnly), url(unready));
+    }
+
+    private void writeOnSecondNodeWhileFirstIsStopped() throws IOException {
+        DaemonNode first = start("n1", Map.of());
+        DaemonNode second = start("n2", Map.of("seeds", first.rumor().address().toString()));
+        await().until(() -> nodes.stream().allMatch(each -> TestNodes.seesCompleteCluster(each.rumor(), 2)));
+        second.rumor().ready().join();
+        first.close();
+        writeRace(second.rumor(), "loser");
+        second.close();
+        nodes.clear();
+    }
+
+    private static void writeRace(Rumor node, String value) {
+        List<KeyChange> changes =
+                List.of(KeyChange.set("race", value.getBytes(UTF_8)), KeyChange.set("race/equal", new byte[0]));
+        node.write(changes, Wait.local()).join();
     }
 
     private static String url(DaemonNode node) {
@@ -104,6 +124,8 @@ class DashboardIT {
     private DaemonNode start(String name, Map<String, String> settings) throws IOException {
         Map<String, String> all = new HashMap<>(settings);
         all.putAll(Map.of("name", name, "listen", "127.0.0.1:0", "gossip-interval", "100ms"));
+        // A node connects to the former port of a stopped member, which another test can use by now.
+        all.putIfAbsent("cluster", "dashboard");
         all.put("data-dir", directory.resolve(name).toString());
         DaemonNode node = DaemonNode.start(ProgramSettings.config(all), NodeObserver.NONE);
         nodes.add(node);

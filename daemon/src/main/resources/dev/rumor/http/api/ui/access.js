@@ -11,20 +11,19 @@ export function useAccess() {
   const access = useContext(Access);
   const has = (action, covers) => access.rights.some(rule => rule.action === "admin" || rule.action === action && covers(rule.subject));
   // Each change is conditional, so it also needs the right to get the key.
-  const mayWrite = covers => !access.read_only && has("set", covers) && has("get", covers);
+  const mayChange = key => !access.read_only && ["set", "get"].every(action => has(action, subject => key.startsWith(subject)));
   return {
     ...access,
     mayBroadcast: !access.read_only && has("write", () => true),
     mayGet: key => has("get", subject => key.startsWith(subject)),
-    mayChange: key => mayWrite(subject => key.startsWith(subject)),
-    mayCreateIn: prefix => mayWrite(subject => prefix.startsWith(subject) || subject.startsWith(prefix)),
+    mayChange,
+    mayCreateIn: prefix => [prefix, ...access.rights.map(rule => rule.subject)].some(key => key.startsWith(prefix) && mayChange(key)),
   };
 }
 
 // The message and the author of a change, and their fields. With security, the author is the name of the token.
-export function useNote() {
+export function useNote(message, setMessage) {
   const { secured } = useAccess();
-  const [message, setMessage] = useState("");
   const [author, setAuthor] = useState(secured ? "" : localStorage.getItem("author") ?? "");
   const remember = name => { setAuthor(name); localStorage.setItem("author", name); };
   return [{ message, author }, html`

@@ -17,17 +17,18 @@ export function url(path, parameters = {}) {
   return query ? `${path}?${query}` : path;
 }
 
-// A browser, or a proxy that rewrites paths, would normalise some keys and thus address another key.
+// A proxy that rewrites paths would normalise some keys and thus address another key.
 export function keyUrl(route, key, parameters) {
-  const isProxied = location.pathname !== "/";
-  if (/^\.\.?$/.test(key) || isProxied && /\/\/|\/\.\.?(\/|$)/.test(`/${key}`)) {
-    throw new Error("This key cannot be part of a URL here. Use the command line for it.");
+  if (location.pathname !== "/" && /\/\/|\/\.\.?(\/|$)/.test(`/${key}`)) {
+    throw new Error("A proxy can change this key in a URL. Open the dashboard without the proxy, or use the command line.");
   }
-  return url(`v1/${route}/${encodeURIComponent(key)}`, parameters);
+  // A browser removes the segments `.` and `..`, also if their dots are encoded.
+  const separator = /^\.\.?$/.test(key) ? "%2F" : "/";
+  return url(`v1/${route}${separator}${encodeURIComponent(key)}`, parameters);
 }
 
 // Throws an error with a sentence for the user, and with `status` and `code` if the node has answered.
-async function request(target, options) {
+export async function request(target, options) {
   const headers = { accept: "application/json", ...options.headers, ...(token && { authorization: `Bearer ${token}` }) };
   const doubt = options.method ? " It may or may not have stored the change." : "";
   const answer = await fetch(target, { signal: AbortSignal.timeout(TIMEOUT_MS), ...options, headers }).catch(() => {
@@ -50,6 +51,12 @@ export async function readKey(key, parameters) {
     if (error.code === "not_known") return null;
     throw error;
   }
+}
+
+// Everything about a key except its value; null if the key does not exist.
+export async function readEntry(key, parameters) {
+  const { entries: [first] } = await call(url("v1/folders", { prefix: key, limit: 1, ...parameters }));
+  return first?.key === key ? first : null;
 }
 
 // Replaces EventSource, which cannot send a token. `handlers` has a function for each event name, and `refused`

@@ -2,7 +2,7 @@
 import { render } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { Access, Account, SignIn } from "./access.js";
-import { call } from "./api.js";
+import { call, request } from "./api.js";
 import { clusterSummary, useCluster, useClusterStream } from "./cluster.js";
 import { Folder } from "./folder.js";
 import { FolderHistory } from "./folder-history.js";
@@ -15,6 +15,7 @@ import { Service, Services } from "./services.js";
 import { Pending, html, link } from "./widgets.js";
 
 const ACCESS_MS = 10_000;
+const READY_MS = 3000;
 
 // A tab opens the first of its views.
 const TABS = Object.entries({
@@ -25,10 +26,12 @@ const TABS = Object.entries({
   Members: { members: Members },
 });
 
-function Header({ tab, access }) {
-  const cluster = useCluster(), [summary, tone] = clusterSummary();
+function Header({ tab, subject, access }) {
+  const readiness = usePoll(async () => (await request("ready", {})).text(), [], { every: READY_MS });
+  const cluster = useCluster(), [summary, tone] = clusterSummary(readiness);
+  const title = [subject, tab, cluster?.name, "rumor"].filter(Boolean).join(" · ");
   useClusterStream();
-  useLayoutEffect(() => { document.title = [tab, cluster?.name, "rumor"].filter(Boolean).join(" · "); }, [tab, cluster?.name]);
+  useLayoutEffect(() => { document.title = title; }, [title]);
   return html`
     <header>
       <div class="title">
@@ -37,8 +40,8 @@ function Header({ tab, access }) {
           <p class="where">cluster <b>${cluster.cluster}</b>, seen from <b id="self">${cluster.name}</b>, version ${cluster.version}</p>`}
         <${Account} access=${access} />
       </div>
-      <p id="summary" class=${tone} role="status">${summary}</p>
-      <nav class="tabs">
+      <p id="summary" class=${tone} role="status" aria-live=${tone ? "polite" : "off"}>${summary}</p>
+      <nav class="tabs" aria-label="Views">
         ${TABS.map(([name, views], k) => html`
           <a href=${link(Object.keys(views)[0])} aria-current=${name === tab ? "page" : null} aria-keyshortcuts=${k + 1}>${name}</a>`)}
       </nav>
@@ -66,13 +69,13 @@ function Dashboard() {
     scrollTo(0, 0);
     setPlace({ hash: location.hash, visit: visit + 1 });
   });
-  const [path, query] = hash.slice(2).split(/\?(.*)/s);
+  const [path, parameters] = hash.slice(2).split(/\?(.*)/s), query = Object.fromEntries(new URLSearchParams(parameters));
   const [tab, views] = TABS.find(([, each]) => Object.hasOwn(each, path)) ?? [];
   const view = views
-    ? html`<${views[path]} key=${visit} query=${Object.fromEntries(new URLSearchParams(query))} />`
+    ? html`<${views[path]} key=${visit} query=${query} />`
     : html`<p class="empty">This page does not exist.</p>`;
   return html`
-    <${Header} tab=${tab} access=${access.data} />
+    <${Header} tab=${tab} subject=${query.name ?? query.id} access=${access.data} />
     <main ref=${main} tabindex="-1">
       ${access.data ? html`<${Access.Provider} value=${access.data}>${view}<//>` : html`<${Pending} of=${access} />`}
     </main>`;

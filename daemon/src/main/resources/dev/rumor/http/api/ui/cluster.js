@@ -4,6 +4,7 @@ import { formatDuration, list, number, plural } from "./format.js";
 import { useStream } from "./hooks.js";
 
 export const WINDOW_MS = 120_000;
+const MAX_SILENCE_MS = 5000;
 const MAX_SPREADS = 40;
 const MAX_DELIVERIES = 1000;
 const MAX_PULSES = 80;
@@ -76,9 +77,14 @@ function onSpread(spread) {
 
 export const missingMembers = s => cluster.members.filter(m => m.state === "active" && !(m.name in s.stored_after_ms)).map(m => m.name);
 
-export function clusterSummary() {
-  if (!cluster) return ["connecting to the node …", ""];
-  if (performance.now() - updatedAt > 5000) return [`${cluster.name} has not responded for ${formatDuration(performance.now() - updatedAt)}. This page shows its last known state.`, "bad"];
+export const isOutdated = () => performance.now() - updatedAt > MAX_SILENCE_MS;
+
+// `readiness` is the result of a poll of /ready. A node that has not reached its cluster knows only itself as a member.
+export function clusterSummary({ data, error }) {
+  if (cluster && isOutdated()) return [`${cluster.name} has not responded for ${formatDuration(performance.now() - updatedAt)}. This page shows its last known state.`, "bad"];
+  if (error?.code === "not_ready") return [`Not ready: ${error.message}. This page can be incomplete.`, "bad"];
+  if (error && !(error.status < 500)) return [error.message, "bad"];
+  if (!cluster || !data && !error) return ["connecting to the node …", ""];
   const absent = cluster.members.filter(m => m.reachability === "absent").map(m => m.name);
   const lagging = cluster.members.filter(m => m.lagging && m.reachability !== "absent").map(m => m.name);
   const parts = [];

@@ -4,13 +4,17 @@ const BOM = "\uFEFF";
 
 export const exists = content => Boolean(content) && !content.deleted;
 
-export const isBinary = content => content?.value_base64 !== undefined;
+// Binary data can be valid UTF-8.
+export const isBinary = content => content?.value_base64 !== undefined || /[\0-\x08]/.test(content?.value ?? "");
 
 export const isSame = (a, b) => a?.value === b?.value && a?.value_base64 === b?.value_base64;
 
-export const toBytes = content => isBinary(content)
-  ? Uint8Array.from(atob(content.value_base64), character => character.charCodeAt(0))
-  : new TextEncoder().encode(content.value);
+export const toBytes = content => content.value === undefined ? fromBase64(content.value_base64) : new TextEncoder().encode(content.value);
+
+function fromBase64(text) {
+  const characters = atob(text);
+  return new Uint8Array(characters.length).map((_, k) => characters.charCodeAt(k));
+}
 
 const toBase64 = bytes => btoa(Array.from(bytes, byte => String.fromCharCode(byte)).join(""));
 

@@ -1,5 +1,5 @@
 // Edits a draft. A draft has the `base` value that it replaces, the fields of the form, and the new `content` once it
-// is ready for the review.
+// is ready for the review. The review adds the `message`, the `plan` of a rollout and a `conflict`, which survive "Back".
 import { useState } from "preact/hooks";
 import { useAccess } from "./access.js";
 import { fromBytes, fromForm, toBytes, toForm } from "./content.js";
@@ -23,13 +23,12 @@ export function useDraft(name) {
   }];
 }
 
-export const newDraft = (key, base) => ({ kind: "set", key, base, ...toForm(base), ttl: "", keepsLifetime: true });
+export const newDraft = (key, base) => ({ kind: "set", key, base, ...toForm(base), ttl: "", keepsLifetime: true, message: "" });
 
 export function Editor({ draft, setDraft, isNew, isShown, onSaved, onCancel }) {
   const update = fields => setDraft({ ...draft, ...fields });
   function close(then) {
     setDraft(null);
-    document.querySelector("main").focus({ preventScroll: true });
     then?.();
   }
   return draft.content
@@ -62,9 +61,12 @@ function Form({ draft, update, isNew, onCancel }) {
   return html`
     <${Card} id="editor" title=${isNew ? "New key" : "Edit"} aside=${html`<p class="shortcuts"><kbd>Ctrl</kbd> <kbd>Enter</kbd> to review</p>`}>
       <form ref=${useFocus()} onSubmit=${action.handle(review)} onKeyDown=${submitOnControlEnter}>
-        ${isNew && html`<${Field} label="Key" required value=${draft.key} onValue=${key => update({ key, base: null })} />`}
-        <textarea class="mono" aria-label="Value" rows="12" spellcheck=${false} autocapitalize="off" value=${draft.text}
-          onInput=${e => update({ text: e.target.value })} />
+        ${isNew && html`<${Field} label="Key" required value=${draft.key} onValue=${key => update({ key, base: null, conflict: null })} />`}
+        <label class="field">
+          <span>Value</span>
+          <textarea class="mono" rows="10" spellcheck=${false} autocapitalize="off" value=${draft.text}
+            onInput=${e => update({ text: e.target.value })} />
+        </label>
         ${draft.format === "base64" && html`<p class="soft small">Base64 keeps binary values and mixed line endings intact.</p>`}
         <div class="row">
           <label class="field">
@@ -73,7 +75,7 @@ function Form({ draft, update, isNew, onCancel }) {
               <option value="lf">text with LF</option><option value="crlf">text with CRLF</option><option value="base64">Base64</option>
             </select>
           </label>
-          <${Field} label="New TTL" placeholder="such as 30s or 7d" value=${draft.ttl} onValue=${ttl => update({ ttl })} />
+          <${Field} label=${base?.expires ? "New TTL" : "TTL (optional)"} placeholder="such as 30s or 7d" value=${draft.ttl} onValue=${ttl => update({ ttl })} />
           <label class="field"><span>Load a file</span><input type="file" onChange=${action.handle(load)} /></label>
         </div>
         ${lifetime.length > 0 && html`
@@ -81,7 +83,7 @@ function Form({ draft, update, isNew, onCancel }) {
             onChange=${e => update({ keepsLifetime: e.target.checked })} /> Keep the lifetime: ${lifetime.join(", ")}</label>`}
         <${Problem} error=${action.error} />
         <div class="row">
-          <button class="main" disabled=${action.isBusy}>Review</button>
+          <button class="main" aria-disabled=${action.isBusy}>Review</button>
           <button type="button" onClick=${onCancel}>Discard</button>
         </div>
       </form>

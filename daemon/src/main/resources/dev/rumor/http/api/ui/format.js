@@ -10,7 +10,8 @@ export function formatDuration(ms) {
   if (ms < 10) return `${ms.toFixed(1)} ms`;
   if (ms < 1000) return `${Math.round(ms)} ms`;
   if (ms < 60_000) return `${(ms / 1000).toFixed(ms < 10_000 ? 1 : 0)} s`;
-  return ms < 3_600_000 ? `${Math.floor(ms / 60_000)} min` : `${Math.floor(ms / 3_600_000)} h`;
+  const parts = { h: ms / 3_600_000, min: ms / 60_000 % 60, s: ms / 1000 % 60 };
+  return Object.entries(parts).filter(([, count]) => count >= 1).map(([unit, count]) => `${Math.floor(count)} ${unit}`).join(" ");
 }
 
 export const list = names => names.length < 4 ? names.join(names.length === 2 ? " and " : ", ") : `${names.slice(0, 3).join(", ")} and ${names.length - 3} more`;
@@ -26,7 +27,12 @@ export function formatAge(time) {
   return unit ? `${Math.floor(seconds / unit)} ${name} ago` : "now";
 }
 
-export const formatTime = time => new Date(time).toLocaleString();
+// Swedish has the order of ISO 8601. The zone matters, because the commands print UTC.
+export const formatTime = time => new Date(time).toLocaleString("sv", { timeZoneName: "short" });
+
+// An invisible character must not hide or reorder text.
+export const withVisibleControls = text => text.replace(/(?![\t\n])[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, character =>
+  character === "\r" ? "␍" : `‹U+${character.codePointAt(0).toString(16).toUpperCase().padStart(4, "0")}›`);
 
 export const shorten = (text, length = 600) => text.length > length ? `${text.slice(0, length)}…` : text || "(empty)";
 

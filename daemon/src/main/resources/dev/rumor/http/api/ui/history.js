@@ -1,9 +1,9 @@
 // The latest writes of a key or a folder.
 import { useState } from "preact/hooks";
 import { formatTime } from "./format.js";
-import { useAction, useLoad } from "./hooks.js";
+import { useAction, usePoll } from "./hooks.js";
 import { Diff, Value } from "./value.js";
-import { Author, Badge, Card, Pending, Problem, html, link } from "./widgets.js";
+import { Author, Badge, Card, KeyLink, Pending, Problem, html } from "./widgets.js";
 
 const PAGE_WRITES = 25;
 
@@ -12,35 +12,40 @@ function extent({ entries, complete, begins }) {
   return entries.length ? "" : "No writes.";
 }
 
-// `read` requests a page, and `action` returns the button for a write.
-export function History({ read, isShown, showsKeys, action }) {
-  const first = useLoad(() => read({ limit: PAGE_WRITES }), []);
+// `read` requests a page, and `action` returns the button for a write. Without `every`, the user refreshes the list.
+export function History({ read, isShown, showsKeys, action, every }) {
+  const first = usePoll(() => read({ limit: PAGE_WRITES }), [], { every, until: () => !every });
   const [longer, setLonger] = useState(), paging = useAction(), loaded = longer ?? first.data;
+  const refresh = (longer || !every) && html`<button class="quiet" onClick=${() => { setLonger(); first.reload(); }}>Refresh</button>`;
   async function loadOlder() {
     const page = await read({ limit: PAGE_WRITES, page: loaded.next });
     setLonger({ ...page, entries: [...loaded.entries, ...page.entries] });
   }
   function item(write, index, writes) {
     const previous = writes.slice(index + 1).find(each => each.key === write.key);
+    const next = writes.slice(0, index).findLast(each => each.key === write.key);
     return html`
       <li key="${write.id} ${write.key}">
         <div class="row">
           <p>
-            ${showsKeys && html`<a href=${link("key", { name: write.key })}>${write.key}</a>${" "}`}
+            ${showsKeys && html`<${KeyLink} name=${write.key} />${" "}`}
             ${write.deleted && html`<${Badge} state="deleted" />${" "}`}
             <bdi class=${!write.message && "soft"}>${write.message ?? "No message"}</bdi><br />
-            <span class="soft small" title=${write.id}><${Author} of=${write} /> on ${write.node}, ${formatTime(write.time)}</span>
+            <span class="soft small" title=${write.id}><${Author} of=${write} /> on ${write.node}, <time>${formatTime(write.time)}</time></span>
           </p>
           ${action(write, index)}
         </div>
+        ${write.lost && html`
+          <p class="lost notice bad">Lost in a conflict: ${next?.node ?? "another node"} replaced this write before it had received it.</p>`}
         ${isShown && (previous ? html`<${Diff} before=${previous} after=${write} />` : html`<${Value} content=${write} />`)}
         ${write.follows_gap && html`<p class="warm small">This node can lack writes directly before this one.</p>`}
       </li>`;
   }
   return html`
-    <${Card} id="history" title="History" aside=${loaded && html`<p>${extent(loaded)}</p>`}>
+    <${Card} id="history" title="History" aside=${refresh}>
       <${Pending} of=${first} />
       <ol class="history">${loaded?.entries.map(item)}</ol>
+      ${loaded && extent(loaded) && html`<p class="soft small">${extent(loaded)}</p>`}
       <${Problem} error=${paging.error} />
       ${loaded?.next && html`<p><button onClick=${paging.handle(loadOlder)}>Show older writes</button></p>`}
     <//>`;

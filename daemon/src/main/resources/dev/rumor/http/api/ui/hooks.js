@@ -69,9 +69,14 @@ export function useAction() {
   return { ...state, handle };
 }
 
-// Moves the focus to the first field of a new form, or else to its last button, which cancels.
+// Moves the focus to the first field of a new form, or else to its last button, which cancels. When the form closes,
+// the focus returns.
 export function useFocus() {
   const form = useRef();
-  useLayoutEffect(() => (form.current.querySelector("input, textarea") ?? [...form.current.elements].at(-1)).focus(), []);
+  useLayoutEffect(() => {
+    const opener = document.activeElement;
+    (form.current.querySelector("input, textarea") ?? [...form.current.elements].at(-1)).focus();
+    return () => (opener.matches("main *") ? opener : document.querySelector("main"))?.focus({ preventScroll: true });
+  }, []);
   return form;
 }

@@ -3,21 +3,22 @@ import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { call, url } from "./api.js";
 import { list, plural, shorten } from "./format.js";
 import { usePoll, useStream } from "./hooks.js";
-import { html, link } from "./widgets.js";
+import { KeyName, html, link } from "./widgets.js";
 
 const RECEIPTS_MS = 5000;
 const MAX_FOLLOWED_BYTES = 4 << 20;
 
 export const folderOf = key => key.slice(0, key.lastIndexOf("/") + 1);
 
-export function Path({ path }) {
+export function Path({ path, isKey }) {
   const parts = path.split("/"), name = parts.pop();
+  const label = part => part ? html`<${KeyName} name=${part} />` : html`<i>(no name)</i>`;
   return html`
     <h2 class="heading">
       <a href=${link("keys")}>Keys</a>
       ${parts.map((part, k) => html`
-        <span class="soft"> / </span><a href=${link("keys", { prefix: `${parts.slice(0, k + 1).join("/")}/` })}>${part}</a>`)}
-      ${name && html`<span class="soft"> / </span>${name}`}
+        <span class="soft"> / </span><a href=${link("keys", { prefix: `${parts.slice(0, k + 1).join("/")}/` })}>${label(part)}</a>`)}
+      ${(name || isKey) && html`<span class="soft"> / </span>${label(name)}`}
     </h2>`;
 }
 
@@ -42,7 +43,7 @@ function storedBy({ stored, active, missing }) {
   return active === 1 ? "1 host" : `all ${plural(active, "host")}`;
 }
 
-// Returns a function that finds the write that a value has replaced unseen. Only the stream of a prefix reports this.
+// Returns a function that finds the write that a value has replaced unseen. The stream of a prefix reports this.
 // It begins with all values, so the page follows it only if `page` proves that they are few.
 export function useLostWrites(prefix, page) {
   const [conflicts, setConflicts] = useState(new Map());

@@ -1,15 +1,18 @@
 // One key with its value and history, and the page for a new key.
 import { useState } from "preact/hooks";
 import { useAccess } from "./access.js";
-import { call, keyUrl, readKey, url } from "./api.js";
+import { call, keyUrl, readEntry, readKey } from "./api.js";
 import { Editor, newDraft, useDraft } from "./editor.js";
 import { formatSize, formatTime } from "./format.js";
 import { History } from "./history.js";
 import { useAction, useLoad, usePoll } from "./hooks.js";
-import { LostWrite, Path, Receipts, useLostWrites } from "./key-parts.js";
+import { Path, Receipts } from "./key-parts.js";
 import { Reveal, Value, download } from "./value.js";
-import { Age, Badge, Card, Facts, Pending, Problem, html, link } from "./widgets.js";
+import { Age, Badge, Card, Facts, Outcome, Pending, Problem, html, link } from "./widgets.js";
 import { readBase } from "./writes.js";
+
+// A lost write changes the history, but not the value. Each poll transfers values, so it is rare if they are large.
+const historyInterval = entry => entry?.size > 64 << 10 ? 30_000 : 3000;
 
 function CurrentValue({ entry }) {
   const result = useLoad(() => readKey(entry.key), [entry.id]);
@@ -30,48 +33,59 @@ const facts = entry => ({
   Id: html`<code>${entry.id}</code>`,
 });
 
-function OpenRollout({ name, isStaged }) {
-  const rollout = usePoll(() => call("v1/rollouts"), []).data?.find(each => !each.ended && each.keys.includes(name));
-  return rollout && html`
-    <p class="notice new">
-      A <a href=${link("rollout", { id: rollout.id })}>rollout</a> of this key is ${rollout.state}.${" "}
-      This node shows the ${isStaged ? "staged" : "stable"} value. Any other change of the key ends the rollout.
-    </p>`;
+// `entry` is what this node shows. It differs from `stable` only during a rollout.
+async function readState(name) {
+  const [entry, rollouts] = await Promise.all([readEntry(name), call("v1/rollouts")]);
+  const rollout = rollouts.find(each => !each.ended && each.keys.includes(name));
+  const stable = rollout ? await readEntry(name, { stable: true }) : entry;
+  return { entry, stable, rollout, isStaged: entry ? entry.staged : Boolean(stable) };
 }
+
+const OpenRollout = ({ rollout, isStaged }) => html`
+  <p class="notice new">
+    A <a href=${link("rollout", { id: rollout.id })}>rollout</a> of this key is ${rollout.state}.${" "}
+    This node shows the ${isStaged ? "staged" : "stable"} value. Saving or deleting the key ends the rollout. To revert, abort it first.
+  </p>`;
 
 export function Key({ query: { name = "" } }) {
   const [isShown, setShown] = useState(false), [draft, setDraft] = useDraft(`key ${name}`);
-  const [saves, setSaves] = useState(0);
+  const [saves, setSaves] = useState(0), [outcome, setOutcome] = useState();
   const access = useAccess(), mayChange = access.mayChange(name), action = useAction();
-  const listing = usePoll(() => call(url("v1/folders", { prefix: name })), [saves]);
-  const entry = listing.data?.entries.find(each => each.key === name);
-  const lostWrite = useLostWrites(name, listing.data);
+  const listing = usePoll(() => readState(name), [saves]), { entry, stable, rollout, isStaged } = listing.data ?? {};
   const readHistory = parameters => call(keyUrl("history", name, parameters));
-  const begin = fields => action.handle(async () => setDraft({ ...newDraft(name, await readBase(name)), ...fields }));
-  const revert = write => mayChange && write.id !== entry?.id && (entry || !write.deleted) && html`
-    <button class="quiet" onClick=${begin({ kind: "revert", content: write })}>Revert to this</button>`;
+  const onSaved = text => { setOutcome(text); setSaves(saves + 1); };
+  const begin = fields => action.handle(async () => {
+    setOutcome(null);
+    setDraft({ ...newDraft(name, await readBase(name)), ...fields });
+  });
+  const revert = write => mayChange && !rollout && write.id !== entry?.id && (entry || !write.deleted) && html`
+    <button class="quiet" title="Revert to the write of ${formatTime(write.time)}"
+      onClick=${begin({ kind: "revert", content: write })}>Revert to this</button>`;
+  const absence = !access.mayGet(name) ? "You lack the right to get this key."
+    : isStaged ? "The rollout has deleted this key on this node. Its stable value still exists." : "This key does not exist.";
   return html`
     <div class="row">
-      <${Path} path=${name} />
+      <${Path} path=${name} isKey />
       ${!draft && listing.data && html`
         <div class="row">
           <${Reveal} isShown=${isShown} onChange=${setShown} />
-          ${mayChange && entry && html`<button class="danger" onClick=${begin({ kind: "delete", content: { deleted: true } })}>Delete</button>`}
-          ${mayChange && html`<button class="main" aria-keyshortcuts="e" onClick=${begin()}>${entry ? "Edit" : "Create"}</button>`}
+          ${mayChange && stable && html`<button class="danger" onClick=${begin({ kind: "delete", content: { deleted: true } })}>Delete</button>`}
+          ${mayChange && html`<button class="main" aria-keyshortcuts="e" onClick=${begin()}>${entry || stable ? "Edit" : "Create"}</button>`}
         </div>`}
     </div>
     <${Problem} error=${action.error} />
-    <${OpenRollout} name=${name} isStaged=${entry?.staged} />
-    ${draft ? html`<${Editor} draft=${draft} setDraft=${setDraft} isShown=${isShown} onSaved=${() => setSaves(saves + 1)} />` : html`
-      <${Card} id="key" title="Value" aside=${entry?.staged && html`<${Badge} state="staged" />`}>
+    <${Outcome} text=${!draft && !listing.error && outcome} />
+    ${rollout && html`<${OpenRollout} rollout=${rollout} isStaged=${isStaged} />`}
+    ${draft ? html`<${Editor} draft=${draft} setDraft=${setDraft} isShown=${isShown} onSaved=${onSaved} />` : html`
+      <${Card} id="key" title="Value" aside=${isStaged && html`<${Badge} state="staged" />`}>
         <${Pending} of=${listing} />
         ${entry ? html`
           ${isShown ? html`<${CurrentValue} entry=${entry} />` : html`<p class="value soft">The value is hidden.</p>`}
-          <${LostWrite} lost=${lostWrite(entry)} winner=${entry} isShown=${isShown} />
           <${Facts} facts=${facts(entry)} />`
-        : listing.data && html`<p class="empty">${access.mayGet(name) ? "This key does not exist." : "You lack the right to get this key."}</p>`}
+        : listing.data && html`<p class="empty">${absence}</p>`}
       <//>
-      ${listing.data && html`<${History} key=${entry?.id} read=${readHistory} isShown=${isShown} action=${revert} />`}`}`;
+      ${listing.data && access.mayGet(name) && html`
+        <${History} key=${stable?.id} every=${historyInterval(stable)} read=${readHistory} isShown=${isShown} action=${revert} />`}`}`;
 }
 
 export function NewKey({ query: { prefix = "" } }) {

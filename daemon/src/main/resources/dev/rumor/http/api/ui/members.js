@@ -22,10 +22,14 @@ const row = member => html`
 
 const words = member => [member.name, member.state, describeMember(member), member.version, ...member.addresses, ...pairs(member.tags)];
 
+const byName = new Intl.Collator("en", { numeric: true }).compare;
+const isAbsent = member => member.reachability === "absent";
+const absentFirst = (a, b) => isAbsent(b) - isAbsent(a) || byName(a.name, b.name);
+
 export function Members() {
   const result = usePoll(() => call("v1/members"), []);
   const lagging = new Set(useCluster()?.members.filter(each => each.lagging).map(each => each.name));
-  const members = result.data?.map(each => ({ ...each, lagging: lagging.has(each.name) }));
+  const members = result.data?.map(each => ({ ...each, lagging: lagging.has(each.name) })).sort(absentFirst);
   return html`
     <${Card} id="members" title="Members"
         aside=${members && html`<p>${plural(members.length, "member")}, cluster version ${members[0]?.cluster_version}</p>`}>

@@ -1,6 +1,6 @@
 // The figures of the overview.
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
-import { WINDOW_MS, deliveries, missingMembers, rates, spreads, useCluster } from "./cluster.js";
+import { WINDOW_MS, deliveries, isOutdated, missingMembers, rates, spreads, useCluster } from "./cluster.js";
 import { formatDuration, number } from "./format.js";
 import { Card, html } from "./widgets.js";
 
@@ -90,6 +90,7 @@ export function Rate({ wide }) {
     return { at, value: 1000 * Math.max(0, stored - before.stored) / (at - before.at) };
   });
   const most = roundUp(Math.max(1, ...points.map(point => point.value))), now = points.at(-1)?.value ?? 0;
+  const rate = now < 10 && now > 0 ? now.toFixed(1) : number.format(Math.round(now));
   const y = value => BOTTOM - (BOTTOM - 10) * value / most;
   function paint(x) {
     const line = `M${points.map(point => `${x(point.at).toFixed(1)} ${y(point.value).toFixed(1)}`).join("L")}`;
@@ -97,7 +98,7 @@ export function Rate({ wide }) {
   }
   return html`
     <${Card} id="rate" wide=${wide} title="Records per second"
-        aside=${html`<p id="rate-now">${now < 10 && now > 0 ? now.toFixed(1) : number.format(Math.round(now))} now</p>`}>
+        aside=${html`<p id="rate-now">${isOutdated() || !points.length ? "unknown" : `${rate} now`}</p>`}>
       <${TimePlot} label="Records per second in the last two minutes" paint=${paint}
         ticks=${[most, most / 2].map(value => [y(value), number.format(value)])} />
     <//>`;

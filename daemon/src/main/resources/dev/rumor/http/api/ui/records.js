@@ -4,11 +4,14 @@ import { call, url } from "./api.js";
 import { activity, missingMembers, redraw, spreads, useCluster } from "./cluster.js";
 import { formatDuration, list, plural, shorten } from "./format.js";
 import { useAction, useStream } from "./hooks.js";
+import { Receipts } from "./key-parts.js";
 import { Card, html } from "./widgets.js";
 
 const MAX_LISTED = 200;
 
-function progress(sent) {
+function progress(sent, cluster) {
+  // In a large cluster, the stream reports only this node.
+  if (!cluster.receipts) return html`is stored by: <${Receipts} id=${sent.id} />`;
   const spread = spreads.get(sent.id);
   if (!spread) return `is stored on this node${sent.missing?.length ? `, but not yet by ${list(sent.missing)}` : ""}`;
   const times = Object.values(spread.stored_after_ms), missing = missingMembers(spread);
@@ -24,11 +27,11 @@ function submitOnEnter(event) {
 }
 
 export function Broadcast() {
-  useCluster();
-  const action = useAction(), [sent, setSent] = useState();
+  const cluster = useCluster(), action = useAction(), [sent, setSent] = useState();
   async function send(event) {
     const { payload, topic, wait } = event.target.elements;
     const target = url("v1/broadcast", { topic: topic.value, wait: wait.value !== "local" && wait.value });
+    setSent(null);
     setSent(await call(target, { method: "POST", body: payload.value, headers: { "content-type": "application/octet-stream" } }));
     payload.value = "";
   }
@@ -45,11 +48,11 @@ export function Broadcast() {
             <option value="local">wait for this node</option>
             <option value="all">wait for all members</option>
           </select>
-          <button class="main" disabled=${action.isBusy}>Broadcast</button>
+          <button class="main" aria-disabled=${action.isBusy}>Broadcast</button>
         </div>
       </form>
       <p id="result" class=${action.error && "bad"} role="status">
-        ${action.error?.message ?? (sent && html`<b>${sent.id}</b> ${progress(sent)}`)}
+        ${action.error?.message ?? (sent && html`<b>${sent.id}</b> ${progress(sent, cluster)}`)}
       </p>
     <//>`;
 }
@@ -85,7 +88,7 @@ export function Records({ count }) {
   return html`
     <${Card} id="tail" title="Records" aside=${pause}>
       <ol aria-label="Records, newest first" tabindex="0">
-        ${refusal || !items.length ? html`<li class="empty">${refusal?.message ?? "No records yet."}</li>` : items}
+        ${refusal || !items.length ? html`<li class="empty">${refusal?.message ?? "New broadcasts appear here."}</li>` : items}
       </ol>
     <//>`;
 }

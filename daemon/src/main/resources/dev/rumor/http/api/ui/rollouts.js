@@ -2,13 +2,14 @@
 import { useState } from "preact/hooks";
 import { useAccess, useNote } from "./access.js";
 import { call, readKey, url } from "./api.js";
-import { formatDuration, list, number, plural } from "./format.js";
+import { formatDuration, number, plural } from "./format.js";
 import { useLoad, usePoll } from "./hooks.js";
 import { Diff, Reveal, Value } from "./value.js";
-import { Age, Author, Badge, Card, Confirm, Facts, Field, Listing, Pending, Tiles, html, link, tone } from "./widgets.js";
+import { Age, Author, Badge, Card, Confirm, Facts, Field, KeyLink, KeyName, Listing, Pending, Tiles, html, link, tone } from "./widgets.js";
 
 const POLL_MS = 1000;
 const MAX_NAMED_HOSTS = 40;
+const MAX_NAMED_KEYS = 3;
 const HOST_STATES = ["failed", "silent", "soaking", "healthy", "waiting"];
 const COMMANDS = {
   Abort: "All hosts return to the stable values.",
@@ -18,11 +19,19 @@ const COMMANDS = {
 
 const path = id => `v1/rollouts/${encodeURIComponent(id)}`;
 
-const title = ({ keys, hidden_keys }) => [list(keys), hidden_keys && plural(hidden_keys, "hidden key")].filter(Boolean).join(", ");
+function title({ keys, hidden_keys }) {
+  const names = keys.slice(0, MAX_NAMED_KEYS).map(key => html`<${KeyName} name=${key} />`), more = keys.length - names.length;
+  const parts = [...names, more && plural(more, "more key"), hidden_keys && plural(hidden_keys, "hidden key")];
+  return parts.filter(Boolean).map((part, k) => [k > 0 && ", ", part]);
+}
+
+const ending = ({ state }) => state === "completed"
+  ? "The new values became the stable values, for all hosts."
+  : "The new values did not become stable. The hosts return to the stable values.";
 
 const rolloutRow = rollout => html`
   <tr key=${rollout.id}>
-    <td><a href=${link("rollout", { id: rollout.id })}>${title(rollout) || rollout.id}</a><p class="soft small">${rollout.message}</p></td>
+    <td><a href=${link("rollout", { id: rollout.id })}>${title(rollout)}</a><p class="soft small">${rollout.message}</p></td>
     <td><${Badge} state=${rollout.state} /></td>
     <td>stage ${rollout.stage} of ${rollout.stages.length}</td>
     <td><${Author} of=${rollout} /></td>
@@ -35,23 +44,25 @@ const hostRow = host => html`
   </tr>`;
 
 export function Rollouts() {
-  const result = usePoll(() => call("v1/rollouts"), []);
+  const result = usePoll(() => call("v1/rollouts"), []), access = useAccess();
   return html`
     <${Card} id="rollouts" title="Rollouts"
-        aside=${useAccess().mayCreateIn("") && html`<p>To start one, edit a <a href=${link("keys")}>key</a> and choose “Roll out in stages”.</p>`}>
+        aside=${access.mayCreateIn("") && html`<p>To start one, edit a <a href=${link("keys")}>key</a> and choose “Roll out in stages”.</p>`}>
       <${Pending} of=${result} />
       ${result.data && html`
         <${Listing} items=${result.data} noun="rollout" columns=${["Keys", "State", "Progress", "Author", "Started"]}
           words=${each => [each.id, each.state, each.author, each.message, ...each.keys]} row=${rolloutRow} />`}
+      ${!access.mayGet("") && html`<p class="soft small">Your token can hide the rollouts of other keys.</p>`}
     <//>`;
 }
 
 function Stage({ rollout, stage, position }) {
+  const selector = /^\d+$/.test(stage.selector) ? plural(Number(stage.selector), "host") : stage.selector;
   const counts = HOST_STATES.filter(state => stage[state]).map(state => `${number.format(stage[state])} ${state}`);
   return html`
     <li aria-current=${!rollout.ended && position === rollout.stage ? "step" : null}>
-      <p><b>Stage ${position}</b> <span class="badge soft">${stage.selector}</span></p>
-      <p class="soft small">${counts.join(", ") || "no further hosts"}${rollout.ended && " at the end"}</p>
+      <p><b>Stage ${position}</b> <span class="badge soft">${selector}</span></p>
+      <p class="soft small">${counts.join(", ") || "no further hosts"}</p>
       <${Tiles} hosts=${rollout.hosts.filter(host => host.stage === position)} isDense=${stage.members > MAX_NAMED_HOSTS} />
     </li>`;
 }
@@ -66,7 +77,7 @@ function Changes({ rollout }) {
   const result = useLoad(() => call(url(path(rollout.id), { values: true })), []);
   const row = change => html`
     <tr key=${change.key}><td>
-      <a href=${link("key", { name: change.key })}>${change.key}</a>
+      <${KeyLink} name=${change.key} />
       ${rollout.ended ? html`<${Value} content=${change} />` : html`<${StagedDiff} change=${change} />`}
     </td></tr>`;
   return html`
@@ -79,6 +90,7 @@ function Changes({ rollout }) {
 const Progress = ({ rollout }) => html`
   <${Card} id="rollout" title="Progress" aside=${html`<span role="status"><${Badge} state=${rollout.state} /></span>`}>
     ${rollout.reason && html`<p class="notice ${tone(rollout.state)}">${rollout.reason}</p>`}
+    ${rollout.ended && html`<p>${ending(rollout)} This was their last state:</p>`}
     ${!rollout.has_gates && !rollout.ended && html`
       <p class="notice warm">No selected host is known to have a health check or another gate, so a bad value can pass all stages.</p>`}
     <ol class="stages">${rollout.stages.map((stage, k) => html`<${Stage} rollout=${rollout} stage=${stage} position=${k + 1} />`)}</ol>
@@ -130,7 +142,7 @@ export function Rollout({ query: { id = "" } }) {
       <//>`}
     <${Progress} rollout=${rollout} />
     ${isShown && html`<${Changes} rollout=${rollout} />`}
-    <${Card} id="hosts" title="Hosts">
+    <${Card} id="hosts" title=${rollout.ended ? "Hosts at the end" : "Hosts"}>
       <${Listing} items=${hosts} noun="host" columns=${["Host", "Stage", "State"]} words=${Object.values} row=${hostRow} />
     <//>`;
 }

@@ -1,9 +1,9 @@
 // The parts that several views use. Preact inserts every interpolated string as text, never as markup.
 import htm from "htm";
 import { h } from "preact";
-import { useState } from "preact/hooks";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { url } from "./api.js";
-import { formatAge, formatTime, number, plural } from "./format.js";
+import { formatAge, formatTime, number, plural, withVisibleControls } from "./format.js";
 import { useAction, useFocus } from "./hooks.js";
 
 const PAGE_ROWS = 100;
@@ -28,6 +28,12 @@ export const Card = ({ id, title, aside, wide, children }) => html`
     ${children}
   </section>`;
 
+// A key or a part of it. Different keys must look different, and right-to-left parts must stay in their order.
+export const KeyName = ({ name }) => name.split("/").map((part, k) =>
+  html`${k > 0 && "/"}<bdi>${withVisibleControls(part).replace(/^\s+|\s+$|\s{2,}/g, spaces => "␣".repeat(spaces.length))}</bdi>`);
+
+export const KeyLink = ({ name, label }) => html`<a href=${link("key", { name })}><${KeyName} name=${label || name} /></a>`;
+
 export const Badge = ({ state, count }) => html`<span class="badge ${tone(state)}">${count} ${state}</span>`;
 
 export const Tags = ({ tags }) => tags.map(tag => html`<span class="badge soft">${tag}</span>`);
@@ -38,11 +44,20 @@ export const Author = ({ of }) => of.author
   ? html`<bdi>${of.author}</bdi>${!of.author_verified && html`<span class="soft"> (unverified)</span>`}`
   : html`<span class="soft">unknown author</span>`;
 
-export const Problem = ({ error }) => error && html`<p class="notice bad" role="alert">${error.message}</p>`;
+export const Problem = ({ error, children }) => error && html`<p class="notice bad" role="alert">${error.message}${children}</p>`;
+
+export const Outcome = ({ text }) => text && html`<p id="outcome" class="notice good" role="status">${text}</p>`;
+
+// Takes the focus, so that a second Enter cannot overwrite the other change unseen.
+export function Conflict({ children }) {
+  const notice = useRef();
+  useLayoutEffect(() => notice.current.focus(), []);
+  return html`<p ref=${notice} class="notice bad" role="alert" tabindex="-1">Conflict: ${children}</p>`;
+}
 
 // The error of a `usePoll`, or that it has no result yet.
 export const Pending = ({ of }) => of.error
-  ? html`<${Problem} error=${of.error} />`
+  ? html`<${Problem} error=${of.error}>${of.data !== undefined && html`<br />This is the last known state.`}<//>`
   : of.data === undefined && html`<p class="empty loading">Loading …</p>`;
 
 export const Field = ({ label, onValue, ...input }) => html`
@@ -66,6 +81,22 @@ export const Table = ({ columns, children }) => html`
     <tbody>${children}</tbody>
   </table>`;
 
+// Unlike `disabled`, `aria-disabled` leaves the focus on the button.
+export function Pager({ onPrevious, onNext, children }) {
+  const turn = change => event => {
+    if (!change) return;
+    const section = event.target.closest("section");
+    if (section.getBoundingClientRect().top < 0) section.scrollIntoView();
+    change();
+  };
+  return html`
+    <div class="row pager">
+      ${children}
+      <button type="button" class="quiet" aria-disabled=${!onPrevious} onClick=${turn(onPrevious)}>Previous</button>
+      <button type="button" class="quiet" aria-disabled=${!onNext} onClick=${turn(onNext)}>Next</button>
+    </div>`;
+}
+
 // A table with a filter and pages. `words` returns the texts of an item that the filter searches.
 export function Listing({ items, noun, columns, words, row }) {
   const [filter, setFilter] = useState("");
@@ -75,13 +106,13 @@ export function Listing({ items, noun, columns, words, row }) {
   return html`
     ${(items.length > 5 || filter) && html`
       <${Search} label=${`Filter ${noun}s`} value=${filter} onValue=${text => { setFilter(text); setStart(0); }} />`}
-    ${found.length ? html`<${Table} columns=${columns}>${found.slice(start, end).map(row)}<//>` : html`<p class="empty">No ${noun}s.</p>`}
     ${found.length > PAGE_ROWS && html`
-      <div class="row">
-        <button type="button" disabled=${!start} onClick=${() => setStart(start - PAGE_ROWS)}>Previous</button>
-        <button type="button" disabled=${end === found.length} onClick=${() => setStart(end)}>Next</button>
-        <p class="soft small">${number.format(start + 1)} to ${number.format(end)} of ${plural(found.length, noun)}</p>
-      </div>`}`;
+      <${Pager} onPrevious=${start > 0 && (() => setStart(start - PAGE_ROWS))} onNext=${end < found.length && (() => setStart(end))}>
+        <p class="soft small" role="status">${number.format(start + 1)} to ${number.format(end)} of ${number.format(found.length)}</p>
+      <//>`}
+    ${found.length
+      ? html`<${Table} columns=${columns}>${found.slice(start, end).map(row)}<//>`
+      : html`<p class="empty">${items.length ? `No ${noun} matches the filter.` : `No ${noun}s.`}</p>`}`;
 }
 
 // A picture of hosts. Symbols and shapes repeat the meaning of the colours.
@@ -94,13 +125,20 @@ export const Tiles = ({ hosts, isDense }) => html`
 // The last step before a change.
 export function Confirm({ label, isDangerous, onConfirm, onCancel, cancelLabel = "Cancel", children }) {
   const action = useAction();
+  // A request that is under way cannot be taken back, and its result must be shown.
+  const cancel = () => action.isBusy || onCancel();
+  function onKey(event) {
+    if (event.key === "Escape") cancel();
+    // The Enter that has opened the form can still be down.
+    if (event.key === "Enter" && event.repeat) event.preventDefault();
+  }
   return html`
-    <form ref=${useFocus()} onSubmit=${action.handle(onConfirm)} onKeyDown=${e => e.key === "Escape" && onCancel()}>
+    <form ref=${useFocus()} onSubmit=${action.handle(onConfirm)} onKeyDown=${onKey}>
       ${children}
       <${Problem} error=${action.error} />
       <div class="row">
-        <button class="main ${isDangerous ? "danger" : ""}" disabled=${action.isBusy}>${label}</button>
-        <button type="button" onClick=${onCancel}>${cancelLabel}</button>
+        <button class="main ${isDangerous ? "danger" : ""}" aria-disabled=${action.isBusy}>${label}</button>
+        <button type="button" aria-disabled=${action.isBusy} onClick=${cancel}>${cancelLabel}</button>
       </div>
     </form>`;
 }

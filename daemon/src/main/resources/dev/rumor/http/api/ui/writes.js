@@ -1,14 +1,11 @@
 // Sends a draft to the node. Each request fails with status 412 if the key no longer has the base value of the draft.
-import { call, keyUrl, nodeTime, readKey, url } from "./api.js";
+import { call, keyUrl, nodeTime, readEntry, readKey, url } from "./api.js";
 import { toBytes } from "./content.js";
 
 // The stable value with its flags, which only the listing has; null if the key does not exist.
 export async function readBase(key) {
-  const [value, { entries: [entry] }] = await Promise.all([
-    readKey(key, { stable: true }),
-    call(url("v1/folders", { prefix: key, limit: 1, stable: true })),
-  ]);
-  if (value && value.id !== entry?.id) throw new Error("The key has changed while the page was reading it. Try again.");
+  const [value, entry] = await Promise.all([readKey(key, { stable: true }), readEntry(key, { stable: true })]);
+  if (value?.id !== entry?.id) throw new Error("The key has changed while the page was reading it. Try again.");
   return value && { ...value, flags: entry.flags };
 }
 
@@ -26,7 +23,7 @@ export async function write(draft, note) {
   if (kind === "set") return call(keyUrl("keys", key, { ...attributes(draft), ...note }), { method: "PUT", headers, body: toBytes(content) });
   // The comparison finds a write before the dry run, and the plan finds a later one.
   const { plan } = await call(keyUrl("revert", key, { to: content.id, dry_run: true }), { method: "POST" });
-  if ((await readKey(key, { stable: true }))?.id !== base?.id) throw Object.assign(new Error("The key has changed."), { status: 412 });
+  if ((await readEntry(key, { stable: true }))?.id !== base?.id) throw Object.assign(new Error("The key has changed."), { status: 412 });
   return call(keyUrl("revert", key, { to: content.id, plan, ...note }), { method: "POST" });
 }
 
