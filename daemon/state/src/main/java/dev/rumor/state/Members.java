@@ -27,6 +27,9 @@ final class Members {
     /// The members agree that one of them is absent after about this time.
     private static final long ABSENT_NANOS = Duration.ofSeconds(15).toNanos();
 
+    /// A working disk has stored a removal long before this time has passed.
+    private static final long UNSAVED_NANOS = Duration.ofMinutes(10).toNanos();
+
     private final Replica.Host host;
     private final StateMap map;
     private final long hideNanos;
@@ -43,6 +46,9 @@ final class Members {
     /// The members whose values are hidden, with the version of their entry. A member that returns publishes a
     /// newer one. A restarted node does not know yet that they are absent.
     private TreeMap<Origin, Long> hidden;
+
+    /// When this node has noticed the removal of a member that is still [#hidden].
+    private final TreeMap<Origin, Long> removedSince = new TreeMap<>();
 
     Members(Replica.Host host, StateMap map, Duration hideAfter, SortedMap<Origin, Long> hiddenBefore) {
         this.hidden = new TreeMap<>(hiddenBefore);
@@ -128,6 +134,7 @@ final class Members {
                 missingSince.remove(each.member().origin());
             }
         }
+        keepRemoved(hiddenNow);
         hidden = hiddenNow;
         known.addAll(presences.keySet());
         for (Origin origin : map.versionVector().keySet()) {
@@ -145,6 +152,18 @@ final class Members {
             events.addAll(map.setPresence(origin, presences.getOrDefault(origin, WriterState.COMPLETE)));
         }
         return events;
+    }
+
+    /// The notes can reach the disk before a removal does. After a crash between both, the member is in the list
+    /// again, and its values must still be hidden.
+    private void keepRemoved(Map<Origin, Long> hiddenNow) {
+        hidden.forEach((origin, version) -> {
+            if (removals.containsKey(origin)
+                    && host.nanos() - removedSince.computeIfAbsent(origin, any -> host.nanos()) < UNSAVED_NANOS) {
+                hiddenNow.putIfAbsent(origin, version);
+            }
+        });
+        removedSince.keySet().removeIf(origin -> !hiddenNow.containsKey(origin) || !removals.containsKey(origin));
     }
 
     private long missingNanos(Origin origin) {

@@ -217,11 +217,12 @@ public final class StateMap {
     /// Applies the result of [#missingPart].
     List<StateEvent> repair(StateRecordId id, long clock, StateRecord missing) {
         // A copy often covers the last records of a busy log before the map has read them. This needs no notice.
+        // In a divided log, however, the copied number can belong to the other continuation.
         boolean hadMissedValue = hasMissedValue;
         List<StateEvent> events = write(missing.changes().stream()
                 .map(change -> entry(id, clock, missing, change))
                 .toList());
-        hasMissedValue = hadMissedValue;
+        hasMissedValue = hadMissedValue || hasMissedValue && hasBranch(id.origin());
         return events;
     }
 
