@@ -25,6 +25,11 @@ public final class HistorySource {
                 && !map.versionVector().equals(before.versionVector());
     }
 
+    /// The time of the cluster at the last change of the map, in milliseconds since 1970.
+    public static long clusterMillis(StateMap map) {
+        return map.lifetimes().time().nowMillis();
+    }
+
     /// See [WriteVersion#isSameWrite].
     public static boolean isSameWrite(WriteVersion first, WriteVersion second) {
         return first.isSameWrite(second);
