@@ -79,6 +79,7 @@ record KeyDiff(Output out, boolean json) {
     }
 
     private void line(String sign, String place, String text) {
-        out.println(TerminalText.escape(sign + " " + place + "  " + text));
+        // A byte order mark is invisible, and can be the only difference.
+        out.println(TerminalText.escape(sign + " " + place + "  " + text.replace("\uFEFF", "\\ufeff")));
     }
 }
