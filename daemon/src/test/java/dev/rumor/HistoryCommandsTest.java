@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.rumor.client.cli.Stdio;
+import dev.rumor.client.text.Timestamps;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
 import java.io.ByteArrayOutputStream;
@@ -128,7 +129,7 @@ class HistoryCommandsTest {
         assertThat(run(0, "history --prefix large/ --json").lines().distinct()).hasSize(1_201);
         assertThat(run(0, "revert --prefix large/ --to " + time))
                 .startsWith("rumor: this revert is not atomic")
-                .contains("reverted 1,200 keys");
+                .contains("repeat it with --to " + Timestamps.format(time), "reverted 1,200 keys");
         assertThat(run(0, "list large/")).isEqualTo("large/kept  old\n");
     }
 
@@ -149,6 +150,7 @@ class HistoryCommandsTest {
         "2, history, either KEY or --prefix",
         "2, history a --limit 0, 1 or more",
         "2, history --prefix a --purge --yes, --purge excludes",
+        "5, history mistyped --purge --yes, nothing was purged",
         "5, history folder/, use --prefix",
         "2, revert --prefix a, --prefix and --to",
         "2, revert --prefix= --to 1m, must not be empty",

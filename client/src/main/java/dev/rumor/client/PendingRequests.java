@@ -8,10 +8,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 
 /// The requests of one connection that the daemon has not answered yet. Their number and size are limited.
 ///
@@ -40,7 +43,9 @@ final class PendingRequests implements AutoCloseable {
     private static final int CALLER_WAIT_MILLIS = 50;
 
     /// @param extraTime added to the timeout of the connection
-    private record PendingRequest(CompletableFuture<ClientReply> reply, int bytes, Duration extraTime) {}
+    /// @param progress receives the replies that precede the answer
+    private record PendingRequest(
+            CompletableFuture<ClientReply> reply, int bytes, Duration extraTime, Consumer<ClientReply> progress) {}
 
     private final Connection connection;
     private final AtomicLong lastId = new AtomicLong();
@@ -83,14 +88,32 @@ final class PendingRequests implements AutoCloseable {
     /// @param extraTime added to the timeout of the connection
     /// @return completes with the reply or a [RumorException], on the thread that receives replies
     CompletableFuture<ClientReply> send(ClientRequest.Builder request, Duration extraTime) {
-        return send(request, extraTime, false);
+        return send(request, extraTime, false, step -> {});
+    }
+
+    /// Like [#send], but waits for the answer or an interrupt. The timeout begins again with each report of progress.
+    ///
+    /// @param progress runs on the calling thread, so that it cannot delay the replies to other requests
+    CompletableFuture<ClientReply> follow(
+            ClientRequest.Builder request, Duration extraTime, Consumer<ClientReply> progress) {
+        BlockingQueue<ClientReply> steps = new LinkedBlockingQueue<>();
+        CompletableFuture<ClientReply> reply = send(request, extraTime, false, steps::add);
+        reply.whenComplete((answer, problem) -> steps.add(ClientReply.getDefaultInstance()));
+        try {
+            for (ClientReply step = steps.take(); step.hasRevertProgress(); step = steps.take()) {
+                progress.accept(step);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return reply;
     }
 
     /// Like [#send], for a caller that waits for the reply anyway. The reply has often arrived when this method
     /// returns.
     CompletableFuture<ClientReply> call(ClientRequest.Builder request, Duration extraTime) {
         CompletableFuture<ClientReply> reply =
-                send(request, extraTime, connection.hasExchangedVersions() && !isVirtualThread());
+                send(request, extraTime, connection.hasExchangedVersions() && !isVirtualThread(), step -> {});
         if (receivingCaller == Thread.currentThread()) {
             try {
                 failOnError(() -> {
@@ -123,10 +146,11 @@ final class PendingRequests implements AutoCloseable {
         }
     }
 
-    private CompletableFuture<ClientReply> send(ClientRequest.Builder request, Duration extraTime, boolean canReceive) {
+    private CompletableFuture<ClientReply> send(
+            ClientRequest.Builder request, Duration extraTime, boolean canReceive, Consumer<ClientReply> progress) {
         ClientRequest numbered = request.setId(lastId.incrementAndGet()).build();
         CompletableFuture<ClientReply> reply = new CompletableFuture<>();
-        if (add(numbered, new PendingRequest(reply, numbered.getSerializedSize(), extraTime), canReceive)) {
+        if (add(numbered, new PendingRequest(reply, numbered.getSerializedSize(), extraTime, progress), canReceive)) {
             write(List.of(numbered));
         }
         return reply;
@@ -245,14 +269,25 @@ final class PendingRequests implements AutoCloseable {
     }
 
     private void complete(ClientReply reply) {
-        PendingRequest request = remove(reply.getId());
-        if (request != null) {
+        PendingRequest request = reply.hasRevertProgress() ? find(reply.getId()) : remove(reply.getId());
+        if (request != null && reply.hasRevertProgress()) {
+            request.progress.accept(reply);
+        } else if (request != null) {
             request.reply.complete(reply);
         } else if (reply.hasFailure()) {
             // A failure without a request concerns the connection.
             throw Connection.toException(reply.getFailure());
         } else {
             throw RumorException.failed("the daemon answered request " + reply.getId() + ", which is not open");
+        }
+    }
+
+    private PendingRequest find(long id) {
+        lock.lock();
+        try {
+            return requests.get(id);
+        } finally {
+            lock.unlock();
         }
     }
 

@@ -7,7 +7,7 @@ import org.jspecify.annotations.NullMarked;
 /// A request to write earlier values again.
 ///
 /// @param key a key, or a prefix, which may be empty
-/// @param id the write that a key returns to. Without an id and a time, the key returns to its previous state
+/// @param id the write that a key returns to. Without an id and a time, the key returns to its previous value
 /// @param time the moment that the keys return to; required for a prefix
 /// @param plan empty, or the [RevertPlan#id] that the revert must still have. A revert that is not atomic needs it
 @NullMarked
@@ -20,7 +20,7 @@ public record Revert(String key, boolean isPrefix, Optional<RecordId> id, Option
         Arguments.required(plan, "plan");
     }
 
-    /// Undoes the latest write or deletion of the key.
+    /// Restores the last value before the current one, or before the deletion. It never deletes the key.
     public static Revert ofKey(String key) {
         return new Revert(key, false, Optional.empty(), Optional.empty(), "");
     }

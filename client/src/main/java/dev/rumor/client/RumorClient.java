@@ -475,7 +475,12 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
 
     /// Returns the changes that [#revert(Revert)] would make, and writes nothing.
     public RevertPlan planRevert(Revert revert) {
-        return revert(revert, "", Wait.local(), true).plan();
+        return planRevert(revert, step -> {});
+    }
+
+    /// Like [#planRevert(Revert)], and reports the steps of a large prefix on the calling thread.
+    public RevertPlan planRevert(Revert revert, Consumer<RevertProgress> progress) {
+        return revert(revert, "", Wait.local(), true, progress).plan();
     }
 
     /// Writes earlier values again.
@@ -488,15 +493,27 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
 
     /// Like [#revert(Revert)], with a message for the history, which may be empty.
     public Reverted revert(Revert revert, String message, Wait wait) {
-        return revert(revert, Arguments.required(message, "message"), Arguments.required(wait, "wait"), false);
+        return revert(revert, message, wait, step -> {});
     }
 
-    private Reverted revert(Revert revert, String message, Wait wait, boolean isDryRun) {
+    /// Like [#revert(Revert, String, Wait)], and reports the steps of a large prefix on the calling thread, except
+    /// for the last one.
+    public Reverted revert(Revert revert, String message, Wait wait, Consumer<RevertProgress> progress) {
+        Arguments.required(message, "message");
+        return revert(revert, message, Arguments.required(wait, "wait"), false, progress);
+    }
+
+    private Reverted revert(
+            Revert revert, String message, Wait wait, boolean isDryRun, Consumer<RevertProgress> progress) {
         Arguments.required(revert, "revert");
+        Arguments.required(progress, "progress");
         ClientRequest.Builder request = ClientRequest.newBuilder()
                 .setRevert(HistoryMapper.toProtobuf(revert, message, wait).setDryRun(isDryRun));
-        return HistoryMapper.fromProtobuf(
-                historyRequest(request, wait.within(), AnsweredCase.REVERT).getRevert(), wait);
+        CompletableFuture<ClientReply> answer = requests.follow(
+                request, wait.within(), step -> progress.accept(HistoryMapper.fromProtobuf(step.getRevertProgress())));
+        ClientReply reply = VersionExchange.requiring(
+                "a history", address, () -> Connection.checkReply(await(answer), AnsweredCase.REVERT));
+        return HistoryMapper.fromProtobuf(reply.getRevert(), wait);
     }
 
     /// Removes all values of a key except the current one from the history of all members. Needs the right `admin`.

@@ -1,6 +1,8 @@
 package dev.rumor.client.cli;
 
 import dev.rumor.client.Acknowledgement;
+import dev.rumor.client.HistoryEntry;
+import dev.rumor.client.HistoryPage;
 import dev.rumor.client.HistoryQuery;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.Wait;
@@ -96,7 +98,7 @@ final class HistoryCommand implements Callable<Integer> {
             }
         }
         try (RumorClient client = node.connect()) {
-            return purge ? reportPurge(client.purgeHistory(query.key(), wait), wait) : print(client, query);
+            return purge ? purge(client, query, wait) : print(client, query);
         } finally {
             stdio.out().flush();
         }
@@ -118,19 +120,26 @@ final class HistoryCommand implements Callable<Integer> {
                 return ExitCode.NOT_FOUND.number();
             }
         }
-        HistoryPrinter printer = new HistoryPrinter(stdio.out(), query.isPrefix());
-        for (long count = 0; count < limit && entries.hasNext(); count++) {
-            if (json) {
-                stdio.out().println(HistoryJson.entry(entries.next()));
-            } else if (diff) {
-                printer.printDifference(entries.next(), client);
-            } else {
-                printer.addRow(entries.next());
+        printEntries(entries, new HistoryPrinter(stdio.out(), query.isPrefix()), client);
+        entries.begins().map(Timestamps::format).ifPresent(this::printBeginning);
+        return ExitCode.DONE.number();
+    }
+
+    private void printEntries(HistoryReader entries, HistoryPrinter printer, RumorClient client) {
+        try (Progress progress = new Progress(stdio, "writes", "read", true)) {
+            for (long count = 0; count < limit && entries.hasNext(); count++) {
+                HistoryEntry entry = entries.next();
+                if (json) {
+                    stdio.out().println(HistoryJson.entry(entry));
+                } else if (diff) {
+                    printer.printDifference(entry, client);
+                } else {
+                    printer.addRow(entry);
+                }
+                progress.advance(1, entry.value().isDeleted() ? 0 : entry.value().value().length);
             }
         }
         printer.printRows();
-        entries.begins().map(Timestamps::format).ifPresent(this::printBeginning);
-        return ExitCode.DONE.number();
     }
 
     private void printBeginning(String time) {
@@ -142,7 +151,17 @@ final class HistoryCommand implements Callable<Integer> {
         }
     }
 
-    private int reportPurge(Acknowledgement result, Wait wait) {
+    /// After a mistyped key, the user must not believe that a secret is gone.
+    private int purge(RumorClient client, HistoryQuery query, Wait wait) {
+        HistoryPage page = client.readHistory(query.limit(1));
+        if (page.entries().isEmpty()) {
+            String result = page.isComplete() ? ", so nothing was purged" : "; check the spelling of the key";
+            stdio.printError("this node has no history of '" + query.key() + "'" + result);
+            if (page.isComplete()) {
+                return ExitCode.NOT_FOUND.number();
+            }
+        }
+        Acknowledgement result = client.purgeHistory(query.key(), wait);
         stdio.printError("purged the history; the record log and the saved keys of each member can contain the values "
                 + "until they are trimmed or saved again");
         stdio.out().println(json ? JsonFormat.acknowledgement(result, 0, !wait.isLocal()) : result.first());

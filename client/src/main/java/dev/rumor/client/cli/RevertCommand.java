@@ -29,7 +29,7 @@ final class RevertCommand implements Callable<Integer> {
     private static final String[] DESCRIPTION = {
         "Restore an earlier value of a key, or of all keys with a prefix.",
         "",
-        "A revert is a new write with an old value, so a second revert undoes the first. Without --to, the key gets "
+        "A revert is a new write with an old value. Without --to, the key gets "
                 + "its previous value, also if it was deleted. Prints the id of the write.",
         "",
         "With --prefix, the command also deletes the keys that were created after the time. All changes become "
@@ -81,7 +81,7 @@ final class RevertCommand implements Callable<Integer> {
         Revert revert = parse();
         Wait wait = waitOptions.toWait(command.spec());
         try (RumorClient client = node.connect()) {
-            RevertPlan plan = client.planRevert(revert);
+            RevertPlan plan = plan(client, revert);
             if (client.health().flatMap(Health::outOfContact).isPresent()) {
                 stdio.printError("the node is out of contact, so other nodes can have newer writes");
             }
@@ -94,7 +94,7 @@ final class RevertCommand implements Callable<Integer> {
                 summarise("would revert ", plan, revert);
                 return ExitCode.DONE.number();
             }
-            Reverted result = client.revert(revert.plan(plan.id()), message.text(), wait);
+            Reverted result = write(client, revert, plan, wait);
             if (json) {
                 stdio.out().println(HistoryJson.reverted(result, !wait.isLocal()));
             } else {
@@ -107,6 +107,29 @@ final class RevertCommand implements Callable<Integer> {
                 summarise("reverted ", result.plan(), revert);
             }
             return code;
+        }
+    }
+
+    private RevertPlan plan(RumorClient client, Revert revert) {
+        try (Progress progress = new Progress(stdio, "keys", "compared", false)) {
+            return client.planRevert(revert, step -> progress.advance(step.keys(), step.bytes()));
+        }
+    }
+
+    private Reverted write(RumorClient client, Revert revert, RevertPlan plan, Wait wait) {
+        if (!plan.isAtomic()) {
+            // An age such as 10m means another time in a second attempt.
+            String time = Timestamps.format(revert.time().orElseThrow());
+            stdio.printError("if it is interrupted, repeat it with --to " + time);
+        }
+        try (Progress progress = new Progress(stdio, "of " + InputKey.count(plan.changes()), "reverted", false)) {
+            return client.revert(revert.plan(plan.id()), message.text(), wait, step -> {
+                if (step.isWritten()) {
+                    progress.advance(step.keys(), step.bytes());
+                } else {
+                    progress.advance(0, 0);
+                }
+            });
         }
     }
 

@@ -8,12 +8,14 @@ import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.Revert;
 import dev.rumor.client.RevertPlan;
+import dev.rumor.client.RevertProgress;
 import dev.rumor.client.Reverted;
 import dev.rumor.client.Wait;
 import dev.rumor.proto.client.v2.HistoryReply;
 import dev.rumor.proto.client.v2.HistoryRequest;
 import dev.rumor.proto.client.v2.HistoryWrite;
 import dev.rumor.proto.client.v2.PurgeRequest;
+import dev.rumor.proto.client.v2.RevertProgressReply;
 import dev.rumor.proto.client.v2.RevertReply;
 import dev.rumor.proto.client.v2.RevertRequest;
 import java.time.Instant;
@@ -120,6 +122,18 @@ public final class HistoryMapper {
                 reply.hasWritten()
                         ? Optional.of(ProtobufMapper.fromProtobuf(reply.getWritten(), wait))
                         : Optional.empty());
+    }
+
+    public static RevertProgressReply toProtobuf(RevertProgress step) {
+        return RevertProgressReply.newBuilder()
+                .setWritten(step.isWritten())
+                .setKeys(step.keys())
+                .setValueBytes(step.bytes())
+                .build();
+    }
+
+    public static RevertProgress fromProtobuf(RevertProgressReply reply) {
+        return new RevertProgress(reply.getWritten(), reply.getKeys(), reply.getValueBytes());
     }
 
     public static PurgeRequest.Builder purgeRequest(String key, String message, Wait wait) {

@@ -5,9 +5,11 @@ import dev.rumor.client.HistoryPage;
 import dev.rumor.client.HistoryQuery;
 import dev.rumor.client.Revert;
 import dev.rumor.client.RevertPlan;
+import dev.rumor.client.RevertProgress;
 import dev.rumor.client.Reverted;
 import dev.rumor.client.Wait;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /// The requests of a [Session] about earlier values. The rules of a session apply.
 public interface History {
@@ -18,11 +20,21 @@ public interface History {
     CompletableFuture<HistoryPage> read(HistoryQuery query, String after);
 
     /// Changes nothing. Fails with `NOT_KNOWN` if the history does not reach back far enough.
-    CompletableFuture<RevertPlan> plan(Revert revert);
+    ///
+    /// @param progress runs on threads of the node, and must not block
+    CompletableFuture<RevertPlan> plan(Revert revert, Consumer<RevertProgress> progress);
+
+    default CompletableFuture<RevertPlan> plan(Revert revert) {
+        return plan(revert, step -> {});
+    }
 
     /// Needs the rights to read and to write the keys. Fails like [#plan], and with `CONDITION_FAILED` if a key
     /// changes meanwhile. If only some records of the plan were written, the code is `OUTCOME_UNKNOWN`.
-    CompletableFuture<Reverted> revert(Revert revert, WriteNote note, Wait wait);
+    CompletableFuture<Reverted> revert(Revert revert, WriteNote note, Wait wait, Consumer<RevertProgress> progress);
+
+    default CompletableFuture<Reverted> revert(Revert revert, WriteNote note, Wait wait) {
+        return revert(revert, note, wait, step -> {});
+    }
 
     /// Removes all values of a key except the current one from the history of all members. Needs the right `admin`
     /// and the cluster version 0.3. When the future completes, the history files of this node lack the values.

@@ -7,9 +7,12 @@ import dev.rumor.api.WriteNote;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
+import dev.rumor.client.RecordId;
 import dev.rumor.client.Revert;
 import dev.rumor.client.RevertPlan;
+import dev.rumor.client.RevertProgress;
 import dev.rumor.client.text.Quantity;
+import dev.rumor.client.text.Timestamps;
 import dev.rumor.protocol.Settings;
 import dev.rumor.state.KeyEntry;
 import dev.rumor.state.Lifetime;
@@ -26,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /// Computes the writes of one revert. Each change has the current id of its key as a condition.
 public final class RevertPlanner {
@@ -43,12 +47,27 @@ public final class RevertPlanner {
     /// A record can be this much larger than a payload, in addition to its own header.
     private static final int SPARE_BYTES = 900;
 
-    /// The changes of one record.
-    public record Part(List<KeyChange> changes, Map<String, KeyAttributes> attributes) {}
+    private static final int KEYS_PER_REPORT = 5_000;
 
-    public record Planned(RevertPlan plan, List<Part> parts) {}
+    /// The hybrid clock of the records corrects smaller differences between the clocks of the members.
+    private static final long MAX_SKEW_MILLIS = Duration.ofMinutes(1).toMillis();
+
+    /// The changes of one record.
+    public record Part(List<KeyChange> changes, Map<String, KeyAttributes> attributes) {
+
+        public long valueBytes() {
+            return changes.stream()
+                    .mapToLong(each -> each.value() == null ? 0 : each.value().length)
+                    .sum();
+        }
+    }
+
+    /// @param presence the restored write, if it exists only while its writer is up
+    public record Planned(RevertPlan plan, List<Part> parts, Optional<RecordId> presence) {}
 
     private final Revert revert;
+    private final int maxPayload;
+    private final long latestMillis = System.currentTimeMillis() + MAX_SKEW_MILLIS;
     private final long maxRecordBytes;
     private final MessageDigest digest = Purges.sha256();
     private final List<RevertPlan.Step> steps = new ArrayList<>();
@@ -56,6 +75,8 @@ public final class RevertPlanner {
     private int changes;
     private long recordBytes;
     private long memory;
+    private long unreportedBytes;
+    private Optional<RecordId> presence = Optional.empty();
 
     /// @throws NodeException if the request is invalid
     public RevertPlanner(Revert revert, int maxPayload) {
@@ -66,11 +87,16 @@ public final class RevertPlanner {
             throw new NodeException(ErrorCode.INVALID, "the revert of a prefix needs a time");
         }
         this.revert = revert;
+        this.maxPayload = maxPayload;
         this.maxRecordBytes =
                 Math.min(maxPayload + SPARE_BYTES, Settings.MAX_PAYLOAD - 2 * WriteNote.MAX_MESSAGE_BYTES);
     }
 
-    public Planned plan(HistoryView view) throws IOException {
+    Planned plan(HistoryView view) throws IOException {
+        return plan(view, step -> {});
+    }
+
+    public Planned plan(HistoryView view, Consumer<RevertProgress> progress) throws IOException {
         long millis = revert.time()
                 .map(time -> TimeUnit.MILLISECONDS.convert(Duration.between(Instant.EPOCH, time)))
                 .orElse(0L);
@@ -78,20 +104,57 @@ public final class RevertPlanner {
         if (key == null && !revert.isPrefix()) {
             throw new NodeException(ErrorCode.NOT_KNOWN, "this node has no history of the key '" + revert.key() + "'");
         }
-        for (; key != null; key = view.next()) {
+        for (int count = 1; key != null; key = view.next(), count++) {
             if (revert.id().isPresent()) {
                 restore(key, key.withId(revert.id().get()));
             } else if (revert.time().isEmpty()) {
                 restore(key, Optional.of(key.previous()));
             } else if (!revert.isPrefix() || !key.all().getLast().lifetime().isWhileUp()) {
+                checkClocks(key, millis);
                 restore(key, key.at(millis));
+            }
+            if (count % KEYS_PER_REPORT == 0) {
+                progress.accept(new RevertProgress(false, KEYS_PER_REPORT, unreportedBytes));
+                unreportedBytes = 0;
             }
         }
         if (revert.isPrefix() && view.horizon() > Math.max(0, millis)) {
             throw KeyTimeline.tooShort("deleted keys with the prefix '" + revert.key() + "'", view.horizon());
         }
         String id = HexFormat.of().formatHex(digest.digest(), 0, 12);
-        return new Planned(new RevertPlan(id, steps, changes, parts.size()), parts);
+        return new Planned(new RevertPlan(id, steps, changes, parts.size()), parts, presence);
+    }
+
+    /// Refuses if a clock was certainly wrong, and this decides whether a write precedes the time.
+    private void checkClocks(KeyTimeline key, long millis) {
+        List<Revision> all = key.all();
+        int next = all.size();
+        while (next > 0 && all.get(next - 1).millis() > millis) {
+            next--;
+        }
+        if (next < all.size() && all.get(next).millis() > latestMillis) {
+            throw wrongClock(key.key(), all.get(next), "which is in the future; revert the key to an id");
+        }
+        for (Revision earlier : all.subList(0, next)) {
+            Revision kept = all.get(next - 1);
+            boolean contradicts = earlier.millis() > Math.max(millis, kept.millis() + MAX_SKEW_MILLIS);
+            // A rollout can lose against an older write, and a time in the future proves nothing.
+            if (contradicts && !earlier.isOfRollout() && earlier.millis() <= latestMillis) {
+                String problem = "but follows a write of " + time(earlier) + "; revert the key to an id";
+                throw wrongClock(key.key(), kept, problem);
+            }
+        }
+    }
+
+    private static NodeException wrongClock(String key, Revision write, String problem) {
+        return new NodeException(
+                ErrorCode.NOT_KNOWN,
+                "the clocks of the members disagree: the write " + write.id() + " of '" + key + "' has the time "
+                        + time(write) + ", " + problem);
+    }
+
+    private static String time(Revision write) {
+        return Timestamps.format(Instant.ofEpochMilli(write.millis()));
     }
 
     private void restore(KeyTimeline key, Optional<Revision> target) throws IOException {
@@ -101,6 +164,7 @@ public final class RevertPlanner {
         if (revert.isPrefix() && isPresence || isSame(current, target)) {
             return;
         }
+        presence = isPresence ? target.map(Revision::id) : presence;
         KeyChange change = target.isPresent() ? change(key.key(), target.get()) : KeyChange.delete(key.key());
         RevertPlan.Step step = new RevertPlan.Step(key.key(), current.map(Revision::id), target.map(Revision::id));
         Part part = partFor(key, target.map(each -> each.value().length()).orElse(0));
@@ -126,12 +190,23 @@ public final class RevertPlanner {
 
     private static KeyChange change(String key, Revision target) throws IOException {
         long expires = target.lifetime().expiresMillis();
+        if (expires <= target.millis()) {
+            throw wrongClock(key, target, "which is after its expiry; set the value again with --ttl");
+        }
         return KeyChange.set(key, target.value().read())
                 .whileUp(target.lifetime().isWhileUp())
-                .ttl(Duration.ofMillis(expires == Lifetime.NEVER ? 0 : Math.max(1, expires - target.millis())));
+                .ttl(Duration.ofMillis(expires == Lifetime.NEVER ? 0 : expires - target.millis()));
     }
 
     private Part partFor(KeyTimeline key, int valueBytes) {
+        // Another member can have a higher limit. The revert would otherwise stop halfway in each attempt.
+        if (valueBytes > maxPayload) {
+            throw new NodeException(
+                    ErrorCode.TOO_LARGE,
+                    "the earlier value of '" + key.key() + "' has " + valueBytes + " bytes, the limit of this node is "
+                            + maxPayload + " (--max-payload)");
+        }
+        unreportedBytes += valueBytes;
         long bytes = (long) CHANGE_BYTES + key.key().getBytes(UTF_8).length + valueBytes;
         KeyEntry entry = key.entry();
         if (entry != null) {

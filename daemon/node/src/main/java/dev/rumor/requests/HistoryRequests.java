@@ -8,8 +8,10 @@ import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.HistoryPage;
 import dev.rumor.client.HistoryQuery;
+import dev.rumor.client.RecordId;
 import dev.rumor.client.Revert;
 import dev.rumor.client.RevertPlan;
+import dev.rumor.client.RevertProgress;
 import dev.rumor.client.Reverted;
 import dev.rumor.client.Wait;
 import dev.rumor.client.security.Rights;
@@ -23,6 +25,7 @@ import dev.rumor.state.RolloutProgress;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /// The requests of one client for earlier values.
@@ -65,39 +68,63 @@ record HistoryRequests(ClientSession session, KeyRequests keys) implements Histo
     }
 
     @Override
-    public CompletableFuture<RevertPlan> plan(Revert revert) {
-        return prepare(revert).thenApply(RevertPlanner.Planned::plan);
+    public CompletableFuture<RevertPlan> plan(Revert revert, Consumer<RevertProgress> steps) {
+        return session.queryKeys(answer -> prepare(revert, steps, answer, planned -> answer.succeeded(planned.plan())));
     }
 
     /// Needs the right for the whole prefix, because a revert of the readable part would look complete.
-    private CompletableFuture<RevertPlanner.Planned> prepare(Revert revert) {
+    ///
+    /// @param next runs on the event loop
+    private void prepare(
+            Revert revert, Consumer<RevertProgress> steps, Answer<?> answer, Consumer<RevertPlanner.Planned> next) {
         int maxPayload = keys.parts().maxPayload();
-        return query(
+        CompletableFuture<RevertPlanner.Planned> query = query(
                 revert.key(),
                 revert.isPrefix(),
                 "",
                 () -> Checks.allow(rights().denial(Rights.Action.GET, revert.key())),
-                view -> new RevertPlanner(revert, maxPayload).plan(view));
-    }
-
-    @Override
-    public CompletableFuture<Reverted> revert(Revert revert, WriteNote note, Wait wait) {
-        return session.start(answer -> {
-            Checks.allow(rights().denial(Rights.Action.SET, revert.key()));
-            prepare(revert).whenComplete((planned, failure) -> {
-                if (failure != null) {
-                    answer.failed(NodeException.of(failure));
-                } else {
-                    answer.runOnLoop(() -> begin(revert, new Progress(planned, note, wait, answer)));
-                }
-            });
+                view -> new RevertPlanner(revert, maxPayload).plan(view, steps));
+        answer.whenComplete((result, failure) -> query.cancel(false));
+        query.whenComplete((planned, failure) -> {
+            if (failure != null) {
+                answer.completeExceptionally(failure);
+            } else {
+                answer.runOnLoop(() -> {
+                    refuseDuringRollout(revert);
+                    planned.presence().ifPresent(write -> requireOwnPresence(revert.key(), write));
+                    next.accept(planned);
+                });
+            }
         });
     }
 
-    private record Progress(RevertPlanner.Planned planned, WriteNote note, Wait last, Answer<Reverted> answer) {}
+    /// The new write would last as long as this node, and state that a member is up which may be gone.
+    private void requireOwnPresence(String key, RecordId write) {
+        if (!write.node().equals(keys.parts().node().stateNow().settings().name())) {
+            throw new NodeException(
+                    ErrorCode.INVALID,
+                    "the earlier value of '" + key + "' exists only while " + write.node()
+                            + " is up (--while-up); revert it on that member");
+        }
+    }
+
+    @Override
+    public CompletableFuture<Reverted> revert(
+            Revert revert, WriteNote note, Wait wait, Consumer<RevertProgress> steps) {
+        return session.start(answer -> {
+            Checks.allow(rights().denial(Rights.Action.SET, revert.key()));
+            prepare(revert, steps, answer, planned -> begin(revert, new Progress(planned, note, wait, steps, answer)));
+        });
+    }
+
+    private record Progress(
+            RevertPlanner.Planned planned,
+            WriteNote note,
+            Wait last,
+            Consumer<RevertProgress> steps,
+            Answer<Reverted> answer) {}
 
     private void begin(Revert revert, Progress progress) {
-        refuseDuringRollout(revert);
         RevertPlan plan = progress.planned().plan();
         if (!revert.plan().isEmpty() && !revert.plan().equals(plan.id())) {
             throw new NodeException(
@@ -160,6 +187,7 @@ record HistoryRequests(ClientSession session, KeyRequests keys) implements Histo
             } else if (isLast) {
                 answer.succeeded(new Reverted(plan, Optional.of(result.acknowledgement())));
             } else if (!answer.isDone()) {
+                progress.steps().accept(new RevertProgress(true, part.changes().size(), part.valueBytes()));
                 write(progress, index + 1, written + part.changes().size());
             }
         });

@@ -10,6 +10,7 @@ import dev.rumor.api.WriteNote;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.ReadOptions;
+import dev.rumor.client.RevertProgress;
 import dev.rumor.client.Reverted;
 import dev.rumor.client.Wait;
 import dev.rumor.client.protocol.KeyBatch;
@@ -266,15 +267,32 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
         if (request.isDryRun()) {
             answerLarge(
                     id,
-                    session.history().plan(request.revert()),
+                    withProgress(id, steps -> session.history().plan(request.revert(), steps)),
                     plan -> new Reply.Reverted(id, new Reverted(plan, Optional.empty()), wait));
             return;
         }
         OrderedReply reply = enqueue(bytes + REVERT_OVERHEAD_BYTES);
+        WriteNote note = note(request.message());
         await(
-                session.history().revert(request.revert(), note(request.message()), wait),
+                withProgress(id, steps -> session.history().revert(request.revert(), note, wait, steps)),
                 result -> reply.complete(new Reply.Reverted(id, result, wait)),
                 failure -> reply.complete(failed(id, failure)));
+    }
+
+    /// The answer takes the same queue as the reports, so it follows them. A client that does not read gets none.
+    private <T> CompletableFuture<T> withProgress(
+            long id, Function<Consumer<RevertProgress>, CompletableFuture<T>> request) {
+        CompletableFuture<T> answer = new CompletableFuture<>();
+        CompletableFuture<T> result = request.apply(step -> post(() -> {
+            if (!answer.isDone() && channel.isWritable()) {
+                reply(new Reply.RevertProgress(id, step));
+            }
+        }));
+        result.handleAsync(
+                (value, failure) -> failure == null ? answer.complete(value) : answer.completeExceptionally(failure),
+                this::post);
+        answer.whenComplete((value, failure) -> result.cancel(false));
+        return answer;
     }
 
     private void purge(long id, Request.Purge request, OrderedReply reply) {

@@ -285,6 +285,7 @@ public final class ClientCodec {
             case Reply.HistoryPage page -> message.setHistory(HistoryMapper.toProtobuf(page.page()));
             case Reply.Reverted reverted ->
                 message.setRevert(HistoryMapper.toProtobuf(reverted.result(), reverted.waitFor()));
+            case Reply.RevertProgress progress -> message.setRevertProgress(HistoryMapper.toProtobuf(progress.step()));
             case Reply.Keys keys -> message.setWatch(ProtobufMapper.toProtobuf(keys.batch()));
             case Reply.Service service ->
                 message.setService(ServiceReply.newBuilder().setExisted(service.existed()));

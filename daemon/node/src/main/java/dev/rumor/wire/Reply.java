@@ -87,6 +87,9 @@ public sealed interface Reply {
     /// The result of a revert or of its dry run.
     record Reverted(long id, dev.rumor.client.Reverted result, Wait waitFor) implements Reply {}
 
+    /// Precedes the result of a large revert.
+    record RevertProgress(long id, dev.rumor.client.RevertProgress step) implements Reply {}
+
     /// A part of the answer to a watch.
     record Keys(long id, KeyBatch batch) implements Reply {}
 

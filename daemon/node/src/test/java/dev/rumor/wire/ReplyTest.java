@@ -20,6 +20,7 @@ import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RecordRange;
 import dev.rumor.client.RevertPlan;
+import dev.rumor.client.RevertProgress;
 import dev.rumor.client.Reverted;
 import dev.rumor.client.RolloutStage;
 import dev.rumor.client.RolloutStatus;
@@ -92,6 +93,7 @@ class ReplyTest {
                 new Reply.History(11, List.of(value, deleted)),
                 new Reply.HistoryPage(40, historyPage(value)),
                 new Reply.Reverted(41, reverted(), WAIT),
+                new Reply.RevertProgress(42, new RevertProgress(true, 3, 7)),
                 new Reply.Keys(12, new KeyBatch(events, true)),
                 new Reply.Receipts(6, RECEIPTS),
                 new Reply.Records(3, batch),
