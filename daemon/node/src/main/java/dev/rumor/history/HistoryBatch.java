@@ -56,9 +56,7 @@ final class HistoryBatch {
     void add(KeyEntry before, KeyEntry after) {
         Key key = keys.computeIfAbsent(after.key(), Key::new);
         add(key, Revision.of(before));
-        if (!endsWith(key, after)) {
-            add(key, Revision.of(after));
-        }
+        add(key, Revision.of(after));
     }
 
     private void add(Key key, Revision revision) {

@@ -93,6 +93,7 @@ final class HistoryShrinker {
             first--;
         }
         int kept = key.all().size() - first;
+        horizon = Math.max(horizon, key.lastRecreation(first));
         key.keepNewest(Math.max(1, kept));
         if (kept == 0) {
             key.removeValue(0);
@@ -103,7 +104,7 @@ final class HistoryShrinker {
         }
     }
 
-    /// The time of the newest deleted key of which nothing remains, or 0.
+    /// The time up to which deletions may have left no trace, or 0.
     long horizon() {
         return horizon;
     }

@@ -7,9 +7,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// The files of the history. Each batch of revisions becomes a file, and files are merged when they are too many
 /// or too large. One thread uses this class at a time, and never the event loop.
@@ -27,8 +29,16 @@ final class HistoryStore {
     private final int values;
     private final long maxBytes;
     private final RateLimitedLog warnings;
+    private final RateLimitedLog delays;
     private final List<HistoryFile> files = new ArrayList<>();
     private final List<Long> checkpoints = new ArrayList<>();
+
+    /// Sorted. These revisions remain here while the disk refuses them, and so does the checkpoint that needs them.
+    private List<Revisions> waiting = List.of();
+
+    private OptionalLong waitingCheckpoint = OptionalLong.empty();
+    private long waitingMemory;
+    private boolean hasUnsavedChanges;
     private long lastNumber;
     private long horizon;
     private volatile boolean isStopping;
@@ -39,6 +49,7 @@ final class HistoryStore {
         this.values = Math.max(1, options.values());
         this.maxBytes = Math.min(options.maxBytes(), medium.capacity());
         this.warnings = new RateLimitedLog(options.log()::warn, System::nanoTime);
+        this.delays = new RateLimitedLog(options.log()::warn, System::nanoTime);
     }
 
     /// Returns whether there was a valid manifest. Without it, the store uses all files that it finds.
@@ -110,6 +121,10 @@ final class HistoryStore {
     }
 
     void addCheckpoint(long id) {
+        waitingCheckpoint = waiting.isEmpty() ? OptionalLong.empty() : OptionalLong.of(id);
+        if (waitingCheckpoint.isPresent()) {
+            return;
+        }
         checkpoints.removeIf(each -> each == id);
         checkpoints.add(id);
         if (checkpoints.size() > MAX_CHECKPOINTS) {
@@ -117,7 +132,7 @@ final class HistoryStore {
         }
     }
 
-    void saveManifest(boolean syncs) throws IOException {
+    private void saveManifest(boolean syncs) throws IOException {
         Map<Long, Long> sizes = new TreeMap<>();
         files.forEach(each -> sizes.put(each.number(), each.size()));
         new HistoryManifest(horizon, checkpoints, sizes).write(medium, syncs);
@@ -132,6 +147,8 @@ final class HistoryStore {
     /// @param unwritten sorted; the result contains copies of them
     Revisions.Source read(String from, List<Revisions> unwritten) throws IOException {
         List<Revisions.Source> sources = sources(files, from);
+        Stream<Revisions> later = waiting.stream().filter(each -> each.key().compareTo(from) >= 0);
+        sources.add(Revisions.Source.of(later.map(Revisions::copy).iterator()));
         sources.add(Revisions.Source.of(unwritten.stream().map(Revisions::copy).iterator()));
         return changing(MergedRevisions.of(sources), purges::applyTo);
     }
@@ -156,11 +173,54 @@ final class HistoryStore {
 
     // --- writing
 
-    /// Makes room first, so that the files stop growing if a merge fails.
-    void add(List<Revisions> sorted) throws IOException {
-        if (!sorted.isEmpty()) {
+    /// Takes a batch for the next [#save].
+    ///
+    /// @param maxMemory earlier batches that the disk still refuses are dropped if all of them together need more
+    void add(List<Revisions> sorted, long memory, long maxMemory) throws IOException {
+        save();
+        if (!waiting.isEmpty() && !sorted.isEmpty() && waitingMemory + memory > maxMemory) {
+            lost("the disk has refused more writes than can wait in memory");
+            endWaiting();
+        }
+        waiting = waiting.isEmpty() ? sorted : combine(waiting, sorted);
+        waitingMemory += memory;
+        hasUnsavedChanges = true;
+    }
+
+    private static List<Revisions> combine(List<Revisions> older, List<Revisions> newer) throws IOException {
+        Revisions.Source both = MergedRevisions.of(
+                List.of(Revisions.Source.of(older.iterator()), Revisions.Source.of(newer.iterator())));
+        List<Revisions> all = new ArrayList<>();
+        for (Revisions each = both.next(); each != null; each = both.next()) {
+            all.add(each);
+        }
+        return all;
+    }
+
+    private void endWaiting() {
+        waiting = List.of();
+        waitingMemory = 0;
+        waitingCheckpoint.ifPresent(this::addCheckpoint);
+    }
+
+    /// A failure loses nothing yet. If the node stops before a later call succeeds, the checkpoint is missing.
+    void save() throws IOException {
+        if (!hasUnsavedChanges) {
+            return;
+        }
+        try {
+            if (!waiting.isEmpty()) {
+                mergeIfNeeded(); // the files must stop growing if a merge fails
+                files.add(write(changing(Revisions.Source.of(waiting.iterator()), this::limit)));
+                endWaiting();
+            }
+            saveManifest(false);
             mergeIfNeeded();
-            files.add(write(changing(Revisions.Source.of(sorted.iterator()), this::limit)));
+            hasUnsavedChanges = false;
+        } catch (HistoryFile.DamageException damage) {
+            throw damage;
+        } catch (IOException failed) {
+            delays.log("cannot write the history of the keys, and will try again: " + failed.getMessage());
         }
     }
 
@@ -172,6 +232,7 @@ final class HistoryStore {
         for (int k = key.all().size() - 1; k >= 0; k--) {
             bytes += RevisionCodec.size(key.key(), key.all().get(k));
             if (bytes > maxBytes / 4) {
+                raiseHorizon(key.lastRecreation(k));
                 key.removeValue(k);
                 key.keepNewest(key.all().size() - k);
                 return;
@@ -191,7 +252,7 @@ final class HistoryStore {
         }
     }
 
-    void mergeIfNeeded() throws IOException {
+    private void mergeIfNeeded() throws IOException {
         if (isStopping) {
             return;
         }
@@ -241,6 +302,7 @@ final class HistoryStore {
     /// Rewrites each file that contains a purged value of this key, or a damaged part that could contain one.
     /// Deletes the file if that fails, because the values must go even if the disk is full.
     void scrub(String key) throws IOException {
+        waiting.forEach(purges::applyTo);
         Map<String, Long> sizes = medium.sizes();
         for (HistoryFile file : List.copyOf(files)) {
             try {

@@ -60,6 +60,6 @@ public final class HistoryView {
             entry = null;
         }
         key.keepNewest(values);
-        return new KeyTimeline(key.key(), key.ranked(entry), entry, storeHorizon);
+        return new KeyTimeline(key.key(), key.ranked(entry), entry, storeHorizon, horizon);
     }
 }

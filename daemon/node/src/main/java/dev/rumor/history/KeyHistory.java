@@ -64,14 +64,26 @@ public final class KeyHistory {
     /// @param progressed runs when [#isBehind] may have changed
     public KeyHistory(
             HistoryOptions options, StateMap map, boolean joins, ScheduledExecutorService loop, Runnable progressed) {
+        this(mediumOf(options), options, map, joins, loop, progressed);
+    }
+
+    KeyHistory(
+            HistoryMedium medium,
+            HistoryOptions options,
+            StateMap map,
+            boolean joins,
+            ScheduledExecutorService loop,
+            Runnable progressed) {
         this.options = options;
         this.map = map;
         this.batch = new HistoryBatch(options.values());
-        HistoryMedium medium =
-                options.directory().<HistoryMedium>map(DiskMedium::new).orElseGet(MemoryMedium::new);
         this.store = new HistoryStore(medium, options, purges);
         this.worker = new HistoryWorker(store, loop, progressed);
         worker.runNow(() -> open(joins));
+    }
+
+    private static HistoryMedium mediumOf(HistoryOptions options) {
+        return options.directory().<HistoryMedium>map(DiskMedium::new).orElseGet(MemoryMedium::new);
     }
 
     private void open(boolean joins) throws IOException {
@@ -154,7 +166,7 @@ public final class KeyHistory {
     /// The map has applied the records of the previous calls of [#applying].
     public void applied() {
         isApplyingRecords = false;
-        if (batch.memory() > Math.min(MAX_BATCH_MEMORY, options.maxBytes() / 4)) {
+        if (batch.memory() > maxBatchMemory()) {
             flush(() -> {});
         }
         List<Supplier<String>> taken = options.logsChanges() ? lines.take() : List.of();
@@ -164,9 +176,13 @@ public final class KeyHistory {
         }
     }
 
+    private long maxBatchMemory() {
+        return Math.min(MAX_BATCH_MEMORY, options.maxBytes() / 4);
+    }
+
     /// The map passes changes whose records this node may never read.
     public void recordsMissed() {
-        horizon = Math.max(horizon, System.currentTimeMillis());
+        horizon = Math.max(horizon, Math.max(System.currentTimeMillis(), HistorySource.clusterMillis(map)));
     }
 
     /// A comparison can pass records whose keys were deleted and forgotten, so that no event shows them.
@@ -196,9 +212,9 @@ public final class KeyHistory {
         long missed = horizon;
         HistoryWorker.Update write = () -> {
             store.raiseHorizon(missed);
-            store.add(full.finish());
+            store.add(full.finish(), full.memory(), maxBatchMemory());
         };
-        worker.update(batch.memory(), write, beforeManifest, () -> store.saveManifest(false), store::mergeIfNeeded);
+        worker.update(batch.memory(), write, beforeManifest, store::save);
         batch = new HistoryBatch(options.values());
     }
 
@@ -248,6 +264,8 @@ public final class KeyHistory {
     public void close() {
         if (options.directory().isPresent() && !batch.isEmpty()) {
             flush(() -> {});
+        } else if (options.directory().isPresent()) {
+            worker.update(0, store::save);
         }
         worker.close();
     }

@@ -6,6 +6,7 @@ import dev.rumor.client.RecordId;
 import dev.rumor.client.text.Timestamps;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.state.KeyEntry;
+import dev.rumor.state.WriteVersion;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +16,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param all the oldest first; not empty
 /// @param entry that of the map
-record KeyTimeline(String key, List<Revision> all, @Nullable KeyEntry entry, long horizon) {
+/// @param horizon the end of the last gap
+/// @param deletionsHorizon see [HistoryView#horizon]
+record KeyTimeline(String key, List<Revision> all, @Nullable KeyEntry entry, long horizon, long deletionsHorizon) {
 
     /// Empty if readers do not see the key.
     Optional<Revision> current() {
@@ -31,24 +34,52 @@ record KeyTimeline(String key, List<Revision> all, @Nullable KeyEntry entry, lon
                 before != null && !before.isDeletion() && before.lifetime().isPermanent();
         if (index == all.size()) {
             if (entry != null && (entry.value() != null || !needsDeletion)) {
-                return 0;
+                return latestDeletion(before);
             }
             long last = all.getLast().millis();
             return needsDeletion || horizon > last ? Math.max(horizon, last + 1) : 0;
         }
         Revision write = all.get(index);
         long known = before == null ? 0 : before.timestamp();
+        if (before != null && before.hasUnknownEnd() || lacksWriteBetween(known, write.timestamp())) {
+            return write.millis();
+        }
         return switch (write.past()) {
             case UNKNOWN, REMOVED -> write.millis();
-            case REPLACED -> write.earlier() > known && !contains(write.earlier()) ? write.millis() : 0;
+            case REPLACED ->
+                write.earlier() > known && !contains(write.earlier())
+                        ? write.millis()
+                        : Math.min(latestDeletion(before), write.millis());
             case CREATED -> {
                 long forgotten = Math.min(horizon, write.earlier() >>> Run.CLOCK_COUNTER_BITS);
                 if (needsDeletion && write.earlier() >= known) {
                     yield write.millis();
                 }
-                yield before == null || forgotten > before.millis() ? Math.min(forgotten, write.millis()) : 0;
+                boolean mayFollowDeletion = before == null || write.earlier() >= known && forgotten > before.millis();
+                yield mayFollowDeletion ? Math.min(forgotten, write.millis()) : 0;
             }
         };
+    }
+
+    /// A copied tombstone can have the time of the deleted value, if the cluster has forgotten the deletion.
+    /// Returns 0 if the time of this revision is certain.
+    private long latestDeletion(@Nullable Revision revision) {
+        boolean isDoubtful = revision != null
+                && revision.isDeletion()
+                && revision.past() == Revision.Past.UNKNOWN
+                && revision.millis() < deletionsHorizon;
+        return isDoubtful ? deletionsHorizon : 0;
+    }
+
+    /// The map also names concurrent writes, which no other write names as its predecessor.
+    private boolean lacksWriteBetween(long after, long before) {
+        List<WriteVersion> writes = entry == null ? List.of() : entry.writes().newest();
+        for (WriteVersion each : writes) {
+            if (each.timestamp() > after && each.timestamp() < before && !contains(each.timestamp())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private boolean contains(long timestamp) {

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param isOfRollout whether the write loses against each plain write that it has not seen
 /// @param earlier a timestamp whose meaning depends on `past`
+/// @param hasUnknownEnd whether a comparison has deleted the value. It does not name the writes that have followed
 record Revision(
         WriteVersion version,
         long millis,
@@ -30,7 +31,8 @@ record Revision(
         Authorship authorship,
         boolean isOfRollout,
         Past past,
-        long earlier) {
+        long earlier,
+        boolean hasUnknownEnd) {
 
     /// The state of the key before the write. The files contain the ordinals, and the higher one wins in a merge.
     enum Past {
@@ -55,7 +57,8 @@ record Revision(
                 authorship,
                 !change.attributes().rollout().isEmpty(),
                 seen.isEmpty() ? Past.CREATED : Past.REPLACED,
-                seen.isEmpty() ? change.seen().upTo() : seen.getFirst().timestamp());
+                seen.isEmpty() ? change.seen().upTo() : seen.getFirst().timestamp(),
+                false);
     }
 
     static Revision of(KeyEntry entry) {
@@ -68,7 +71,8 @@ record Revision(
                 Authorship.ofRecord("", entry.attributes()),
                 !entry.attributes().rollout().isEmpty(),
                 Past.UNKNOWN,
-                0);
+                0,
+                false);
     }
 
     /// A tombstone with a lifetime is a value that has ended.
@@ -119,7 +123,8 @@ record Revision(
                 authorship.label().isEmpty() ? later.authorship : authorship,
                 isOfRollout,
                 informed.past,
-                informed.earlier);
+                informed.earlier,
+                hasUnknownEnd || later.hasUnknownEnd || isDeletion() != later.isDeletion());
     }
 
     Revision withoutValue() {
@@ -132,7 +137,8 @@ record Revision(
     }
 
     private Revision with(OldValue newValue, Past newPast) {
-        return new Revision(version, millis, newValue, lifetime, flags, authorship, isOfRollout, newPast, earlier);
+        return new Revision(
+                version, millis, newValue, lifetime, flags, authorship, isOfRollout, newPast, earlier, hasUnknownEnd);
     }
 
     /// Whether the next write has replaced this one without knowing it. As for the conflicts of watchers, nothing

@@ -22,6 +22,7 @@ final class RevisionCodec {
     private static final int EXPIRES = 8;
     private static final int HAS_FLAGS = 16;
     private static final int OF_ROLLOUT = 32;
+    private static final int UNKNOWN_END = 64;
 
     private RevisionCodec() {}
 
@@ -41,6 +42,7 @@ final class RevisionCodec {
         Lifetime lifetime = revision.lifetime();
         int bits = revision.past().ordinal()
                 | (revision.isOfRollout() ? OF_ROLLOUT : 0)
+                | (revision.hasUnknownEnd() ? UNKNOWN_END : 0)
                 | (lifetime.isWhileUp() ? WHILE_UP : 0)
                 | (lifetime.expiresMillis() == Lifetime.NEVER ? 0 : EXPIRES)
                 | (revision.flags() == 0 ? 0 : HAS_FLAGS);
@@ -82,7 +84,8 @@ final class RevisionCodec {
                 new Authorship(text(in, by.label()), text(in, by.message())),
                 (bits & OF_ROLLOUT) != 0,
                 PASTS[bits % WHILE_UP],
-                in.getLong());
+                in.getLong(),
+                (bits & UNKNOWN_END) != 0);
     }
 
     static void putText(String text, ByteBuffer out) {

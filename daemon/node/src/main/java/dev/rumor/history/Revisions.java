@@ -70,6 +70,19 @@ record Revisions(String key, List<Revision> all) {
         return freed;
     }
 
+    /// The time of the last of these oldest revisions that has created the key again, or 0. If the history drops
+    /// it, and reads its record again after a restart, it looks like the first write of the key.
+    long lastRecreation(int oldest) {
+        long millis = 0;
+        for (int k = 0; k < oldest; k++) {
+            Revision each = all.get(k);
+            if (each.past() == Revision.Past.REMOVED || k > 0 && each.past() == Revision.Past.CREATED) {
+                millis = Math.max(millis, each.millis());
+            }
+        }
+        return millis;
+    }
+
     /// The order in which the map ranks the writes: a rollout precedes the plain writes that it has not seen.
     ///
     /// @param current the entry of the map, which has won against all others

@@ -190,14 +190,14 @@ class HistoryFilesTest {
     }
 
     @Test
-    void aFailedWriteIsAGapAndTheHistoryContinues() throws IOException {
+    void aFailedWriteIsRepeatedWithTheNextBatch() throws IOException {
         Files.createDirectories(directory.resolve("history-1/obstacle"));
         set("a", "1", "2");
         save();
         set("a", "3");
         save();
 
-        assertThat(page("a").entries()).map(HistoryEntry::followsGap).containsExactly(false, true);
+        assertThat(page("a").entries()).map(HistoryEntry::followsGap).containsExactly(false, false, false);
     }
 
     @Test
