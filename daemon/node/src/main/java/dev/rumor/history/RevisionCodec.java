@@ -1,6 +1,5 @@
 package dev.rumor.history;
 
-import static io.netty.buffer.ByteBufUtil.utf8Bytes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rumor.protocol.log.Origin;
@@ -35,6 +34,16 @@ final class RevisionCodec {
                 + utf8Bytes(by.label())
                 + utf8Bytes(by.message());
         return 59L + optional + texts + revision.value().length();
+    }
+
+    /// Allocates nothing for ASCII.
+    private static int utf8Bytes(String text) {
+        for (int k = 0; k < text.length(); k++) {
+            if (text.charAt(k) > 0x7f) {
+                return text.getBytes(UTF_8).length;
+            }
+        }
+        return text.length();
     }
 
     static void encode(Revision revision, ByteBuffer out) {
