@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.rumor.client.KeyChange;
+import dev.rumor.client.RolloutPlan;
 import dev.rumor.client.cli.Stdio;
 import dev.rumor.client.text.Timestamps;
 import dev.rumor.node.Rumor;
@@ -14,6 +16,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -121,6 +124,25 @@ class HistoryCommandsTest {
     }
 
     @Test
+    void invisibleCharactersAreEscapedInADiffAndInJson() {
+        run(0, "set mark a");
+        run(0, "set mark \ufeffa --message \u009b\u202e");
+        assertThat(run(0, "history mark --diff --limit 1")).endsWith("+ mark  \\ufeffa\n");
+        String line = run(0, "history mark --json --limit 1");
+        assertThat(line).doesNotContain("\u009b", "\u202e");
+        assertThat(json(line).get("message").asText()).isEqualTo("\u009b\u202e");
+    }
+
+    @Test
+    void aHistoryNamesTheRolloutWhoseValueTheNodeShows() {
+        run(0, "set staged old");
+        RolloutPlan plan = RolloutPlan.of(List.of(KeyChange.set("staged", new byte[1])));
+        String id = node.startRollout(plan.soak(Duration.ofHours(1))).join().id();
+        await().until(() -> node.get("staged").orElseThrow().value().length == 1);
+        assertThat(run(0, "history staged")).contains("a value of the rollout " + id);
+    }
+
+    @Test
     void aLargeRevertFirstSaysThatItIsNotAtomic() throws IOException {
         Instant time = mark("large/kept");
         List<String> lines =
@@ -129,7 +151,8 @@ class HistoryCommandsTest {
         assertThat(run(0, "history --prefix large/ --json").lines().distinct()).hasSize(1_201);
         assertThat(run(0, "revert --prefix large/ --to " + time))
                 .startsWith("rumor: this revert is not atomic")
-                .contains("repeat it with --to " + Timestamps.format(time), "reverted 1,200 keys");
+                .contains("repeat it with --to " + Timestamps.format(time), "reverted 1,200 keys")
+                .contains("this deletes 1,200 keys");
         assertThat(run(0, "list large/")).isEqualTo("large/kept  old\n");
     }
 
@@ -156,7 +179,8 @@ class HistoryCommandsTest {
         "2, revert --prefix= --to 1m, must not be empty",
         "2, revert a --to soon, is not a time",
         "2, revert a --to n1~1, is not a record id",
-        "1, revert nowhere, nowhere"
+        "5, revert --prefix nowhere/ --to 1s, nowhere/",
+        "5, revert nowhere, nowhere"
     })
     void anErrorNamesItsCause(int code, String command, String cause) {
         assertThat(run(code, command)).contains(cause);

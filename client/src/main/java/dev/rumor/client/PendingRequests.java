@@ -91,7 +91,7 @@ final class PendingRequests implements AutoCloseable {
         return send(request, extraTime, false, step -> {});
     }
 
-    /// Like [#send], but waits for the answer or an interrupt. The timeout begins again with each report of progress.
+    /// Like [#send], but waits for the answer or an interrupt. Each report of progress restarts the timeout.
     ///
     /// @param progress runs on the calling thread, so that it cannot delay the replies to other requests
     CompletableFuture<ClientReply> follow(

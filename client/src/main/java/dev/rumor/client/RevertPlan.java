@@ -9,9 +9,10 @@ import org.jspecify.annotations.NullMarked;
 /// @param id changes with any of the steps, see [Revert#plan]
 /// @param steps the first [#MAX_STEPS] changes, sorted by key
 /// @param changes the number of all changes; 0 if the keys already have the earlier values
+/// @param deletions how many of the changes delete a key
 /// @param records how many records the changes need
 @NullMarked
-public record RevertPlan(String id, List<Step> steps, int changes, int records) {
+public record RevertPlan(String id, List<Step> steps, int changes, int deletions, int records) {
 
     public static final int MAX_STEPS = 1_000;
 

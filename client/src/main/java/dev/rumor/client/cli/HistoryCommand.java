@@ -1,16 +1,20 @@
 package dev.rumor.client.cli;
 
 import dev.rumor.client.Acknowledgement;
+import dev.rumor.client.AttributedValue;
 import dev.rumor.client.HistoryEntry;
 import dev.rumor.client.HistoryPage;
 import dev.rumor.client.HistoryQuery;
+import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.Wait;
 import dev.rumor.client.text.HistoryJson;
 import dev.rumor.client.text.JsonFormat;
 import dev.rumor.client.text.JsonObject;
+import dev.rumor.client.text.TerminalText;
 import dev.rumor.client.text.Timestamps;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.NullMarked;
@@ -112,6 +116,13 @@ final class HistoryCommand implements Callable<Integer> {
 
     private int print(RumorClient client, HistoryQuery query) {
         HistoryReader entries = new HistoryReader(client, query);
+        if (!query.isPrefix()) {
+            client.getWithAttributes(query.key(), "", Duration.ZERO)
+                    .map(AttributedValue::attributes)
+                    .filter(KeyAttributes::isStaged)
+                    .ifPresent(staged -> stdio.printError("this node shows a value of the rollout " + staged.rollout()
+                            + ", but the history has only stable values"));
+        }
         if (!entries.hasNext()) {
             boolean isFolder = !query.isPrefix() && query.key().endsWith("/");
             stdio.printError("this node has no history of '" + query.key() + "'"
@@ -130,7 +141,8 @@ final class HistoryCommand implements Callable<Integer> {
             for (long count = 0; count < limit && entries.hasNext(); count++) {
                 HistoryEntry entry = entries.next();
                 if (json) {
-                    stdio.out().println(HistoryJson.entry(entry));
+                    // The escapes for a terminal are valid in JSON.
+                    stdio.out().println(TerminalText.escape(HistoryJson.entry(entry).toString()));
                 } else if (diff) {
                     printer.printDifference(entry, client);
                 } else {

@@ -1,6 +1,8 @@
 package dev.rumor.client.cli;
 
+import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Health;
+import dev.rumor.client.HistoryPage;
 import dev.rumor.client.HistoryQuery;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
@@ -8,6 +10,7 @@ import dev.rumor.client.Revert;
 import dev.rumor.client.RevertPlan;
 import dev.rumor.client.Reverted;
 import dev.rumor.client.RumorClient;
+import dev.rumor.client.RumorException;
 import dev.rumor.client.Wait;
 import dev.rumor.client.text.HistoryJson;
 import dev.rumor.client.text.Quantity;
@@ -82,6 +85,11 @@ final class RevertCommand implements Callable<Integer> {
         Wait wait = waitOptions.toWait(command.spec());
         try (RumorClient client = node.connect()) {
             RevertPlan plan = plan(client, revert);
+            if (plan == null) {
+                String subject = revert.isPrefix() ? "a key with the prefix '" : "the key '";
+                stdio.printError("this node has no history of " + subject + revert.key() + "'");
+                return ExitCode.NOT_FOUND.number();
+            }
             if (client.health().flatMap(Health::outOfContact).isPresent()) {
                 stdio.printError("the node is out of contact, so other nodes can have newer writes");
             }
@@ -110,10 +118,22 @@ final class RevertCommand implements Callable<Integer> {
         }
     }
 
-    private RevertPlan plan(RumorClient client, Revert revert) {
+    /// Returns null if the node knows that no such key was ever written.
+    private @Nullable RevertPlan plan(RumorClient client, Revert revert) {
+        HistoryQuery newest = new HistoryQuery(revert.key(), revert.isPrefix(), 1, "");
         try (Progress progress = new Progress(stdio, "keys", "compared", false)) {
-            return client.planRevert(revert, step -> progress.advance(step.keys(), step.bytes()));
+            RevertPlan plan = client.planRevert(revert, step -> progress.advance(step.keys(), step.bytes()));
+            return plan.changes() == 0 && hasNoWrites(client.readHistory(newest)) ? null : plan;
+        } catch (RumorException e) {
+            if (e.code() == ErrorCode.NOT_KNOWN && !revert.isPrefix() && hasNoWrites(client.readHistory(newest))) {
+                return null;
+            }
+            throw e;
         }
+    }
+
+    private static boolean hasNoWrites(HistoryPage page) {
+        return page.entries().isEmpty() && page.isComplete();
     }
 
     private Reverted write(RumorClient client, Revert revert, RevertPlan plan, Wait wait) {
@@ -155,10 +175,11 @@ final class RevertCommand implements Callable<Integer> {
         }
         String time =
                 revert.time().map(each -> " to " + Timestamps.format(each)).orElse("");
+        String deleted = plan.deletions() == 0 ? "" : "; this deletes " + InputKey.count(plan.deletions());
         stdio.printError(
                 plan.changes() == 0
                         ? "nothing to revert" + time + ": no value differs"
-                        : action + InputKey.count(plan.changes()) + time);
+                        : action + InputKey.count(plan.changes()) + time + deleted);
     }
 
     private void print(RevertPlan plan, RumorClient client) {

@@ -102,6 +102,7 @@ public final class HistoryMapper {
         RevertReply.Builder reply = RevertReply.newBuilder()
                 .setPlan(plan.id())
                 .setChanges(plan.changes())
+                .setDeletions(plan.deletions())
                 .setRecords(plan.records());
         for (RevertPlan.Step step : plan.steps()) {
             reply.addStepsBuilder()
@@ -118,7 +119,7 @@ public final class HistoryMapper {
                 .map(step -> new RevertPlan.Step(step.getKey(), id(step.getCurrent()), id(step.getRestored())))
                 .toList();
         return new Reverted(
-                new RevertPlan(reply.getPlan(), steps, reply.getChanges(), reply.getRecords()),
+                new RevertPlan(reply.getPlan(), steps, reply.getChanges(), reply.getDeletions(), reply.getRecords()),
                 reply.hasWritten()
                         ? Optional.of(ProtobufMapper.fromProtobuf(reply.getWritten(), wait))
                         : Optional.empty());

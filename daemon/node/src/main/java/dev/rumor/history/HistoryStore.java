@@ -33,7 +33,7 @@ final class HistoryStore {
     private final List<HistoryFile> files = new ArrayList<>();
     private final List<Long> checkpoints = new ArrayList<>();
 
-    /// Sorted. These revisions remain here while the disk refuses them, and so does the checkpoint that needs them.
+    /// Sorted. These revisions remain here while the disk refuses them, and so does their checkpoint.
     private List<Revisions> waiting = List.of();
 
     private OptionalLong waitingCheckpoint = OptionalLong.empty();

@@ -157,6 +157,7 @@ record KeyTimeline(String key, List<Revision> all, @Nullable KeyEntry entry, lon
         return new NodeException(
                 ErrorCode.NOT_KNOWN,
                 "the history of " + subject + " does not reach back far enough: on this node, it is complete since "
-                        + Timestamps.format(Instant.ofEpochMilli(begins)) + "; another member may have more");
+                        + Timestamps.format(Instant.ofEpochMilli(begins))
+                        + "; another member may have more, unless the values were purged");
     }
 }

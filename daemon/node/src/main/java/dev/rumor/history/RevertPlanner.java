@@ -73,6 +73,7 @@ public final class RevertPlanner {
     private final List<RevertPlan.Step> steps = new ArrayList<>();
     private final List<Part> parts = new ArrayList<>();
     private int changes;
+    private int deletions;
     private long recordBytes;
     private long memory;
     private long unreportedBytes;
@@ -122,7 +123,7 @@ public final class RevertPlanner {
             throw KeyTimeline.tooShort("deleted keys with the prefix '" + revert.key() + "'", view.horizon());
         }
         String id = HexFormat.of().formatHex(digest.digest(), 0, 12);
-        return new Planned(new RevertPlan(id, steps, changes, parts.size()), parts, presence);
+        return new Planned(new RevertPlan(id, steps, changes, deletions, parts.size()), parts, presence);
     }
 
     /// Refuses if a clock was certainly wrong, and this decides whether a write precedes the time.
@@ -172,6 +173,7 @@ public final class RevertPlanner {
         target.filter(each -> each.flags() != 0)
                 .ifPresent(each -> part.attributes().put(key.key(), KeyAttributes.NONE.withFlags(each.flags())));
         digest.update((step + "\n").getBytes(UTF_8));
+        deletions += target.isEmpty() ? 1 : 0;
         if (++changes <= RevertPlan.MAX_STEPS) {
             steps.add(step);
         }

@@ -120,7 +120,7 @@ class ReplyTest {
     private static Reverted reverted() {
         RevertPlan.Step step = new RevertPlan.Step("k", Optional.of(ID), Optional.of(ID));
         Acknowledgement written = new Acknowledgement(ID, 1, true, Optional.empty());
-        return new Reverted(new RevertPlan("plan", List.of(step), 3, 2), Optional.of(written));
+        return new Reverted(new RevertPlan("plan", List.of(step), 3, 0, 2), Optional.of(written));
     }
 
     private static RolloutStatus rollout() {
