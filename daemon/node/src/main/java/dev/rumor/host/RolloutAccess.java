@@ -69,7 +69,12 @@ public final class RolloutAccess {
     }
 
     public void gatesChanged() {
-        engine.gatesChanged();
+        run(engine::gatesChanged);
+    }
+
+    /// Runs a task that can change the alarm of the replica.
+    public void run(Runnable task) {
+        task.run();
         keys.update();
     }
 

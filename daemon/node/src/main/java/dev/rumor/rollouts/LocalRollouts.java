@@ -18,6 +18,7 @@ import dev.rumor.state.KeyEntry;
 import dev.rumor.state.RolloutProgress.HostPhase;
 import dev.rumor.state.StagedMarks;
 import dev.rumor.state.StagedValues;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,8 +29,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -41,6 +45,8 @@ public final class LocalRollouts implements RolloutAccess.Local {
 
     /// A rollout whose values this member shows.
     private record Shown(long mark, Duration soak) {}
+
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
     private final String name;
     private final ScheduledExecutorService loop;
@@ -59,11 +65,13 @@ public final class LocalRollouts implements RolloutAccess.Local {
 
     /// @param dataDir empty if the node keeps nothing on disk
     public LocalRollouts(
-            String name, String cluster, Optional<Path> dataDir, ScheduledExecutorService loop, Logger log) {
+            String name, String cluster, Optional<Path> dataDir, ScheduledExecutorService loop, Logger log)
+            throws IOException {
         this.name = name;
         this.loop = loop;
         this.log = log;
-        this.file = new RolloutFile(dataDir, log);
+        ThreadFactory threads = Thread.ofVirtual().name("rumor-rollouts").factory();
+        this.file = new RolloutFile(dataDir, Executors.newSingleThreadExecutor(threads), log);
         this.commands = new CommandGates(cluster, System::nanoTime, this::gateChanged);
     }
 
@@ -88,6 +96,11 @@ public final class LocalRollouts implements RolloutAccess.Local {
         monitor().close(reason);
     }
 
+    /// Waits for the disk. Call this after the last event of the node, and before it unlocks its directory.
+    public void awaitEnd() {
+        file.close(STOP_TIMEOUT);
+    }
+
     // --- gates
 
     /// See [Rollouts#openGate]. Any thread can call this method.
@@ -98,11 +111,9 @@ public final class LocalRollouts implements RolloutAccess.Local {
     /// Runs on any thread.
     private void gateChanged() {
         if (!shown.isEmpty() && !isCheckPosted.getAndSet(true)) {
-            Loops.post(loop, () -> {
+            post(() -> {
                 isCheckPosted.set(false);
-                if (!isClosed) {
-                    parts().access().gatesChanged();
-                }
+                parts().access().gatesChanged();
             });
         }
     }
@@ -164,13 +175,21 @@ public final class LocalRollouts implements RolloutAccess.Local {
     // --- the state of this member
 
     @Override
-    public byte[] saved() {
-        return file.load();
+    public Saved saved() {
+        return file.saved();
     }
 
     @Override
-    public boolean save(byte[] bytes) {
-        return !isClosed && file.save(bytes); // a stopping node releases its directory
+    public void save(byte[] bytes, Consumer<Boolean> done) {
+        file.save(bytes, isDurable -> post(() -> parts().access().run(() -> done.accept(isDurable))));
+    }
+
+    private void post(Runnable task) {
+        Loops.post(loop, () -> {
+            if (!isClosed) {
+                task.run();
+            }
+        });
     }
 
     @Override

@@ -20,12 +20,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.helpers.NOPLogger;
 
 class RolloutRestartTest {
 
@@ -101,20 +99,5 @@ class RolloutRestartTest {
         assertThat(started.hasGates()).isFalse();
         assertThat(alone.awaitRollout(started.id()).join().state()).isEqualTo(State.COMPLETED);
         assertThat(alone.versions().cluster()).isEqualTo("0.3");
-    }
-
-    @Test
-    void aCutFileOrAFailedSaveNeverReadsAsAnEarlierState() throws IOException {
-        RolloutFile file = new RolloutFile(Optional.of(directory), NOPLogger.NOP_LOGGER);
-        assertThat(file.load()).isEmpty();
-        assertThat(file.save(new byte[] {1, 2})).isTrue();
-        String text = Files.readString(directory.resolve("rollouts")).strip();
-        for (int length = 0; length <= text.length(); length++) {
-            Files.writeString(directory.resolve("rollouts"), text.substring(0, length));
-            assertThat(file.load()).isEqualTo(length < text.length() ? new byte[] {-1} : new byte[] {1, 2});
-        }
-        Files.createDirectories(directory.resolve("rollouts.new/obstacle"));
-        assertThat(file.save(new byte[] {3})).isFalse();
-        assertThat(file.load()).containsExactly(-1);
     }
 }

@@ -362,6 +362,9 @@ final class SimulatedProcess implements SimulatedStore.Listener {
     void end(boolean isClean, boolean isSilent) {
         hasEnded = true;
         dialer.close();
+        if (isClean && replica != null) {
+            replica.closeCleanly();
+        }
         store.close(isClean);
         connections.values().forEach(connection -> connection.abort(host, isSilent));
     }

@@ -41,6 +41,7 @@ public final class SimulatedReplica implements Replica.Host {
     private final SimulatedDisk disk;
     private final Replica replica;
     private final SimulatedSaver saver;
+    private final SimulatedRolloutHost rollouts;
 
     /// The records that the node has not got yet.
     private final ArrayDeque<Write> unwritten = new ArrayDeque<>();
@@ -57,6 +58,7 @@ public final class SimulatedReplica implements Replica.Host {
         this.simulation = simulation;
         this.process = process;
         this.disk = disk;
+        this.rollouts = new SimulatedRolloutHost(simulation, host, process, disk);
         StateMap map = disk.savedMap() == null ? new StateMap() : new StateMap(disk.savedMap());
         this.replica = new Replica(this, map, simulation.keyLimits(), HIDE_AFTER);
         this.saver = new SimulatedSaver(host, simulation, process, map);
@@ -69,6 +71,10 @@ public final class SimulatedReplica implements Replica.Host {
     @Override
     public int keptRemovals() {
         return simulation.keptRemovals();
+    }
+
+    void closeCleanly() {
+        rollouts.closeCleanly();
     }
 
     boolean isReading() {
@@ -160,7 +166,7 @@ public final class SimulatedReplica implements Replica.Host {
         return saver.limit(replica.limit(trim));
     }
 
-    private void setAlarm() {
+    void setAlarm() {
         if (wasReady != replica.isReady()) {
             wasReady = !wasReady;
             simulation.observers().readinessChanged(host, wasReady);
@@ -246,7 +252,7 @@ public final class SimulatedReplica implements Replica.Host {
 
     @Override
     public RolloutHost rollouts() {
-        return new SimulatedRolloutHost(simulation, host, process.store());
+        return rollouts;
     }
 
     @Override

@@ -57,7 +57,7 @@ public final class RolloutEngine {
         this.local = host.rollouts();
         this.replica = replica;
         this.index = new RolloutIndex(host, replica.map());
-        this.participant = new RolloutParticipant(host, local, clock);
+        this.participant = new RolloutParticipant(host, local, clock, () -> wakeAfter(0));
         this.writer = new RolloutWriter(host, replica, index, participant);
     }
 

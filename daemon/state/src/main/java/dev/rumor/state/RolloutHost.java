@@ -2,6 +2,7 @@ package dev.rumor.state;
 
 import dev.rumor.protocol.cluster.Member;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
 /// What the rollouts need from their node. The defaults describe a node without gates and without a disk.
@@ -38,14 +39,21 @@ public interface RolloutHost {
         return false;
     }
 
-    /// The last bytes of [#save], or none.
-    default byte[] saved() {
-        return new byte[0];
+    /// @param bytes those of the last [#save] that has reached the disk, or none
+    /// @param isComplete whether no later save was lost or has failed. It is false after each crash
+    record Saved(byte[] bytes, boolean isComplete) {}
+
+    /// The content of the disk at the start of this process.
+    default Saved saved() {
+        return new Saved(new byte[0], false);
     }
 
-    /// Returns whether the bytes are durable now. A member saves about three times in a rollout.
-    default boolean save(byte[] bytes) {
-        return true;
+    /// Saves in the order of the calls, and does not wait for the disk.
+    ///
+    /// @param done receives whether the bytes are durable, on the thread of the replica, during the call or later.
+    ///     It can change [Replica#alarm]
+    default void save(byte[] bytes, Consumer<Boolean> done) {
+        done.accept(true);
     }
 
     /// If a change of the map is the cause, this call directly follows [Replica.Host#changed].

@@ -13,42 +13,25 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /// Decides which staged values this member shows, and what it reports.
-///
-/// The member saves each step before clients can see its effect. It therefore shows the values of a rollout for at
-/// most one period, also if it crashes.
 @NullMarked
 final class RolloutParticipant {
-
-    /// More than the rollouts that a map keeps. After a restart, a map can lack a rollout for a moment.
-    private static final int MAX_NOTES = 128;
 
     private final Replica.Host host;
     private final RolloutHost local;
     private final ClusterClock clock;
-    private final SortedMap<String, RolloutNote> notes = new TreeMap<>();
+    private final RolloutNotes notes;
 
     /// The rollouts that this process has begun to show, and has not left.
     private final SortedMap<String, RolloutSoak> soaks = new TreeMap<>();
 
-    private boolean isSaved = true;
     private boolean hasLostNotes;
 
-    RolloutParticipant(Replica.Host host, RolloutHost local, ClusterClock clock) {
+    RolloutParticipant(Replica.Host host, RolloutHost local, ClusterClock clock, Runnable saveEnded) {
         this.host = host;
         this.local = local;
         this.clock = clock;
-        byte[] saved = local.saved();
-        try {
-            if (saved.length > 0) {
-                notes.putAll(RolloutNote.decode(saved));
-            }
-        } catch (InvalidStateException damaged) {
-            hasLostNotes = true;
-        }
-        // The values can have caused the restart.
-        notes.replaceAll((id, note) -> note.step() == RolloutNote.Step.SOAKING
-                ? RolloutNote.of(RolloutNote.Step.WITHDRAWN, "the member restarted during the soak time")
-                : note);
+        this.notes = new RolloutNotes(local, saveEnded);
+        this.hasLostNotes = notes.wereDamaged();
     }
 
     @Nullable
@@ -72,7 +55,7 @@ final class RolloutParticipant {
         }
         hasLostNotes = false;
         // A crash can lose a copied definition. Clients then see the stable values until it arrives again.
-        new TreeMap<>(notes).forEach((id, note) -> {
+        notes.copy().forEach((id, note) -> {
             if (!note.hasLeft() && rollouts.stream().noneMatch(each -> each.id.equals(id))) {
                 put(id, RolloutNote.of(RolloutNote.Step.WITHDRAWN, "the member has lost its saved state"));
             }
@@ -146,16 +129,21 @@ final class RolloutParticipant {
             withdraw(rollout, "the member has lost its saved state");
             return;
         }
+        RolloutNotes.Reservation reservation = notes.reserve(rollout.id);
+        if (reservation == RolloutNotes.Reservation.FAILED) {
+            withdraw(rollout, "the member cannot write to its data directory");
+        } else if (reservation == RolloutNotes.Reservation.DURABLE) {
+            show(rollout, status);
+        }
+    }
+
+    private void show(Rollout rollout, Status status) {
         List<String> checks = local.gates(rollout.id, rollout.keys, Long.MIN_VALUE).stream()
                 .filter(gate -> gate.verdict() == RolloutHost.Verdict.PASSING)
                 .map(RolloutHost.Gate::name)
                 .toList();
         put(rollout.id, new RolloutNote(RolloutNote.Step.SOAKING, "", checks));
-        if (isSaved) {
-            soaks.put(rollout.id, new RolloutSoak(rollout, clock, status, host.nanos()));
-        } else {
-            withdraw(rollout, "the member cannot write to its data directory");
-        }
+        soaks.put(rollout.id, new RolloutSoak(rollout, clock, status, host.nanos()));
     }
 
     /// Leaves the rollout if a gate fails. Returns whether all gates pass; one that has disappeared does not.
@@ -200,16 +188,12 @@ final class RolloutParticipant {
         if (note.hasLeft()) {
             soaks.remove(id);
         }
-        isSaved = local.save(RolloutNote.encode(notes));
     }
 
     /// Call this every few seconds.
     void update(Status status, Set<String> known) {
         soaks.values().forEach(each -> each.membersChanged(status));
-        if (notes.size() > MAX_NOTES) {
-            notes.keySet().retainAll(known);
-        }
-        isSaved = isSaved || local.save(RolloutNote.encode(notes));
+        notes.update(known);
     }
 
     /// The next end of a soak time, or [Long#MAX_VALUE].

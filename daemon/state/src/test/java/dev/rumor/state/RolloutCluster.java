@@ -16,6 +16,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -45,6 +46,9 @@ final class RolloutCluster {
         Limits limits = TestNode.LIMITS;
         byte[] disk = new byte[0];
         boolean isDiskFull;
+        boolean isDiskHanging;
+        final ArrayDeque<Runnable> saves = new ArrayDeque<>();
+        private boolean isDiskComplete;
         Replica replica;
         private int side;
 
@@ -53,7 +57,20 @@ final class RolloutCluster {
             replica = new Replica(this, new StateMap(), limits, Duration.ofSeconds(30));
         }
 
+        private void finishSaves() {
+            while (!isDiskHanging && !saves.isEmpty()) {
+                saves.remove().run();
+            }
+        }
+
+        void crash() {
+            saves.clear();
+            isDiskComplete = false;
+            restart();
+        }
+
         void restart() {
+            finishSaves();
             replica = new Replica(this, new StateMap(replica.map().snapshot()), limits, Duration.ofSeconds(30));
             replica.eventOccurred(Event.Started.empty(millis));
             receive(this);
@@ -167,14 +184,17 @@ final class RolloutCluster {
         }
 
         @Override
-        public byte[] saved() {
-            return disk;
+        public Saved saved() {
+            return new Saved(disk, isDiskComplete);
         }
 
         @Override
-        public boolean save(byte[] bytes) {
-            disk = isDiskFull ? disk : bytes;
-            return !isDiskFull;
+        public void save(byte[] bytes, Consumer<Boolean> done) {
+            saves.add(() -> {
+                disk = isDiskFull ? disk : bytes;
+                isDiskComplete = !isDiskFull;
+                done.accept(!isDiskFull);
+            });
         }
 
         @Override
@@ -209,6 +229,7 @@ final class RolloutCluster {
         for (long end = millis + seconds * 1_000L; millis < end; millis += STEP_MILLIS) {
             for (Host host : hosts) {
                 hosts.stream().filter(each -> each.side == host.side).forEach(host::receive);
+                host.finishSaves();
                 if (host.replica.alarm() <= host.nanos()) {
                     host.replica.wake();
                 }

@@ -143,6 +143,47 @@ class RolloutEngineTest {
     }
 
     @Test
+    void a_member_shows_the_values_only_after_its_disk_has_answered() {
+        canary.isDiskHanging = true;
+        start("1,all");
+        cluster.run(40);
+        assertThat(status(starter).reason()).isEqualTo("no report from a");
+        assertThat(canary.seen).containsExactly("old");
+        assertThat(canary.saves).hasSize(1);
+        canary.isDiskHanging = false;
+        cluster.run(4);
+        assertThat(cluster.values("k")).containsExactly("new", "old", "old", "old");
+        cluster.run(10);
+        assertEnded(Phase.COMPLETED, "new");
+    }
+
+    @Test
+    void a_rollout_that_ends_during_the_save_is_never_shown() {
+        canary.isDiskHanging = true;
+        start("1,all");
+        canary.submit(canary.engine().abort("r", BY));
+        canary.isDiskHanging = false;
+        cluster.run(2);
+        assertThat(canary.seen).containsExactly("old");
+    }
+
+    @Test
+    void a_withdrawal_does_not_wait_for_the_disk_and_survives_a_crash_before_its_save() {
+        canary.check(Verdict.PASSING);
+        start("1,all");
+        cluster.run(6);
+        canary.isDiskHanging = true;
+        canary.check(Verdict.FAILING);
+        assertThat(canary.get("k")).isEqualTo("old");
+        canary.check(Verdict.PASSING);
+        canary.crash();
+        cluster.run(20);
+        assertEnded(Phase.FAILED, "old");
+        assertThat(status(starter).reason()).contains("after a crash");
+        assertThat(canary.seen).containsExactly("old", "new", "old");
+    }
+
+    @Test
     void a_check_that_failed_before_is_no_gate() {
         canary.check(Verdict.FAILING);
         start("all");

@@ -9,6 +9,7 @@ import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.ClusterNotes;
+import dev.rumor.state.RolloutHost;
 import dev.rumor.state.Snapshot;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -68,7 +69,7 @@ public final class SimulatedDisk {
     /// The replicated map, or null if it was not saved.
     private Snapshot savedMap;
 
-    private byte[] savedRollouts = new byte[0];
+    private RolloutHost.Saved savedRollouts = new RolloutHost.Saved(new byte[0], false);
 
     private ClusterNotes savedNotes = ClusterNotes.NONE;
 
@@ -401,11 +402,11 @@ public final class SimulatedDisk {
         return savedNotes;
     }
 
-    public void saveRollouts(byte[] bytes) {
-        savedRollouts = bytes;
+    public void saveRollouts(byte[] bytes, boolean isComplete) {
+        savedRollouts = new RolloutHost.Saved(bytes, isComplete);
     }
 
-    public byte[] savedRollouts() {
+    public RolloutHost.Saved savedRollouts() {
         return savedRollouts;
     }
 

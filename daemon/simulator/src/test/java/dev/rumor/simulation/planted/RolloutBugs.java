@@ -39,9 +39,21 @@ final class RolloutBugs {
             new PlantedBug(
                     "rollouts: a member returns to the staged values after a restart",
                     7,
+                    "state/RolloutNotes.java",
+                    "notes.putAll(RolloutNote.decode(saved.bytes()));",
+                    "RolloutNote.decode(saved.bytes());"),
+            new PlantedBug(
+                    "rollouts: a member trusts its saved notes after a crash",
+                    1,
+                    "state/RolloutNotes.java",
+                    "afterRestart(note, saved.isComplete())",
+                    "afterRestart(note, true)"),
+            new PlantedBug(
+                    "rollouts: a member shows the staged values before it has saved a note",
+                    1,
                     "state/RolloutParticipant.java",
-                    "notes.putAll(RolloutNote.decode(saved));",
-                    "RolloutNote.decode(saved);"),
+                    "reservation == RolloutNotes.Reservation.DURABLE",
+                    "true"),
             new PlantedBug(
                     "rollouts: a member ignores a failed gate until its next alarm",
                     2,
