@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.ToLongFunction;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -112,7 +111,7 @@ public final class KeyWatchers {
         StagedKeys before = shown.staged();
         shown = new ShownKeys(current, staged);
         if (staged != before) {
-            Stream.concat(before.without(staged), staged.without(before)).forEach(each -> waiters.wake(each.key()));
+            staged.changesSince(before).forEach(each -> waiters.wake(each.key()));
         }
         waiters.changed(events);
         for (StateEvent event : isSuspended ? List.<StateEvent>of() : events) {
@@ -269,24 +268,23 @@ public final class KeyWatchers {
     }
 
     private void passStaged(StagedKeys before, ShownKeys current, Position position) {
-        Stream.concat(before.without(current.staged()), current.staged().without(before))
-                .forEach(staged -> {
-                    AttributedValue next = current.changeAfter(staged);
-                    RecordId id = next.value().id();
-                    // Until a reset, the Java client drops a value that is older than the last one of the same origin.
-                    boolean looksRepeated = id.origin().equals(staged.id().origin())
-                            && id.number() < staged.id().number();
-                    index.forEachMatch(staged.key(), watcher -> {
-                        if (watcher.isStable()) {
-                            return;
-                        }
-                        if (looksRepeated) {
-                            watcher.reset();
-                        } else {
-                            watcher.changed(next, position);
-                        }
-                    });
-                });
+        current.staged().changesSince(before).forEach(staged -> {
+            AttributedValue next = current.changeAfter(staged);
+            RecordId id = next.value().id();
+            // Until a reset, the Java client drops a value that is older than the last one of the same origin.
+            boolean looksRepeated = id.origin().equals(staged.id().origin())
+                    && id.number() < staged.id().number();
+            index.forEachMatch(staged.key(), watcher -> {
+                if (watcher.isStable()) {
+                    return;
+                }
+                if (looksRepeated) {
+                    watcher.reset();
+                } else {
+                    watcher.changed(next, position);
+                }
+            });
+        });
     }
 
     /// Returns false if the node has stopped.

@@ -5,7 +5,6 @@ import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyValue;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.Snapshot;
-import dev.rumor.state.StagedMarks;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -33,19 +32,18 @@ public record ShownKeys(Snapshot stable, StagedKeys staged) {
 
     public long visibleHash() {
         long hash = stable.visibleHash();
-        for (long mark : staged.marks()) {
+        for (long mark : staged.source().marks()) {
             hash += mark;
         }
         return hash;
     }
 
     Map<Origin, Long> cursor() {
-        return staged.isEmpty() ? stable.cursor() : StagedMarks.add(stable.cursor(), staged.marks());
+        return staged.source().cursor(stable);
     }
 
-    /// No record describes the staging or the return, so the watcher must have the same staged values.
     boolean canResume(Map<Origin, Long> cursor) {
-        return StagedMarks.in(cursor).equals(staged.marks()) && stable.canResume(cursor);
+        return staged.source().canResume(stable, cursor);
     }
 
     Stream<AttributedValue> changesSince(Map<Origin, Long> cursor, String prefix) {

@@ -4,13 +4,10 @@ import dev.rumor.client.AttributedValue;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyValue;
 import dev.rumor.state.KeyEntry;
-import dev.rumor.state.StagedMarks;
 import dev.rumor.state.StagedValues;
-import java.util.HashSet;
 import java.util.Iterator;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.Set;
 import java.util.Spliterators;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -28,8 +25,6 @@ public final class StagedKeys {
     /// Includes staged deletions.
     private final NavigableMap<String, AttributedValue> values = new TreeMap<>();
 
-    private final Set<Long> marks = new HashSet<>();
-
     private final StagedValues source;
 
     private StagedKeys(StagedValues source) {
@@ -39,7 +34,6 @@ public final class StagedKeys {
             KeyAttributes marked =
                     plain.attributes().withRollout(entry.attributes().rollout());
             values.put(key, new AttributedValue(plain.value(), marked));
-            marks.add(StagedMarks.of(entry.version().id()));
         });
     }
 
@@ -82,19 +76,16 @@ public final class StagedKeys {
     }
 
     Stream<AttributedValue> unstaged(Stream<KeyEntry> stable) {
-        return stable.filter(entry -> !values.containsKey(entry.key())).map(KeyMapper::attributed);
+        return source.unstaged(stable).map(KeyMapper::attributed);
     }
 
-    /// See [StagedMarks].
-    Set<Long> marks() {
-        return marks;
+    StagedValues source() {
+        return source;
     }
 
-    /// The staged values that the other object lacks.
-    Stream<KeyValue> without(StagedKeys other) {
-        return values.values().stream()
-                .filter(each -> !each.equals(other.find(each.value().key())))
-                .map(AttributedValue::value);
+    /// See [StagedValues#changesSince].
+    Stream<KeyValue> changesSince(StagedKeys before) {
+        return source.changesSince(before.source).map(KeyMapper::attributed).map(AttributedValue::value);
     }
 
     /// Merges two sorted sequences that have no key in common.

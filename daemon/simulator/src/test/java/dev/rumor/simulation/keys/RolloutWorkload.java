@@ -13,6 +13,7 @@ import dev.rumor.state.Limits;
 import dev.rumor.state.RolloutProgress.Phase;
 import dev.rumor.state.RolloutRequest;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -27,6 +28,8 @@ public final class RolloutWorkload {
     /// Fewer than a node keeps, so the result of each one can be checked at the end.
     private static final int MAX_ROLLOUTS = 12;
 
+    private static final int WATCHERS = 3;
+
     private static final List<String> PLANS =
             List.of("1,all", "1,50%,all", "1,2,3,all", "tag:n2,all", "30%,tag:n1,100%", "2", "all");
 
@@ -36,6 +39,7 @@ public final class RolloutWorkload {
     private final Applications applications;
     private final RolloutRaceCheck races;
     private final RolloutConvergence convergence;
+    private final List<StagedWatcher> watchers = new ArrayList<>();
     private final int maxKeys;
     private final int maxSoakMillis;
 
@@ -65,9 +69,15 @@ public final class RolloutWorkload {
         this.stepsPerWrite = 8 + random.nextInt(steps);
         this.stepsPerCommand = 3 + random.nextInt(steps / 2);
         this.deletes = random.nextBoolean();
+        SplittableRandom moves = new SplittableRandom(simulation.options().seed());
+        for (int k = 0; k < WATCHERS; k++) {
+            watchers.add(new StagedWatcher(simulation, moves.split(), keys));
+        }
+        watchers.forEach(simulation::observe);
     }
 
     public void step() {
+        watchers.forEach(StagedWatcher::step);
         if (random.nextInt(stepsPerStart) == 0 && rollouts < MAX_ROLLOUTS) {
             start(randomHost());
         }
@@ -173,7 +183,10 @@ public final class RolloutWorkload {
     }
 
     private Map<String, Phase> settle() {
-        convergence.await(() -> races.findProblem(keys));
+        convergence.await(() -> {
+            watchers.forEach(StagedWatcher::step);
+            return races.findProblem(keys);
+        });
         return RolloutConvergence.phases(simulation.host(0));
     }
 }

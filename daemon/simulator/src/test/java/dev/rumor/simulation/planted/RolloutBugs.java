@@ -55,6 +55,18 @@ final class RolloutBugs {
                     "reservation == RolloutNotes.Reservation.DURABLE",
                     "true"),
             new PlantedBug(
+                    "rollouts: a watcher keeps staged values at a member that lacks them",
+                    1,
+                    "state/StagedValues.java",
+                    "StagedMarks.in(cursor).equals(marks)",
+                    "StagedMarks.in(cursor).containsAll(marks)"),
+            new PlantedBug(
+                    "rollouts: a watcher keeps stable values at a selected member",
+                    1,
+                    "state/StagedValues.java",
+                    "StagedMarks.in(cursor).equals(marks)",
+                    "marks.containsAll(StagedMarks.in(cursor))"),
+            new PlantedBug(
                     "rollouts: a member ignores a failed gate until its next alarm",
                     2,
                     "state/RolloutEngine.java",
