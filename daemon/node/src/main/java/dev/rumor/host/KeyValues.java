@@ -19,15 +19,11 @@ import dev.rumor.protocol.Status;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
-import dev.rumor.state.Change;
 import dev.rumor.state.ClusterNotes;
 import dev.rumor.state.Contact;
-import dev.rumor.state.Draft;
-import dev.rumor.state.InvalidStateException;
 import dev.rumor.state.KeyEntry;
 import dev.rumor.state.Limits;
 import dev.rumor.state.LoggedRecord;
-import dev.rumor.state.Preparation;
 import dev.rumor.state.Replica;
 import dev.rumor.state.RolloutHost;
 import dev.rumor.state.Snapshot;
@@ -35,24 +31,15 @@ import dev.rumor.state.StateEvent;
 import dev.rumor.state.StateMap;
 import dev.rumor.state.StateRecord;
 import dev.rumor.state.StateRecordId;
-import dev.rumor.state.WriteVersion;
 import dev.rumor.storage.Store;
 import dev.rumor.wire.RecordCodec;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.Iterator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /// The keys and values of a node, for clients and for the application.
@@ -102,27 +89,7 @@ public final class KeyValues {
         long nanos();
     }
 
-    /// A record that the node has not got yet.
-    ///
-    /// @param cancel completes with a task that stops waiting for other members
-    private record Write(
-            StateRecord record,
-            Authorship by,
-            Wait waitFor,
-            Callback<Acknowledgement> callback,
-            CompletableFuture<Runnable> cancel) {}
-
-    /// An action for the time when the map contains these records.
-    ///
-    /// @param stopped receives the reason if the node stops before
-    private record Waiting(Map<Origin, Long> records, Runnable action, Consumer<String> stopped) {}
-
     private static final int MAX_READ_BYTES = 256 << 10;
-
-    /// Writes are refused while the values that the map has not applied need more memory than this. Clients that
-    /// [#isBehind] can pause never reach the limit.
-    private static final long MAX_UNAPPLIED_MEMORY =
-            Math.max(16 << 20, Runtime.getRuntime().maxMemory() / 8);
 
     private final Store store;
     private final ReadableLogs logs;
@@ -130,34 +97,15 @@ public final class KeyValues {
     private final ScheduledExecutorService loop;
     private final Node node;
     private final Replica replica;
-    private final StateSaver saver;
+    private final MapStorage storage;
     private final KeyHistory history;
-    private final Future<?> saveChecks;
-
-    /// In the order of their timestamps.
-    private final ArrayDeque<Write> unwritten = new ArrayDeque<>();
-
-    private final Set<Waiting> waiting = new LinkedHashSet<>();
-
-    /// What to do when the map is ready.
-    private final Set<Runnable> waitingForMap = new LinkedHashSet<>();
-
-    /// What to do when the map accepts writes.
-    private final Set<Runnable> waitingToWrite = new LinkedHashSet<>();
-
+    private final MapWaiters waiters;
+    private final KeyWriter writer;
     private final KeyWatchers watchers;
     private final OwnedEntries owned;
     private final RolloutAccess rollouts;
     private final StartDelay startDelay;
     private final Options options;
-
-    /// Changes of the map that wait for the history, or for a save, see [OldSnapshots].
-    private final List<Runnable> waitingForSave = new ArrayList<>();
-
-    /// The tasks that wait for the next save of an [unloaded][Replica#isUnloaded] map.
-    private final List<Runnable> afterReload = new ArrayList<>();
-
-    private boolean wasUnloaded;
 
     /// Empty unless this node is too small.
     private volatile String shortage = "";
@@ -195,6 +143,8 @@ public final class KeyValues {
         StateMap map = saved == null ? new StateMap() : new StateMap(saved);
         this.history = new KeyHistory(options.history(), map, options.mustJoin(), loop, this::resumeChanges);
         this.replica = new Replica(new ReplicaHost(), map, options.limits(), options.hideAfter());
+        this.waiters = new MapWaiters(map, this::servesReads, replica::acceptsWrites, loop);
+        this.writer = new KeyWriter(replica, requests, waiters, loop, options.limits());
         this.watchers = new KeyWatchers(map.snapshot(), subscriptions.cursorCodec());
         subscriptions.setRetiredOrigins(
                 map::retiredOrigins,
@@ -203,8 +153,7 @@ public final class KeyValues {
         this.owned = new OwnedEntries(this, replica, node::status, loop);
         this.rollouts = new RolloutAccess(this, replica.rollouts(), node::nanos);
         this.startDelay = new StartDelay(this::mayShowEndedRollout, loop, this::update);
-        this.saver = new StateSaver(this::save, logs, map, node::nanos);
-        this.saveChecks = PeriodicChecks.start(loop, saver::saveIfLogIsIncomplete);
+        this.storage = new MapStorage(replica, store, logs, history, watchers.oldSnapshots(), loop, node::nanos);
     }
 
     public StateMap map() {
@@ -268,7 +217,7 @@ public final class KeyValues {
 
     /// Whether the host should stop reading from its clients, so that their writes are not refused.
     public boolean isBehind() {
-        return replica.unappliedMemory() > MAX_UNAPPLIED_MEMORY / 4 && !replica.isTooSmall();
+        return writer.isBehind();
     }
 
     public Contact contact() {
@@ -310,7 +259,7 @@ public final class KeyValues {
         }
         if (effect instanceof Effect.ReceiveState && closeReason.isEmpty()) {
             history.compared(beforeCopy);
-            saver.saveIfLogIsIncomplete();
+            storage.saver().saveIfLogIsIncomplete();
         }
     }
 
@@ -318,52 +267,22 @@ public final class KeyValues {
     private boolean skip(Effect.Deliver deliver) {
         Run run = logs.appended(deliver.origin(), deliver.after(), deliver.upTo());
         boolean isSkipped = run != null
-                && waiting.isEmpty()
+                && !waiters.waitsForRecords()
                 && RecordCodec.stateRecords(run).isEmpty()
                 && replica.skip(deliver);
         if (isSkipped) {
-            saver.applied(run, List.of());
+            storage.saver().applied(run, List.of());
         }
         return isSkipped;
     }
 
     /// Lets the store remove old records, but not those whose changes would be lost at a restart.
     public void trim(Effect.Trim trim) {
-        if (replica.reliesOnOthers() && closeReason.isEmpty()) {
-            store.trim(trim.removable(), trim.maxBytes(), trim.maxAgeMillis());
-            return;
-        }
-        saver.trim(replica.limit(trim), limited -> {
-            // Closing the store cancels the save for which this trim has waited.
-            if (closeReason.isEmpty()) {
-                store.trim(limited.removable(), limited.maxBytes(), limited.maxAgeMillis());
-            }
-        });
-    }
-
-    private void save(Snapshot snapshot, Consumer<Boolean> callback) {
-        if (replica.isUnloaded()) {
-            callback.accept(false);
-            return;
-        }
-        watchers.oldSnapshots().saveStarted();
-        history.mapIsSaved(snapshot);
-        store.saveState(snapshot, isSaved -> {
-            watchers.oldSnapshots().saveEnded();
-            resumeChanges();
-            callback.accept(isSaved);
-        });
-    }
-
-    private boolean mustDelayChanges() {
-        return watchers.oldSnapshots().mustWaitForSave() || history.isBehind();
+        storage.trim(trim);
     }
 
     private void resumeChanges() {
-        if (!mustDelayChanges()) {
-            waitingForSave.forEach(loop::execute);
-            waitingForSave.clear();
-        }
+        storage.resumeChanges();
     }
 
     /// The connection of the replica to this node.
@@ -372,8 +291,8 @@ public final class KeyValues {
         @Override
         public void read(long read, Origin origin, long after, long upTo) {
             long available = logs.availableAfter(origin, after);
-            if (mustDelayChanges()) {
-                waitingForSave.add(() -> readAfterSave(read, origin, after, upTo));
+            if (storage.mustDelayChanges()) {
+                storage.delay(() -> readAfterSave(read, origin, after, upTo));
             } else if (available > after) {
                 history.recordsMissed();
                 replica.recordsMissing(read, available);
@@ -397,7 +316,7 @@ public final class KeyValues {
                     read, upTo, records.stream().flatMap(List::stream).toList());
             history.applied();
             for (int k = 0; k < runs.size(); k++) {
-                saver.applied(runs.get(k), records.get(k));
+                storage.saver().applied(runs.get(k), records.get(k));
             }
             if (!isPerforming) {
                 update();
@@ -406,18 +325,7 @@ public final class KeyValues {
 
         @Override
         public void append(StateRecord record) {
-            KeyValues.this.append(new Write(
-                    record,
-                    Authorship.NONE,
-                    Wait.local(),
-                    new Callback<>() {
-                        @Override
-                        public void succeeded(Acknowledgement result) {}
-
-                        @Override
-                        public void failed(NodeException failure) {}
-                    },
-                    new CompletableFuture<>()));
+            writer.append(record);
         }
 
         @Override
@@ -427,8 +335,8 @@ public final class KeyValues {
 
         @Override
         public void request(long link, byte[] message) {
-            if (mustDelayChanges()) {
-                waitingForSave.add(() -> send(link, message));
+            if (storage.mustDelayChanges()) {
+                storage.delay(() -> send(link, message));
             } else {
                 send(link, message);
             }
@@ -521,12 +429,7 @@ public final class KeyValues {
 
         @Override
         public void saveMap(Runnable done) {
-            if (replica.isUnloaded()) {
-                wasUnloaded = true;
-                afterReload.add(done);
-            } else if (closeReason.isEmpty()) {
-                saver.saveNow(done);
-            }
+            storage.saveNow(done);
         }
 
         @Override
@@ -547,15 +450,7 @@ public final class KeyValues {
 
     /// Continues everything that has waited for the map, and sets the timer.
     void update() {
-        if (!waiting.isEmpty()) {
-            for (Iterator<Waiting> each = waiting.iterator(); each.hasNext(); ) {
-                Waiting next = each.next();
-                if (containsAll(next.records())) {
-                    each.remove();
-                    loop.execute(next.action());
-                }
-            }
-        }
+        waiters.recordsApplied();
         if (replica.isTooSmall() || !shortage.isEmpty()) {
             updateShortage();
         }
@@ -567,10 +462,7 @@ public final class KeyValues {
             node.rollouts().statusChanged();
         }
         updateContact();
-        if (!waitingForMap.isEmpty() && servesReads()) {
-            waitingForMap.forEach(loop::execute);
-            waitingForMap.clear();
-        }
+        waiters.readable.resumeIfMet();
         long next = replica.alarm();
         if (next < alarm && closeReason.isEmpty()) {
             if (timer != null) {
@@ -599,14 +491,7 @@ public final class KeyValues {
     private void updateShortage() {
         shortage = KeyMemory.describeProblem(replica.usage(), options.isEphemeral());
         watchers.setSuspended(replica.isTooSmall(), map().snapshot());
-        if (replica.isUnloaded()) {
-            wasUnloaded = true;
-        } else if (wasUnloaded && closeReason.isEmpty()) {
-            wasUnloaded = false;
-            List<Runnable> tasks = List.copyOf(afterReload);
-            afterReload.clear();
-            saver.saveAgain(() -> tasks.forEach(Runnable::run)); // the saved map can be too large for the next start
-        }
+        storage.saveIfReloaded();
     }
 
     private void updateContact() {
@@ -614,10 +499,7 @@ public final class KeyValues {
         isWaitingForCluster = replica.acceptsWrites() && !contact.isSynchronised();
         outOfContactSince = contact.outOfContactSince();
         requests.setSynchronised(contact.isSynchronised());
-        if (!waitingToWrite.isEmpty() && replica.acceptsWrites()) {
-            waitingToWrite.forEach(loop::execute);
-            waitingToWrite.clear();
-        }
+        waiters.writable.resumeIfMet();
     }
 
     private void wake() {
@@ -636,34 +518,17 @@ public final class KeyValues {
         watchers.publish(map().snapshot(), watchers.shown().staged().updatedTo(rollouts.staged()), events);
     }
 
-    private boolean containsAll(Map<Origin, Long> records) {
-        return records.entrySet().stream().allMatch(each -> replica.map().applied(each.getKey()) >= each.getValue());
-    }
-
     /// Calls the callback when the map contains the values of the cluster, and all changes up to this position.
     ///
     /// @return a task that stops waiting without calling the callback
     public Runnable whenReadable(Map<Origin, Long> position, Callback<Void> callback) {
-        Consumer<String> stopped = reason -> callback.failed(new NodeException(ErrorCode.STOPPED, reason));
-        Waiting applied = new Waiting(
-                position,
-                () -> {
-                    if (!position.isEmpty()) {
-                        publishProgress();
-                    }
-                    callback.succeeded(null);
-                },
-                stopped);
-        Runnable ready = () -> whenApplied(applied);
-        if (servesReads() || !closeReason.isEmpty()) {
-            ready.run();
-        } else {
-            waitingForMap.add(ready);
-        }
-        return () -> {
-            waitingForMap.remove(ready);
-            waiting.remove(applied);
+        Runnable action = () -> {
+            if (!position.isEmpty()) {
+                publishProgress();
+            }
+            callback.succeeded(null);
         };
+        return waiters.readable.await(position, action, callback);
     }
 
     // --- writes
@@ -672,16 +537,7 @@ public final class KeyValues {
     ///
     /// @return a task that stops waiting without calling the callback
     public Runnable whenWritable(Callback<Void> callback) {
-        Runnable ready = () -> whenApplied(new Waiting(
-                Map.of(),
-                () -> callback.succeeded(null),
-                reason -> callback.failed(new NodeException(ErrorCode.STOPPED, reason))));
-        if (replica.acceptsWrites() || !closeReason.isEmpty()) {
-            ready.run();
-        } else {
-            waitingToWrite.add(ready);
-        }
-        return () -> waitingToWrite.remove(ready);
+        return waiters.writable.await(Map.of(), () -> callback.succeeded(null), callback);
     }
 
     public boolean acceptsWrites() {
@@ -698,167 +554,34 @@ public final class KeyValues {
             Authorship by,
             Wait wait,
             Callback<Acknowledgement> callback) {
-        if (replica.unappliedValueMemory() > MAX_UNAPPLIED_MEMORY) {
-            callback.failed(new NodeException(
-                    ErrorCode.OVERLOADED,
-                    "this node is overloaded: the limit is " + MAX_UNAPPLIED_MEMORY + " bytes of unfinished writes"));
-            return () -> {};
-        }
-        long now = replica.clusterMillis();
-        for (KeyChange change : changes) {
-            long ttl = TimeUnit.MILLISECONDS.convert(change.ttl());
-            String problem = change.ttl().isZero() ? "" : replica.findProblemOfLifetime(ttl);
-            if (!problem.isEmpty()) {
-                callback.failed(new NodeException(ErrorCode.NOT_READY, problem));
-                return () -> {};
-            }
-        }
-        List<Draft> drafts = changes.stream()
-                .map(change -> KeyMapper.draft(change, attributes, now))
-                .toList();
-        return write(drafts, by, wait, callback);
+        return writer.write(changes, attributes, by, wait, callback);
     }
 
     /// Like a write, but removes the earlier values of the key from the history of all members.
     public Runnable purge(String key, Authorship by, Wait wait, Callback<Acknowledgement> callback) {
-        return write(List.of(Purges.draft(key, map())), by, wait, callback);
+        return writer.write(List.of(Purges.draft(key, map())), by, wait, callback);
     }
 
-    private Runnable write(List<Draft> drafts, Authorship by, Wait wait, Callback<Acknowledgement> callback) {
-        CompletableFuture<Runnable> cancel = new CompletableFuture<>();
-        switch (replica.prepare(drafts, by.attributes())) {
-            case Preparation.Ready(StateRecord record) -> append(new Write(record, by, wait, callback, cancel));
-            case Preparation.ConditionFailed failed -> callback.failed(KeyMapper.failure(failed));
-            case Preparation.Rejected rejected -> callback.failed(KeyMapper.failure(rejected));
-        }
-        return () -> cancel.thenAccept(Runnable::run);
-    }
-
-    /// Passes the records to the node in the order in which they were prepared, and not while the node handles an
-    /// event.
-    private void append(Write write) {
-        unwritten.add(write);
-        loop.execute(() -> {
-            Write next = unwritten.remove();
-            Run.Draft draft = encode(next).withFreesSpace(replica.freesSpace(next.record()));
-            RequestHandler.PendingBroadcast pending = requests.broadcast(draft, next.waitFor(), new Callback<>() {
-                @Override
-                public void succeeded(Acknowledgement result) {
-                    Origin origin = ApiMapper.origin(result.first());
-                    // A map that is too small may never apply an announcement.
-                    boolean hasChanges = !next.record().changes().isEmpty();
-                    whenApplied(new Waiting(
-                            hasChanges ? Map.of(origin, result.first().number()) : Map.of(),
-                            () -> next.callback().succeeded(result),
-                            reason -> next.callback().succeeded(result)));
-                }
-
-                @Override
-                public void failed(NodeException failure) {
-                    replica.rejected(next.record());
-                    next.callback().failed(failure);
-                }
-            });
-            next.cancel().complete(() -> {
-                if (pending.cancel()) {
-                    replica.rejected(next.record());
-                }
-            });
-        });
-    }
-
-    /// The author and the message do not count towards the size limit.
-    private Run.Draft encode(Write write) {
-        Run.Draft draft = RecordCodec.draft(write.record(), write.by().label());
-        long added = write.by().encodedBytes();
-        return added == 0 ? draft : RecordCodec.allowing(options.limits().maxValueBytes() + added, draft);
-    }
-
-    /// Appends a prepared record. The callback succeeds when the map has applied it.
-    void append(StateRecord record, Callback<Acknowledgement> callback) {
-        append(new Write(record, Authorship.NONE, Wait.local(), callback, new CompletableFuture<>()));
-    }
-
-    void append(Preparation prepared, Callback<Acknowledgement> callback) {
-        switch (prepared) {
-            case Preparation.Ready(StateRecord record) -> append(record, callback);
-            case Preparation.ConditionFailed failed -> callback.failed(KeyMapper.failure(failed));
-            case Preparation.Rejected rejected -> callback.failed(KeyMapper.failure(rejected));
-        }
-    }
-
-    private void whenApplied(Waiting next) {
-        if (!closeReason.isEmpty()) {
-            next.stopped().accept(closeReason);
-        } else if (containsAll(next.records())) {
-            next.action().run();
-        } else {
-            waiting.add(next);
-        }
+    KeyWriter writer() {
+        return writer;
     }
 
     // --- history
 
     /// Returns the latest writes of a key whose records still exist, the newest first.
     public void history(String key, Callback<List<KeyValue>> callback) {
-        KeyEntry entry = map().find(key);
-        List<StateRecordId> ids = entry == null
-                ? List.of()
-                : history.unpurgedWrites(entry).map(WriteVersion::id).toList();
-        List<KeyValue> found = new ArrayList<>();
-        List<String> problems = new ArrayList<>();
-        int[] remaining = {ids.size()};
-        Runnable finish = () -> {
-            found.sort(Comparator.comparing(KeyValue::time).reversed());
-            if (problems.isEmpty()) {
-                callback.succeeded(found);
-            } else {
-                callback.failed(new NodeException(ErrorCode.NEEDS_UPGRADE, problems.getFirst()));
-            }
-        };
-        if (ids.isEmpty()) {
-            finish.run();
-        }
-        for (StateRecordId id : ids) {
-            store.read(id.origin(), id.number() - 1, logs.last(id.origin()), 1, runs -> {
-                runs.forEach(run -> addWrite(key, id, run, found, problems));
-                if (--remaining[0] == 0) {
-                    finish.run();
-                }
-            });
-        }
-    }
-
-    private static void addWrite(String key, StateRecordId id, Run run, List<KeyValue> found, List<String> problems) {
-        for (LoggedRecord record : RecordCodec.stateRecords(run)) {
-            if (record.number() == id.number()) {
-                try {
-                    for (Change change : record.decode().changes()) {
-                        if (change.key().equals(key)) {
-                            found.add(KeyMapper.value(id, record.clock(), change));
-                        }
-                    }
-                } catch (InvalidStateException e) {
-                    problems.add("this node cannot decode the write " + id + ": " + e.getMessage());
-                }
-            }
-        }
+        new LoggedWrites(store, logs, map(), history).find(key, callback);
     }
 
     /// Fails all requests that wait for the map.
     public void close(String reason) {
         closeReason = reason;
-        saveChecks.cancel(false);
+        storage.close();
         if (timer != null) {
             timer.cancel(false);
         }
         isReady = false;
-        List.copyOf(waitingForMap).forEach(Runnable::run);
-        waitingForMap.clear();
-        List.copyOf(waitingToWrite).forEach(Runnable::run);
-        waitingToWrite.clear();
-        List.copyOf(waiting).forEach(each -> each.stopped().accept(reason));
-        waiting.clear();
+        waiters.close(reason);
         watchers.close();
         history.close();
     }

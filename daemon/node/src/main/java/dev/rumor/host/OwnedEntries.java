@@ -183,7 +183,7 @@ public final class OwnedEntries {
 
     private CompletableFuture<?> append(List<Draft> drafts) {
         Result<Acknowledgement> result = new Result<>();
-        keys.append(replica.prepare(drafts), result);
+        keys.writer().append(replica.prepare(drafts), result);
         return result;
     }
 

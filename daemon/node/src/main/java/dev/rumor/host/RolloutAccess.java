@@ -80,7 +80,7 @@ public final class RolloutAccess {
 
     /// The callback succeeds when the map has applied the record of the request.
     public void submit(Function<RolloutEngine, Preparation> request, Callback<Acknowledgement> callback) {
-        keys.append(request.apply(engine), callback);
+        keys.writer().append(request.apply(engine), callback);
         keys.update();
     }
 }
