@@ -133,8 +133,9 @@ record RolloutRequests(NodeRequests parts, ClientSession session, Principal clie
     private static Preparation checked(Preparation prepared, RolloutView view) {
         if (prepared instanceof Preparation.Rejected refusal && refusal.kind() == Preparation.Rejected.Kind.INVALID) {
             boolean isHidden = view.status().hiddenKeys() > 0;
+            String reason = view.withoutOutput(refusal.reason());
             throw NodeException.conditionFailed(
-                    isHidden ? "the state of the rollout does not allow this request" : refusal.reason(), null);
+                    isHidden ? "the state of the rollout does not allow this request" : reason, null);
         }
         return prepared;
     }

@@ -21,6 +21,9 @@ record RolloutView(RolloutProgress rollout, Rights rights, KeyHistory history) {
     private static final String HIDDEN =
             "the details need the right to get all keys of the rollout, and a purge hides them";
 
+    /// Separates the quoted name of a gate from its output.
+    private static final String END_OF_GATE = "' failed: ";
+
     boolean isVisible() {
         return rollout.values().stream().anyMatch(each -> mayGet(each) || maySet(each));
     }
@@ -67,12 +70,20 @@ record RolloutView(RolloutProgress rollout, Rights rights, KeyHistory history) {
                 rollout.hosts().stream().anyMatch(HostProgress::hasGates));
     }
 
-    private static RolloutStatus.Host host(HostProgress host, boolean hidesReason) {
+    private RolloutStatus.Host host(HostProgress host, boolean hidesReason) {
         HostState state = HostState.valueOf(host.phase().name());
         return new RolloutStatus.Host(host.origin().name(), host.stage(), state, hide(host.reason(), hidesReason));
     }
 
-    private static String hide(String reason, boolean isHidden) {
-        return isHidden && !reason.isEmpty() ? HIDDEN : reason;
+    private String hide(String reason, boolean isHidden) {
+        return isHidden && !reason.isEmpty() ? HIDDEN : withoutOutput(reason);
+    }
+
+    /// The output of a gate can quote any key that its program reads, also one outside this rollout.
+    String withoutOutput(String reason) {
+        int end = reason.indexOf(END_OF_GATE);
+        return end < 0 || rights.allows(Rights.Action.GET, "")
+                ? reason
+                : reason.substring(0, end) + END_OF_GATE + "the details need the right 'get *'";
     }
 }

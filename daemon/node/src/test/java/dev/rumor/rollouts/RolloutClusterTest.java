@@ -50,6 +50,7 @@ class RolloutClusterTest {
     private static final TestNodes NODES = new TestNodes();
     private static final SimpleMeterRegistry METERS = new SimpleMeterRegistry();
     private static final CheckDefinition TTL = CheckDefinition.ttl(Duration.ofHours(1));
+    private static final String QUOTE = "login with 'hunter2' failed: wrong\npassword hunter2";
     private static Rumor plain;
     private static Rumor canary;
 
@@ -277,6 +278,38 @@ class RolloutClusterTest {
         CompletableFuture<RolloutStatus> next = partial.awaitChange(status);
         write(set("s/secret", "fix"));
         assertThat(next.join().toString()).contains("SUPERSEDED").doesNotContain("secret");
+    }
+
+    @Test
+    void theOutputOfACheckCannotRevealAnotherKey() {
+        canary.addCheck(TTL.withId("db")).join();
+        canary.updateCheck("db", CheckStatus.PASSING, "").join();
+        String id = stage(plan(set("o/check", "new")));
+        canary.updateCheck("db", CheckStatus.CRITICAL, QUOTE).join();
+        plain.awaitRollout(id).join();
+        canary.removeCheck("db").join();
+        assertHidesQuote(id, "canary: the check 'db' failed");
+    }
+
+    @Test
+    void theReasonOfAWatcherCannotRevealAnotherKey() {
+        Session session = session(canary, "admin");
+        Rollouts.Gate gate = session.rollouts().openGate("o/", "reload").join();
+        String id = stage(plan(set("o/command", "new")));
+        gate.failed(new Copy().resume(session, "o/").cursor, QUOTE);
+        plain.awaitRollout(id).join();
+        assertHidesQuote(id, "canary: the command 'reload' failed");
+        gate.close();
+    }
+
+    private static void assertHidesQuote(String id, String summary) {
+        Rollouts limited = session(plain, "get o/").rollouts();
+        assertThat(List.of(limited.status(id), limited.awaitEnd(id), limited.list()))
+                .map(each -> each.join().toString())
+                .allSatisfy(text -> assertThat(text).contains(summary).doesNotContain("hunter2"));
+        assertThat(METERS.getMetersAsString()).doesNotContain("hunter2");
+        assertThat(session(plain, "get *").rollouts().status(id).join().reason())
+                .isEqualTo(summary + ": " + QUOTE);
     }
 
     @Test
