@@ -9,6 +9,7 @@ import dev.rumor.simulation.SimulationOptions;
 import dev.rumor.simulation.keys.Applications;
 import dev.rumor.simulation.keys.Applications.Harm;
 import dev.rumor.simulation.keys.Applications.Reaction;
+import dev.rumor.simulation.time.Delay;
 import dev.rumor.state.Attributes;
 import dev.rumor.state.Draft;
 import dev.rumor.state.KeyEntry;
@@ -153,6 +154,28 @@ class RolloutScenarioTest {
 
         assertThat(shown(1, "a")).isEqualTo("old");
         assertThat(exposed).containsExactly("n2");
+    }
+
+    /// A save needs two syncs, so the crash precedes the write, the answer, or neither.
+    @ParameterizedTest
+    @ValueSource(ints = {1, 5, 9})
+    void aHealthyMemberThatCrashesAfterAFailureDoesNotReturn(int seconds) {
+        RolloutRequest request =
+                new RolloutRequest(List.of(put("a", ID)), List.of("tag:n2", "all"), SOAK, 0, Attributes.NONE);
+        Reaction failure = new Reaction(Harm.FAILS_LATER, Duration.ofSeconds(10));
+        Reaction noResult = new Reaction(Harm.NONE, Duration.ofHours(1));
+        applications.start(cluster.host(0), ID, request, host -> host.number() == 1 ? failure : noResult);
+        cluster.run(19);
+        assertThat(exposed).hasSize(5);
+        cluster.host(1).setSyncDelay(Delay.constant(Duration.ofSeconds(4)));
+        cluster.run(1 + seconds);
+        assertThat(shown(1, "a")).isEqualTo("old");
+
+        cluster.host(1).kill();
+        cluster.host(1).start();
+        cluster.run(60);
+
+        assertAllHave(Phase.FAILED, "old", "old");
     }
 
     @Test

@@ -113,6 +113,10 @@ final class ScenarioRun {
     /// @throws dev.rumor.simulation.invariant.Violation if an invariant is violated or the cluster does not
     /// converge
     Result run() {
+        StagingCrashes crashes = new StagingCrashes(simulation, new SplittableRandom(-scenario.seed()));
+        if (rollouts != null && scenario.faults().containsKey(Fault.KILL)) {
+            simulation.observe(crashes);
+        }
         simulation.start(Duration.ofMillis(random.nextInt(500)));
         simulation.run(random.nextBoolean() ? Duration.ZERO : SECOND.multipliedBy(5));
         for (int step = 0; step < scenario.steps(); step++) {
@@ -133,6 +137,7 @@ final class ScenarioRun {
                 keys.step();
             }
         }
+        crashes.stop();
         if (upgrades != null) {
             upgrades.upgradeAll();
         }
