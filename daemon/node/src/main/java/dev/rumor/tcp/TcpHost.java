@@ -730,6 +730,7 @@ public final class TcpHost implements NodeLoop {
             closeRequests(reason);
             // Closing the store waits for the disk, which must not block the event loop.
             Thread.ofVirtual().name("rumor-close").start(() -> {
+                rollouts.awaitEnd();
                 keys.history().awaitEnd(); // the store unlocks the directory
                 store.close();
                 EventLoops.release();
