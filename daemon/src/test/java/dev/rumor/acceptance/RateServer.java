@@ -30,6 +30,7 @@ final class RateServer implements AutoCloseable {
     /// @param effect receives each new value
     RateServer(int consulPort, Consumer<String> effect) throws IOException {
         server.createContext("/", exchange -> {
+            awaitReader(consulPort);
             exchange.sendResponseHeaders(value().equals(BAD) ? 500 : 200, -1);
             exchange.close();
         });
@@ -37,13 +38,29 @@ final class RateServer implements AutoCloseable {
         reader = Thread.ofVirtual().start(() -> follow(consulPort, effect));
     }
 
+    /// A check passes only after the server has the value of its daemon, so no soak time is too short for it.
+    private void awaitReader(int consulPort) throws IOException {
+        try {
+            for (HttpResponse<String> shown = query(consulPort, "0");
+                    shown.statusCode() == 200 && !shown.body().equals(value());
+                    shown = query(consulPort, "0")) {
+                LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
+            }
+        } catch (InterruptedException closed) {
+            throw new IOException(closed);
+        }
+    }
+
+    private HttpResponse<String> query(int consulPort, String index) throws IOException, InterruptedException {
+        URI query = URI.create("http://127.0.0.1:" + consulPort + "/v1/kv/" + KEY + "?raw&index=" + index);
+        return client.send(HttpRequest.newBuilder(query).build(), HttpResponse.BodyHandlers.ofString());
+    }
+
     private void follow(int consulPort, Consumer<String> effect) {
         String index = "0";
         while (!Thread.currentThread().isInterrupted()) {
-            URI query = URI.create("http://127.0.0.1:" + consulPort + "/v1/kv/" + KEY + "?raw&index=" + index);
             try {
-                HttpResponse<String> response =
-                        client.send(HttpRequest.newBuilder(query).build(), HttpResponse.BodyHandlers.ofString());
+                HttpResponse<String> response = query(consulPort, index);
                 index = response.headers().firstValue("X-Consul-Index").orElse("0");
                 if (response.statusCode() == 200 && !response.body().equals(value())) {
                     effect.accept(response.body());

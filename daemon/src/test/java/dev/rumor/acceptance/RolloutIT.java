@@ -14,11 +14,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -100,7 +100,7 @@ class RolloutIT {
     }
 
     private void aGoodValueReachesAllHostsInStages() {
-        Program command = start("200", "2s");
+        Program command = start("200", "1ms");
         assertThat(command.exitCode()).as("%s", command.errorLines()).isZero();
         awaitEverywhere("200");
 
@@ -111,7 +111,10 @@ class RolloutIT {
                 .hasSize(HOSTS);
         assertThat(servers.values())
                 .allSatisfy(each -> assertThat(each.values()).containsExactly("100", "200"));
-        assertThat(Stream.of("n1", "n2", "n9").map(name -> servers.get(name).arrival("200")))
+        assertThat(servers.keySet().stream()
+                        .sorted(Comparator.comparingLong(name -> servers.get(name).arrival("200")))
+                        .map(name -> Map.of("n1", 1, "n2", 2, "n3", 2).getOrDefault(name, 3)))
+                .as("the stages of the hosts, in the order of arrival")
                 .isSorted();
     }
 
