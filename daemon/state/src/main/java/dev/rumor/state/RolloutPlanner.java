@@ -87,8 +87,22 @@ final class RolloutPlanner {
                     targets.add(new RolloutDefinition.Target(each.origin(), index, gated.contains(each.origin())));
                 }
             }
+            require(
+                    index > 0 || request.stages().size() == 1 || members.size() == 1 || targets.size() < members.size(),
+                    "the first stage '" + stage + "' already selects all " + members.size()
+                            + " members; begin with fewer, such as 1 or 10%, or use the single stage 'all'");
+            request.stages().subList(0, index).forEach(earlier -> requireOrder(earlier, stage));
         }
         return targets;
+    }
+
+    /// The order of a count and a percentage depends on the size of the cluster, so both orders are valid.
+    private static void requireOrder(String earlier, String later) {
+        boolean areComparable = (earlier + "," + later).matches("[0-9]+,[0-9]+|[0-9]+%,[0-9]+%");
+        require(
+                !earlier.equals("all") && !(areComparable && size(later, 100) <= size(earlier, 100)),
+                "the stage '" + later + "' cannot follow '" + earlier
+                        + "': a stage includes the earlier ones, so it must be larger");
     }
 
     private static long size(String stage, int members) {

@@ -422,6 +422,12 @@ class RolloutEngineTest {
         assertRejected(engine.start("x", request("1", put("k", ""), put("k", ""))), "occurs twice");
         assertRejected(engine.start("x", request("1", put("k", "").with(Lifetime.WHILE_UP))), "has a lifetime");
         assertRejected(engine.start("x", request("1", put("k", "v".repeat(1_001)))), "the limit is 1000");
+        for (String stages : List.of("all,1", "10,50,100", "90%,all")) {
+            assertRejected(engine.start("x", request(stages, put("k", ""))), "already selects all 4 members");
+        }
+        for (String stages : List.of("1,all,2", "2,1", "1,1", "50%,1,10%")) {
+            assertRejected(engine.start("x", request(stages, put("k", ""))), "cannot follow");
+        }
         assertRejected(engine.abort("x", BY), "does not know");
         for (int k = 0; k < RolloutEngine.MAX_RUNNING; k++) {
             assertThat(engine.start("n" + k, request("1", put("k" + k, "")))).isInstanceOf(Preparation.Ready.class);
