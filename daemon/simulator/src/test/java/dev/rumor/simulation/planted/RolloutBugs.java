@@ -43,6 +43,12 @@ final class RolloutBugs {
                     "notes.putAll(RolloutNote.decode(saved.bytes()));",
                     "RolloutNote.decode(saved.bytes());"),
             new PlantedBug(
+                    "rollouts: a member trusts its saved notes after a crash",
+                    4664,
+                    "state/RolloutNotes.java",
+                    "afterRestart(note, saved.isComplete())",
+                    "afterRestart(note, true)"),
+            new PlantedBug(
                     "rollouts: a member shows the staged values before it has saved a note",
                     223,
                     "state/RolloutParticipant.java",

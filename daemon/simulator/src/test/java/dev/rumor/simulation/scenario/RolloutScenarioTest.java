@@ -171,6 +171,7 @@ class RolloutScenarioTest {
         cluster.run(1 + seconds);
         assertThat(shown(1, "a")).isEqualTo("old");
 
+        cluster.host(1).fillDisk(); // so that the crash also loses the unsynced report
         cluster.host(1).kill();
         cluster.host(1).start();
         cluster.run(60);
