@@ -186,6 +186,24 @@ class RolloutClusterTest {
     }
 
     @Test
+    void aPromotionThatLosesAgainstAConcurrentAbortIsNoSuccess() throws IOException {
+        try (TestNodes own = new TestNodes()) {
+            Rumor node = own.start("alone");
+            String id = node.startRollout(plan(set("k", "new")).stages("all")).join().id();
+            Rollouts rollouts = session(node, "admin").rollouts();
+            // Both ends wait for the first write, so the node stores and applies them together.
+            List<CompletableFuture<RolloutStatus>> results = CompletableFuture.supplyAsync(
+                            () -> List.of(rollouts.resume(id, ""), rollouts.promote(id, ""), rollouts.abort(id, "")),
+                            node.host().loop())
+                    .join();
+
+            assertFails(results.get(1), ErrorCode.OUTCOME_UNKNOWN, id + " is aborted");
+            assertThat(results.get(2).join().state()).isEqualTo(State.ABORTED);
+            awaitText(node, "k", "none");
+        }
+    }
+
+    @Test
     void aConditionCannotNameAStagedValueButAPlainWriteWins() {
         String id = stage(plan(set("c", "new")));
         List<KeyChange> update =

@@ -1,25 +1,16 @@
 package dev.rumor.http.api;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.rumor.api.NodeException;
-import dev.rumor.client.Acknowledgement;
-import dev.rumor.host.Callback;
-import dev.rumor.host.NodeObserver;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
-import dev.rumor.protocol.Event;
-import dev.rumor.state.Attributes;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -32,22 +23,11 @@ class HttpRolloutsIT {
 
     private final HttpTestClient http = new HttpTestClient();
     private final TestNodes nodes = new TestNodes(http::start);
-    private final AtomicReference<Runnable> duringPromotion = new AtomicReference<>();
     private Rumor node;
 
     @BeforeAll
     void startNode() throws IOException {
-        NodeObserver observer = (event, effects) -> {
-            if (event instanceof Event.BroadcastRequested write && isPromotion(write)) {
-                Optional.ofNullable(duringPromotion.getAndSet(null)).ifPresent(Runnable::run);
-            }
-        };
-        node = nodes.start("n1", Map.of(), observer).ready().join();
-    }
-
-    /// The node also writes records of its own.
-    private static boolean isPromotion(Event.BroadcastRequested write) {
-        return write.draft().records().stream().anyMatch(each -> new String(each, UTF_8).contains("promoted"));
+        node = nodes.start("n1").ready().join();
     }
 
     @AfterAll
@@ -129,32 +109,6 @@ class HttpRolloutsIT {
         assertThat(late.statusCode()).isEqualTo(412);
         assertThat(late.body()).contains("already ended: " + state);
         assertThat(http.get(node, "/v1/keys/ended").body()).isEqualTo(value);
-    }
-
-    @Test
-    void aPromotionThatLosesAgainstAConcurrentAbortIsNoSuccess() {
-        http.send(node, "PUT", "/v1/keys/raced", "old");
-        String id = start("{'changes':[{'key':'raced','value':'new'}],'soak':'1h'}");
-        duringPromotion.set(() -> abortOnLoop(id));
-
-        HttpResponse<String> lost = http.send(node, "POST", "/v1/rollouts/" + id + "/promote", "");
-
-        assertThat(lost.statusCode()).as(lost.body()).isEqualTo(503);
-        assertThat(lost.body()).contains(id + " is aborted");
-        await().until(() -> http.get(node, "/v1/keys/raced").body().equals("old"));
-    }
-
-    /// A request of a client would reach the event loop too late for the race.
-    private void abortOnLoop(String id) {
-        node.host().api().keys().rollouts().submit(engine -> engine.abort(id, Attributes.NONE), new Callback<>() {
-            @Override
-            public void succeeded(Acknowledgement stored) {}
-
-            @Override
-            public void failed(NodeException failure) {
-                throw failure;
-            }
-        });
     }
 
     @Test
