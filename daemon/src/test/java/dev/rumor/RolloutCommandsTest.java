@@ -105,6 +105,7 @@ class RolloutCommandsTest {
         assertThat(run(0, "rollout list")).contains(id, "running", "x\\u001b[2J");
         assertThat(run(0, "rollout resume --tolerate 2 --json " + id)).contains("\"tolerate\":2");
 
+        assertThat(run(0, "rollout resume " + id)).contains("pauses again", "--tolerate 2");
         run(0, "rollout abort " + id);
         assertThat(start.get()).contains("is known to have a gate", "rumor: rollout " + id + " aborted by ");
         assertThat(run(0, "get a")).isEqualTo("old");
@@ -122,6 +123,13 @@ class RolloutCommandsTest {
 
         assertThat(start.get().lines()).last().asString().contains("\"completed\"", "b/gone");
         assertThat(run(0, "export b/")).contains("b/new").doesNotContain("b/gone");
+    }
+
+    @Test
+    void theOutputNamesWhatARolloutHasNotTested() {
+        assertThat(run(0, "rollout start untested --stages 1 --soak 1ms", ""))
+                .contains("all other hosts get the values", "n1 healthy: no gate has tested the values");
+        assertThat(run(0, "rollout status")).contains("healthy without a gate");
     }
 
     @Test
@@ -185,7 +193,9 @@ class RolloutCommandsTest {
             2 | start k v --soak 5          | is not a duration
             2 | start k v --tolerate many   | must be a number
             1 | start k v --stages tag:none | selects no member
-            1 | abort unknown               | rollout
+            1 | abort unknown               | rumor rollout list
+            2 | start k                     | standard input is empty
+            1 | start k v --stages all,1    | cannot follow
             0 | start --help                | 10%
             """)
     void theCommandExplainsItsInput(int code, String arguments, String text) {

@@ -80,7 +80,7 @@ public record RolloutStatus(
     }
 
     /// @param stage the index of the first stage that selects this member
-    /// @param reason why the member has failed; otherwise empty
+    /// @param reason why the member has failed, or that it became healthy without a gate; otherwise empty
     public record Host(String name, int stage, HostState state, String reason) {}
 
     public RolloutStatus {

@@ -58,6 +58,10 @@ final class RolloutControlCommand extends RolloutCommand {
         }
         stdio.out().println(json ? RolloutJson.status(status) : TerminalText.escape(RolloutText.result(status)));
         stdio.out().flush();
+        if (status.state() == RolloutStatus.State.RUNNING && !json) {
+            stdio.printError("the rollout pauses again if a stage has more silent hosts than --tolerate "
+                    + status.tolerated() + " allows; 'rumor rollout status --follow " + id + "' waits for the result");
+        }
     }
 
     private RolloutStatus request() {

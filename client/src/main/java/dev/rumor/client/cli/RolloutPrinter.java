@@ -56,6 +56,10 @@ final class RolloutPrinter {
             if (stage == begunStages) {
                 lines.add("stage " + RolloutText.stage(status, stage) + ": " + RolloutText.names(hosts));
                 begunStages++;
+                boolean isSoaking = hosts.stream().anyMatch(host -> host.state() == RolloutStatus.HostState.SOAKING);
+                if (isSoaking && !status.state().hasEnded() && stdio.printsToTerminal()) {
+                    lines.add("  soaking for " + Quantity.format(status.soak()));
+                }
             }
             addHosts(lines, last == null ? List.of() : last.hostsOf(stage), hosts);
         }

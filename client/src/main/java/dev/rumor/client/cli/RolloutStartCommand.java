@@ -28,7 +28,8 @@ final class RolloutStartCommand extends RolloutCommand {
         "",
         "The value is the argument VALUE, the content of a file, or standard input. The next stage begins when the "
                 + "gates of all hosts have held for the soak time. Gates are health checks and the commands of "
-                + "watch --exec. If a gate fails, all hosts return to the stable value.",
+                + "watch --exec. If a gate fails, all hosts return to the stable value. After the last stage, all "
+                + "hosts get the value, also those that no stage selects.",
         "",
         "The command shows the progress, and exits with code 0 only if the value has become stable. The rollout "
                 + "continues after Ctrl-C. With --json, each line is an object with the newest state.",
@@ -76,7 +77,11 @@ final class RolloutStartCommand extends RolloutCommand {
         RolloutStatus status = start(new RolloutPlan(changes(), stages, soak, tolerated, message.text()));
         if (!status.hasGates()) {
             stdio.printError("warning: no host of this rollout is known to have a gate, so a bad value may reach all"
-                    + " hosts; add a health check or 'rumor watch --exec'");
+                    + " hosts. A check that already fails does not count: see 'rumor service list', or add a health"
+                    + " check or 'rumor watch --exec'");
+        }
+        if (!stages.contains(RolloutStage.all()) && !stages.contains(RolloutStage.percent(100))) {
+            stdio.printError("after the last stage, all other hosts get the values at once");
         }
         follow(status);
     }
@@ -104,7 +109,12 @@ final class RolloutStartCommand extends RolloutCommand {
         } else if (value != null && file != null) {
             throw new ParameterException(spec.commandLine(), "VALUE and --file cannot be combined");
         }
-        return List.of(KeyChange.set(key, SetCommand.readValue(value, file, stdio)));
+        byte[] content = SetCommand.readValue(value, file, stdio);
+        if (content.length == 0 && value == null && file == null) {
+            throw new ParameterException(
+                    spec.commandLine(), "VALUE is missing and standard input is empty; pass '' for an empty value");
+        }
+        return List.of(KeyChange.set(key, content));
     }
 
     private static KeyChange change(InputKey line) {

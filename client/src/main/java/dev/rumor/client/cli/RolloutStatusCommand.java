@@ -9,6 +9,8 @@ import dev.rumor.client.RumorException;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.client.text.RolloutJson;
 import dev.rumor.client.text.Timestamps;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 @NullMarked
@@ -66,7 +68,7 @@ final class RolloutStatusCommand extends RolloutCommand {
     private void printPlan(RolloutStatus status) {
         Table table = new Table()
                 .row("rollout", status.id())
-                .row("state", RolloutText.state(status))
+                .row("state", RolloutText.state(status) + RolloutText.hint(status))
                 .row("keys", RolloutText.keys(status, RolloutText.MAX_NAMES))
                 .row("author", RolloutText.author(status));
         if (!status.message().isEmpty()) {
@@ -84,14 +86,20 @@ final class RolloutStatusCommand extends RolloutCommand {
         Table table = new Table().row("STAGE", "STATE", "HOSTS");
         for (int stage = 0; stage < status.stages().size(); stage++) {
             String name = RolloutText.stage(status, stage);
-            RolloutText.byState(status.hostsOf(stage)).forEach((state, hosts) -> {
-                boolean isOpen = state == RolloutStatus.HostState.WAITING || state == RolloutStatus.HostState.SOAKING;
-                table.row(
-                        name,
-                        isOpen && status.state().hasEnded() ? "no result" : state.label(),
-                        RolloutText.names(hosts));
-            });
+            status.hostsOf(stage).stream()
+                    .collect(Collectors.groupingBy(host -> label(status, host), TreeMap::new, Collectors.toList()))
+                    .forEach((label, hosts) -> table.row(name, label, RolloutText.names(hosts)));
         }
         table.print(stdio.out());
+    }
+
+    private static String label(RolloutStatus status, RolloutStatus.Host host) {
+        String label = host.state().label();
+        return switch (host.state()) {
+            case WAITING -> status.state().hasEnded() ? "not begun" : label;
+            case SOAKING -> status.state().hasEnded() ? "no result" : label;
+            case HEALTHY -> host.reason().isEmpty() ? label : label + " without a gate";
+            case FAILED, SILENT -> label;
+        };
     }
 }

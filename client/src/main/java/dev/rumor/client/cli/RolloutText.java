@@ -18,9 +18,15 @@ final class RolloutText {
     private RolloutText() {}
 
     static String result(RolloutStatus status) {
+        return "rollout " + status.id() + " " + state(status) + hint(status);
+    }
+
+    /// Empty unless the rollout is paused.
+    static String hint(RolloutStatus status) {
         String id = status.id();
-        String hint = "; see 'rumor rollout resume " + id + " --tolerate N' and 'rumor rollout abort " + id + "'";
-        return "rollout " + id + " " + state(status) + (status.state() == RolloutStatus.State.PAUSED ? hint : "");
+        return status.state() == RolloutStatus.State.PAUSED
+                ? "; see 'rumor rollout resume " + id + " --tolerate N' and 'rumor rollout abort " + id + "'"
+                : "";
     }
 
     static String state(RolloutStatus status) {

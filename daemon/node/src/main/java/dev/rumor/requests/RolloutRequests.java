@@ -199,7 +199,9 @@ record RolloutRequests(NodeRequests parts, ClientSession session, Principal clie
                 .map(this::view)
                 .filter(RolloutView::isVisible)
                 .orElseThrow(() -> new NodeException(
-                        ErrorCode.NOT_KNOWN, "this node does not know the rollout " + MalformedException.quote(id)));
+                        ErrorCode.NOT_KNOWN,
+                        "this node does not know the rollout " + MalformedException.quote(id)
+                                + "; 'rumor rollout list' shows the ids"));
     }
 
     private void whenReady(Answer<?> answer, Runnable action) {

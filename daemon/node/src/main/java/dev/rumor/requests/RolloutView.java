@@ -72,7 +72,8 @@ record RolloutView(RolloutProgress rollout, Rights rights, KeyHistory history) {
 
     private RolloutStatus.Host host(HostProgress host, boolean hidesReason) {
         HostState state = HostState.valueOf(host.phase().name());
-        return new RolloutStatus.Host(host.origin().name(), host.stage(), state, hide(host.reason(), hidesReason));
+        String reason = hide(host.reason(), hidesReason && state == HostState.FAILED);
+        return new RolloutStatus.Host(host.origin().name(), host.stage(), state, reason);
     }
 
     private String hide(String reason, boolean isHidden) {

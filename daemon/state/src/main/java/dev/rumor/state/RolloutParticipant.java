@@ -102,7 +102,11 @@ final class RolloutParticipant {
             if (soak.hasLostContact(host.nanos())) {
                 withdraw(rollout, "the member lost contact with the cluster during the soak time");
             } else if (soak.isComplete()) {
-                put(rollout.id, new RolloutNote(RolloutNote.Step.HEALTHY, "", note.checks()));
+                boolean hasGates = !note.checks().isEmpty()
+                        || local.gates(rollout.id, rollout.keys, soak.beganNanos()).stream()
+                                .anyMatch(RolloutHost.Gate::isCommand);
+                String remark = hasGates ? "" : "no gate has tested the values";
+                put(rollout.id, new RolloutNote(RolloutNote.Step.HEALTHY, remark, note.checks()));
             }
         }
     }

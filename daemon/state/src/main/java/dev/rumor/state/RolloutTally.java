@@ -45,6 +45,8 @@ final class RolloutTally {
             if (report != null && report.hasLeft()) {
                 phase = HostPhase.FAILED;
                 reason = report.reason();
+            } else if (report != null && phase == HostPhase.HEALTHY) {
+                reason = report.reason();
             }
             hosts.add(new HostProgress(origin, target.stage(), target.hasGates(), phase, reason));
         }

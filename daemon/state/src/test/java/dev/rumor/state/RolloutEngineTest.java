@@ -186,8 +186,13 @@ class RolloutEngineTest {
     @Test
     void a_check_that_failed_before_is_no_gate() {
         canary.check(Verdict.FAILING);
+        second.check(Verdict.PASSING);
         start("all");
         cluster.run(7);
+        assertThat(status(starter).hosts())
+                .filteredOn(each -> each.reason().equals("no gate has tested the values"))
+                .extracting(each -> each.origin().name())
+                .containsExactly("a", "c", "d");
         assertEnded(Phase.COMPLETED, "new");
     }
 
