@@ -100,7 +100,7 @@ class RolloutIT {
     }
 
     private void aGoodValueReachesAllHostsInStages() {
-        Program command = start("200", "1ms");
+        Program command = start("200", "2s");
         assertThat(command.exitCode()).as("%s", command.errorLines()).isZero();
         awaitEverywhere("200");
 
