@@ -53,6 +53,6 @@ public record RolloutProgress(
 
     /// @param stage the index of the first stage that selects the member
     /// @param hasGates as known at the start
-    /// @param reason why the member has failed
+    /// @param reason why the member has failed, or that it became healthy without a gate
     public record HostProgress(Origin origin, int stage, boolean hasGates, HostPhase phase, String reason) {}
 }
