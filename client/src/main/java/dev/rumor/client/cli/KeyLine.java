@@ -60,7 +60,7 @@ final class KeyLine {
         KeyLine line = new KeyLine();
         try (JsonParser json = JSON.createParser(text.toCharArray())) {
             if (json.nextToken() != JsonToken.START_OBJECT) {
-                throw new IllegalArgumentException("a JSON object is missing");
+                throw new IllegalArgumentException("a JSON object is missing; write one object on each line");
             }
             while (json.nextToken() == JsonToken.FIELD_NAME) {
                 line.add(json.currentName(), readField(json, text));

@@ -50,7 +50,7 @@ class KeyCommandsTest {
             value = {
                 "hello         | invalid JSON at column 1",
                 "{'key':'a'    | invalid JSON at column 11",
-                "[1]           | a JSON object is missing",
+                "[1]           | a JSON object is missing; write one object on each line",
                 "{'value':'a'} | 'key' is missing",
                 "{'key':'a'}   | 'value' is missing",
             })
