@@ -14,7 +14,8 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
 
-/// Saves the map, trims the log after it, and delays changes while the disk is behind. It belongs to the event loop.
+/// Saves the map, trims the log after it, and delays changes while the disk is behind.
+/// It belongs to the event loop.
 @NullMarked
 final class MapStorage {
 

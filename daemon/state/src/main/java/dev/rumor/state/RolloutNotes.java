@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 /// Keeps the [RolloutNote]s of this member, and saves them in the background.
 ///
 /// A member shows the values of a rollout for at most one period, although it leaves them without waiting for its
-/// disk. Two rules ensure this: the disk names a rollout before the member shows its values, and a member leaves all
-/// named rollouts at its start if a save can be missing.
+/// disk. Two rules ensure this: the disk names a rollout before the member shows its values, and a member
+/// leaves all named rollouts at its start if a save can be missing.
 @NullMarked
 final class RolloutNotes {
 
