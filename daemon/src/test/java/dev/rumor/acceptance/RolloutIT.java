@@ -112,7 +112,8 @@ class RolloutIT {
         assertThat(servers.values())
                 .allSatisfy(each -> assertThat(each.values()).containsExactly("100", "200"));
         assertThat(servers.keySet().stream()
-                        .sorted(Comparator.comparingLong(name -> servers.get(name).arrival("200")))
+                        .sorted(Comparator.comparingLong(
+                                name -> servers.get(name).arrival("200")))
                         .map(name -> Map.of("n1", 1, "n2", 2, "n3", 2).getOrDefault(name, 3)))
                 .as("the stages of the hosts, in the order of arrival")
                 .isSorted();

@@ -142,13 +142,16 @@ final class HistoryCommand implements Callable<Integer> {
                 HistoryEntry entry = entries.next();
                 if (json) {
                     // The escapes for a terminal are valid in JSON.
-                    stdio.out().println(TerminalText.escape(HistoryJson.entry(entry).toString()));
+                    stdio.out()
+                            .println(
+                                    TerminalText.escape(HistoryJson.entry(entry).toString()));
                 } else if (diff) {
                     printer.printDifference(entry, client);
                 } else {
                     printer.addRow(entry);
                 }
-                progress.advance(1, entry.value().isDeleted() ? 0 : entry.value().value().length);
+                progress.advance(
+                        1, entry.value().isDeleted() ? 0 : entry.value().value().length);
             }
         }
         printer.printRows();

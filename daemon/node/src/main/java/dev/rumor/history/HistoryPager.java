@@ -45,7 +45,8 @@ public final class HistoryPager {
         }
     }
 
-    private record Found(Revision revision, boolean followsGap, @Nullable Revision next) {}
+    private record Found(
+            Revision revision, boolean followsGap, @Nullable Revision next) {}
 
     private final HistoryQuery query;
     private final Place after;

@@ -225,12 +225,15 @@ public final class KeyHistory {
     }
 
     private <T> HistoryStore.Task<T> prepare(String key, boolean isPrefix, Query<T> query) {
-        List<Revisions> unwritten = batch.select(key, isPrefix).map(Revisions::copy).toList();
+        List<Revisions> unwritten =
+                batch.select(key, isPrefix).map(Revisions::copy).toList();
         Snapshot snapshot = map.snapshot();
         long missed = options.values() == 0 ? System.currentTimeMillis() : horizon;
         return () -> {
             store.raiseHorizon(missed);
-            List<Revisions> sorted = unwritten.stream().sorted(Comparator.comparing(Revisions::key)).toList();
+            List<Revisions> sorted = unwritten.stream()
+                    .sorted(Comparator.comparing(Revisions::key))
+                    .toList();
             return query.run(new HistoryView(key, isPrefix, snapshot, sorted, store));
         };
     }

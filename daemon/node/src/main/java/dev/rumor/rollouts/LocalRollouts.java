@@ -64,8 +64,7 @@ public final class LocalRollouts implements RolloutAccess.Local {
     private long checkedRevision = -1;
 
     /// @param dataDir empty if the node keeps nothing on disk
-    public LocalRollouts(
-            String name, String cluster, Optional<Path> dataDir, ScheduledExecutorService loop, Logger log)
+    public LocalRollouts(String name, String cluster, Optional<Path> dataDir, ScheduledExecutorService loop, Logger log)
             throws IOException {
         this.name = name;
         this.loop = loop;

@@ -81,7 +81,9 @@ class HistoryAfterCopyTest {
     private static void assertKnowsItsGap(Rumor member, String... values) {
         await().ignoreExceptions().until(() -> member.list("").equals(writer.list("")));
         HistoryPage page = member.readHistory(HistoryQuery.ofKey("changed")).join();
-        assertThat(page.entries()).map(each -> each.value().text().orElseThrow()).containsExactly(values);
+        assertThat(page.entries())
+                .map(each -> each.value().text().orElseThrow())
+                .containsExactly(values);
         assertThat(page.entries().getFirst().followsGap()).isTrue();
         assertThat(page.begins()).contains(afterGap);
         for (String key : List.of("changed", "deleted", "created", "temporary")) {

@@ -88,7 +88,9 @@ final class HistoryHost implements AutoCloseable {
 
     void write(long millis, String key, String value, Lifetime lifetime) {
         KeyEntry entry = map.find(key);
-        Writes seen = new Writes(map.removedTimestamp(), entry == null ? List.of() : entry.writes().newest());
+        Writes seen = new Writes(
+                map.removedTimestamp(),
+                entry == null ? List.of() : entry.writes().newest());
         append(ORIGIN, millis, new Change(key, value == null ? null : value.getBytes(UTF_8), lifetime, seen));
     }
 

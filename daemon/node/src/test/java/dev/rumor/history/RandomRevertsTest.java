@@ -72,7 +72,8 @@ class RandomRevertsTest {
             case 3, 4 -> host.setDiskFull(random.nextInt(3) == 0);
             case 5, 6 -> host.restart(random.nextInt(5) == 0 ? 0 : 10);
             case 7, 8 -> host.forgetDeletions();
-            case 9 -> host.copy(random.nextBoolean(), () -> IntStream.range(0, 5).forEach(k -> write(host, false)));
+            case 9 ->
+                host.copy(random.nextBoolean(), () -> IntStream.range(0, 5).forEach(k -> write(host, false)));
             default -> {}
         }
     }

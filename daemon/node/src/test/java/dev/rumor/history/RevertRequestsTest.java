@@ -66,7 +66,8 @@ class RevertRequestsTest {
         Rumor other = nodes.start("other", writer);
         await().until(() -> TestNodes.seesCompleteCluster(writer, 2));
         Wait all = Wait.all(TestTimeout.LIMIT);
-        writer.write(List.of(KeyChange.set("up", new byte[1]).whileUp(true)), all).join();
+        writer.write(List.of(KeyChange.set("up", new byte[1]).whileUp(true)), all)
+                .join();
         writer.write(List.of(KeyChange.delete("up")), all).join();
 
         assertThatThrownBy(other.revert(Revert.ofKey("up"))::join).hasMessageContaining("only while web is up");

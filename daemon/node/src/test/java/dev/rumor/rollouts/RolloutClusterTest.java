@@ -189,7 +189,9 @@ class RolloutClusterTest {
     void aPromotionThatLosesAgainstAConcurrentAbortIsNoSuccess() throws IOException {
         try (TestNodes own = new TestNodes()) {
             Rumor node = own.start("alone");
-            String id = node.startRollout(plan(set("k", "new")).stages("all")).join().id();
+            String id = node.startRollout(plan(set("k", "new")).stages("all"))
+                    .join()
+                    .id();
             Rollouts rollouts = session(node, "admin").rollouts();
             // Both ends wait for the first write, so the node stores and applies them together.
             List<CompletableFuture<RolloutStatus>> results = CompletableFuture.supplyAsync(

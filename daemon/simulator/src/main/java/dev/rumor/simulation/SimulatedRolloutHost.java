@@ -106,7 +106,8 @@ final class SimulatedRolloutHost implements RolloutHost {
     /// A process that stops without a crash waits for its saves.
     void closeCleanly() {
         saves.forEach(this::write);
-        disk.saveRollouts(disk.savedRollouts().bytes(), isComplete && !process.store().isFull());
+        disk.saveRollouts(
+                disk.savedRollouts().bytes(), isComplete && !process.store().isFull());
     }
 
     @Override

@@ -48,7 +48,8 @@ final class StagedWatcher implements SimulationObserver {
 
     void step() {
         if (random.nextInt(stepsPerMove) == 0) {
-            SimulatedHost next = simulation.host(random.nextInt(simulation.hosts().size()));
+            SimulatedHost next =
+                    simulation.host(random.nextInt(simulation.hosts().size()));
             host = next.isUp() && next.replica().isReady() && random.nextInt(4) > 0 ? next : null;
             if (host != null) {
                 resume();

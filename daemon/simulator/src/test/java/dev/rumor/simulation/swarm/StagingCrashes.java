@@ -41,7 +41,8 @@ final class StagingCrashes implements SimulationObserver {
         return host.replica().rollouts().list().stream()
                 .filter(rollout -> !rollout.phase().hasEnded())
                 .flatMap(rollout -> rollout.hosts().stream().filter(each -> each.stage() < rollout.stage()))
-                .anyMatch(each -> each.phase() == HostPhase.FAILED && each.origin().equals(host.origin()));
+                .anyMatch(each ->
+                        each.phase() == HostPhase.FAILED && each.origin().equals(host.origin()));
     }
 
     private void restart(SimulatedHost host) {
