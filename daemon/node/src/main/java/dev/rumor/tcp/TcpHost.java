@@ -434,7 +434,8 @@ public final class TcpHost implements NodeLoop {
         if (backpressure.update()) {
             options.observer().readingPaused();
         }
-        if (areClientsPaused != (backpressure.isPaused() || keys.isBehind())) {
+        // The store can report a full disk before the keys are loaded.
+        if (areClientsPaused != (backpressure.isPaused() || keys != null && keys.isBehind())) {
             areClientsPaused = !areClientsPaused;
             clients.setDiskBehind(areClientsPaused);
         }
