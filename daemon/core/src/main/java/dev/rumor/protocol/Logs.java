@@ -275,7 +275,7 @@ final class Logs {
 
     /// Returns the log to which the runs belong, or null if it does not exist any more.
     OriginLog stored(Event.Stored event) {
-        OriginLog log = find(event.origin(), event.upTo());
+        OriginLog log = findWritten(event.origin(), event.upTo());
         if (log == null) {
             finishWrites(event);
             return null;
@@ -291,18 +291,42 @@ final class Logs {
         return log;
     }
 
+    /// A run can move to a branch during its write, and then arrive again after a gap in its former log. Both logs
+    /// contain it then, and the first write belongs to the branch.
+    private OriginLog findWritten(Origin origin, Position end) {
+        for (Branch branch : branches) {
+            OriginLog target = branch.origin().equals(origin) ? logs.get(branch.target()) : null;
+            if (target != null
+                    && end.number() >= branch.first().number()
+                    && end.number() > target.stored().number()
+                    && target.positions.contains(end)
+                    && isWrittenTwice(origin, end)) {
+                return target;
+            }
+        }
+        return find(origin, end);
+    }
+
+    private boolean isWrittenTwice(Origin origin, Position end) {
+        int writes = 0;
+        for (Unwritten each : unwritten) {
+            writes += each.origin().equals(origin) && each.end().equals(end) ? 1 : 0;
+        }
+        return writes > 1;
+    }
+
     private void finishWrites(Event.Stored event) {
         Unwritten next = unwritten.peek();
         while (next != null
                 && next.origin().equals(event.origin())
                 && next.end().number() <= event.upTo().number()) {
-            unwritten.remove();
-            unwrittenBytes -= next.cost();
-            writtenBytes += next.cost();
             // The runs after the last one can have lower numbers, if it was moved to another origin.
             boolean isLast = next.end().number() == event.upTo().number();
             Position end = isLast ? event.upTo() : next.end();
-            OriginLog log = find(event.origin(), end);
+            OriginLog log = findWritten(event.origin(), end);
+            unwritten.remove();
+            unwrittenBytes -= next.cost();
+            writtenBytes += next.cost();
             if (log != null) {
                 written(log, end, next.clock());
             }

@@ -83,6 +83,7 @@ class SwarmIT {
     @CsvSource({
         "300284, a hidden value does not return after a crash has lost the removal of its writer",
         "306894, a late record of a divided log resets the watchers of all members",
+        "332068, a run that arrives again while it moves to a branch counts as stored there",
         "1027768, a map does not wait for the records before a branch",
         "2001294, old records do not replace a copied deletion",
         "2015162, full logs do not block a cluster without active members",
