@@ -251,6 +251,20 @@ final class Rollout {
         return end != null && staged.stream().anyMatch(each -> hasLost(each, end.version()));
     }
 
+    /// Whether a plain write that has not seen the final write has won against a write that followed it. The final
+    /// write was replaced before, so no conflict names it.
+    boolean hasLostWithSuccessor(StateEvent.Conflict conflict) {
+        KeyEntry end = cause == RolloutEnd.Cause.COMPLETED ? endEntry() : null;
+        KeyEntry winner = conflict.winner();
+        return end != null
+                && winner.attributes().rollout().isEmpty()
+                && winner.writes().lacks(end.version())
+                && conflict.lost().writes().covers(end.version())
+                && staged.stream()
+                        .anyMatch(each ->
+                                each.key().equals(winner.key()) && !Arrays.equals(each.value(), winner.value()));
+    }
+
     /// The rank names the last plain write, even if later rollouts have replaced it.
     private boolean hasLost(KeyEntry value, WriteVersion finalWrite) {
         KeyEntry current = map.find(value.key());

@@ -47,11 +47,20 @@ final class RolloutWriter {
         String id = conflict.lost().attributes().rollout();
         if (Rank.of(conflict.lost()).isFinalWriteOf(id)
                 && !conflict.winner().attributes().rollout().equals(id)) {
-            if (conflicts.size() > 2 * RolloutIndex.MAX_ENDED) {
-                conflicts.keySet().retainAll(index.ids());
-            }
-            conflicts.put(id, conflict.winner().version().id().origin());
+            noteConflict(id, conflict.winner());
         }
+        for (Rollout each : index.all()) {
+            if (each.hasLostWithSuccessor(conflict)) {
+                noteConflict(each.id, conflict.winner());
+            }
+        }
+    }
+
+    private void noteConflict(String id, KeyEntry winner) {
+        if (conflicts.size() > 2 * RolloutIndex.MAX_ENDED) {
+            conflicts.keySet().retainAll(index.ids());
+        }
+        conflicts.put(id, winner.version().id().origin());
     }
 
     boolean isWaiting() {

@@ -126,7 +126,8 @@ class SwarmIT {
         "55741, a secure member does not wait for the lost record of an ended report",
         "128511, an undo restores a deleted key in a map without room for tombstones",
         "136460, a member does not mix a rollout with its predecessor",
-        "145992, a secure member passes a gap although other records do not arrive"
+        "145992, a secure member passes a gap although other records do not arrive",
+        "210098, a racing write ends a rollout whose final value was replaced"
     })
     void rolloutsSurviveRareCombinationsOfFaults(long seed, String behaviour) {
         assertThat(Swarm.findViolation(seed, true)).as(behaviour).isNull();
