@@ -268,12 +268,15 @@ final class Rollout {
     /// The rank names the last plain write, even if later rollouts have replaced it.
     private boolean hasLost(KeyEntry value, WriteVersion finalWrite) {
         KeyEntry current = map.find(value.key());
-        if (current == null || Arrays.equals(current.value(), value.value())) {
+        if (current == null) {
             return false;
         }
         Rank own = Rank.of(value);
         Rank other = Rank.of(current);
         boolean isRival = !other.rollout().equals(id) && other.compare(own) >= 0 && other.compare(own.undo()) <= 0;
+        if (Arrays.equals(current.value(), value.value())) {
+            return isRival && other.isUndo(); // that rival has wanted another value, so both rollouts have raced
+        }
         return isRival || other.timestamp() > own.timestamp() && other.timestamp() <= finalWrite.timestamp();
     }
 

@@ -127,7 +127,8 @@ class SwarmIT {
         "128511, an undo restores a deleted key in a map without room for tombstones",
         "136460, a member does not mix a rollout with its predecessor",
         "145992, a secure member passes a gap although other records do not arrive",
-        "210098, a racing write ends a rollout whose final value was replaced"
+        "210098, a racing write ends a rollout whose final value was replaced",
+        "238009, a final write loses against the undo of a rival"
     })
     void rolloutsSurviveRareCombinationsOfFaults(long seed, String behaviour) {
         assertThat(Swarm.findViolation(seed, true)).as(behaviour).isNull();
