@@ -18,15 +18,12 @@ final class QuorumWaits {
 
     /// A client waits until the quorum has stored all records of the log up to this number.
     ///
-    /// @param known the members at the time of the request, if it waits for all of them. Those that join later do
-    ///     not count, because some member of a large cluster may always be joining
+    /// @param known the member list at the time of the request, with the origins if it waits for all. Those that
+    ///     join later do not count, because some member of a large cluster may always be joining
     private record Wait(long request, OriginLog log, long number, Quorum quorum, Members known) {}
 
     /// The member list at one time.
-    private record Members(Set<Origin> origins, int activeHash, int activeVersion) {
-
-        static final Members NONE = new Members(Collections.emptySet(), 0, 0);
-    }
+    private record Members(Set<Origin> origins, int activeHash, int activeVersion) {}
 
     private final Context context;
     private final Membership membership;
@@ -55,7 +52,9 @@ final class QuorumWaits {
             context.add(new Effect.Confirm(request));
             return false;
         }
-        Members known = quorum.kind() == Quorum.Kind.ALL ? currentMembers() : Members.NONE;
+        Members known = quorum.kind() == Quorum.Kind.ALL
+                ? currentMembers()
+                : new Members(Collections.emptySet(), membership.activeHash(), membership.activeVersion());
         waits.put(request, new Wait(request, log, number, quorum, known));
         log.waits++;
         log.urgentUpTo = number;
@@ -157,9 +156,14 @@ final class QuorumWaits {
         OriginLog log = wait.log;
         boolean isCommitted = size <= log.committedMembers && log.committed >= wait.number;
         boolean isMajority = size <= log.majorityMembers && log.majority >= wait.number;
-        return wait.quorum.kind() == Quorum.Kind.ALL
-                ? isCommitted && includesKnownMembers(log.committedHash, wait.known)
-                : isCommitted || isMajority;
+        // A removed member can announce a commit of members that this node does not count.
+        boolean isOfKnownList =
+                log.committedHash == membership.activeHash() || log.committedHash == wait.known.activeHash;
+        return switch (wait.quorum.kind()) {
+            case ALL -> isCommitted && includesKnownMembers(log.committedHash, wait.known);
+            case MAJORITY -> isCommitted && isOfKnownList || isMajority;
+            case COUNT -> isCommitted || isMajority;
+        };
     }
 
     /// A commit can count enough members, but other ones than those for which the client waits. A member that has

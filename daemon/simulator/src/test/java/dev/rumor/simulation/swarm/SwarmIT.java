@@ -128,7 +128,8 @@ class SwarmIT {
         "136460, a member does not mix a rollout with its predecessor",
         "145992, a secure member passes a gap although other records do not arrive",
         "210098, a racing write ends a rollout whose final value was replaced",
-        "238009, a final write loses against the undo of a rival"
+        "238009, a final write loses against the undo of a rival",
+        "240701, the commit of a removed member does not confirm a majority"
     })
     void rolloutsSurviveRareCombinationsOfFaults(long seed, String behaviour) {
         assertThat(Swarm.findViolation(seed, true)).as(behaviour).isNull();
