@@ -14,7 +14,7 @@ export async function open(url, options, check) {
   const context = await browser.newContext(options);
   const page = await context.newPage();
   const errors = [];
-  const isExpected = message => message.location().url.endsWith("/ready")
+  const isExpected = message => message.location().url.endsWith("/ready") && /status of 503/.test(message.text())
     || message.location().url.includes("/v1/") && /status of (404|412)/.test(message.text());
   page.setDefaultTimeout(60_000);
   page.on("pageerror", error => errors.push(error.stack));
