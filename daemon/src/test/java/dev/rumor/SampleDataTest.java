@@ -65,9 +65,10 @@ class SampleDataTest {
         for (String name : order.split(" ")) {
             Rumor node = start(name);
             assertOldRecords(print(node, "read", "--json"), expected);
+            // The version rises further when the last member has started.
             assertThat(node.versions().cluster())
                     .as("0.2 refuses migrated records")
-                    .isEqualTo("0.3");
+                    .isIn(nodes.all().size() < 3 ? List.of("0.3") : List.of("0.3", "0.4"));
         }
         awaitCommitted();
         for (Rumor node : nodes.all()) {

@@ -69,7 +69,7 @@ class VersionExchangeTest {
 
         try (RumorClient client = connect()) {
             assertThatThrownBy(client::rollouts)
-                    .hasMessageEndingWith("without rollouts; upgrade it to 0.3")
+                    .hasMessageEndingWith("without rollouts; upgrade it to 0.4")
                     .hasFieldOrPropertyWithValue("code", ErrorCode.NEEDS_UPGRADE);
         }
     }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag(Release.NEEDS_EARLIER)
 class OldDaemonIT {
 
-    private static final String REFUSAL = "the cluster version is 0.3";
+    private static final String REFUSAL = "the cluster version is 0.4";
 
     private final Release old = Release.of("0.2");
     private SecuredCluster cluster;
@@ -79,7 +79,7 @@ class OldDaemonIT {
                     .isEqualTo(keys);
         }
         cluster.awaitMembers(members);
-        cluster.awaitVersion(members, "0.3", List.of());
+        cluster.awaitVersion(members, "0.4", List.of());
         String before = "before the rise";
         awaitKeys(List.of(evicted.awaitReady()), Map.of("kept", before, "changed", before, "deleted", before));
         awaitKeys(List.of(withKeys.awaitReady()), Map.of("own", "old daemon", "changed", "old daemon"));
@@ -104,7 +104,7 @@ class OldDaemonIT {
         oldMember.daemon().stop();
         cluster.awaitVersion(others, "0.2", List.of(oldMember));
         cluster.run(CURRENT, others.getFirst(), "evict", oldMember.name(), "--yes");
-        cluster.awaitVersion(others, "0.3", List.of());
+        cluster.awaitVersion(others, "0.4", List.of());
     }
 
     private void assertOldDaemonRefusesDirectoryOf(Host host) throws Exception {

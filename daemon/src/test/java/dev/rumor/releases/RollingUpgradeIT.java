@@ -77,7 +77,7 @@ class RollingUpgradeIT {
                         new HashSet<>(cluster.query(old, downgraded, JavaClient::records)).containsAll(recordsSoFar));
 
         restart(downgraded, CURRENT);
-        cluster.awaitVersion(hosts, "0.3", List.of());
+        cluster.awaitVersion(hosts, "0.4", List.of());
         awaitWrites(hosts);
 
         allWriters().forEach(Writer::close);

@@ -17,7 +17,7 @@ import org.jspecify.annotations.NullMarked;
 final class DirectoryFormat {
 
     /// The highest format that this release can open.
-    static final int NEWEST = 3;
+    static final int NEWEST = 4;
 
     private static final Pattern LINE = Pattern.compile("(?m)^\\s*format[\\s=:]+(\\d)");
 

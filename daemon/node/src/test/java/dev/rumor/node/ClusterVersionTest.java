@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.Versions;
 import dev.rumor.metrics.NodeMetrics;
+import dev.rumor.protocol.cluster.Details;
 import dev.rumor.state.SystemKeys;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
@@ -68,12 +69,49 @@ class ClusterVersionTest {
         assertThat(nodeFile()).contains("format=1\n");
 
         Rumor released = startOnDisk(Map.of("seeds", TestNodes.address(other)));
-        await().until(() -> released.versions().cluster().equals("0.3"));
-        await().until(() -> labels(registry, "rumor.cluster.version", "version").equals(List.of("0.3")));
+        await().until(() -> released.versions().cluster().equals("0.4"));
+        await().until(() -> labels(registry, "rumor.cluster.version", "version").equals(List.of("0.4")));
         await().until(() ->
                 labels(registry, "rumor.cluster.version.blocker", "member").isEmpty());
         released.close();
-        assertThat(nodeFile()).contains("format=3\nname=durable\n");
+        assertThat(nodeFile()).contains("format=4\nname=durable\n");
+    }
+
+    @Test
+    void aClusterThatIsHeldAt03HasTheFeaturesAndTheFormatOfThatRelease() throws IOException {
+        Rumor other = nodes.start("other");
+        String seed = TestNodes.address(other);
+        Rumor held = startOnDisk(Map.of("seeds", seed, "max-cluster-version", "0.3", "tag", "zone=a"));
+        await().until(() -> other.versions().equals(new Versions(Version.TEXT, "0.3", List.of("durable"))));
+        await().until(() ->
+                other.catalogMembers().stream().anyMatch(each -> each.tags().equals(Map.of("zone", "a"))));
+        Rumor joined = nodes.start("joined", other);
+        await().until(() -> TestNodes.seesCompleteCluster(joined, 3));
+        assertThat(joined.versions().cluster()).isEqualTo("0.3");
+
+        held.close();
+        await().until(() -> other.host().state().join().status().members().stream()
+                .anyMatch(each -> each.member().details().has(Details.STOPPED)));
+        assertThat(nodeFile()).contains("format=3\n");
+
+        Rumor released = startOnDisk(Map.of("seeds", seed));
+        await().until(() -> Stream.of(other, joined, released)
+                .allMatch(each -> each.versions().cluster().equals("0.4")));
+        released.close();
+        assertThat(nodeFile()).contains("format=4\n");
+    }
+
+    @Test
+    void aLoneNodeWithTheVersion03JoinsAClusterThatIsHeldThere() throws IOException {
+        Rumor lone = startOnDisk(Map.of());
+        lone.set("large", new byte[8 << 20]).join();
+        lone.close();
+        Rumor held = nodes.start("held", Map.of("max-cluster-version", "0.3", "max-payload", "8MiB"));
+
+        Rumor joined = startOnDisk(Map.of("seeds", TestNodes.address(held)));
+
+        await().until(() -> held.get("large").isPresent());
+        assertThat(joined.versions()).isEqualTo(new Versions(Version.TEXT, "0.3", List.of("held")));
     }
 
     @Test
@@ -98,7 +136,7 @@ class ClusterVersionTest {
             Rumor first = nodes.start("first", Map.of("seeds", "127.0.0.1:" + silent.getLocalPort()));
             Rumor second = nodes.start("second", first);
             await().until(() -> Stream.of(first, second)
-                    .allMatch(each -> each.versions().cluster().equals("0.3")));
+                    .allMatch(each -> each.versions().cluster().equals("0.4")));
         }
     }
 

@@ -17,6 +17,9 @@ public record ClusterVersion(int major, int minor) implements Comparable<Cluster
     /// Adds attributes of writes, system keys, and changes of keys with more than 8 MiB.
     public static final ClusterVersion V0_3 = new ClusterVersion(0, 3);
 
+    /// Adds the messages of the failure detector.
+    public static final ClusterVersion V0_4 = new ClusterVersion(0, 4);
+
     private static final String NUMBERS = "(\\d{1,4})\\.(\\d{1,4})";
     private static final Pattern VERSION = Pattern.compile(NUMBERS);
     private static final Pattern HELD = Pattern.compile("\\(held at " + NUMBERS + "\\)");
