@@ -180,6 +180,37 @@ class RolloutCommandsTest {
         assertThat(deserted.get()).contains("n1 failed");
     }
 
+    /// The rollout deletes the only stable key, and its new key crashes the program.
+    @Test
+    void theStableFilesStayIfAStagedValueHasCrashedTheProgram(@TempDir Path home) throws Exception {
+        String command = "cd '" + home + "'; [ -e down ] && { echo $(ls files) >>failures; exit 1; };"
+                + " [ ! -e files/new ] || : >down; : >started";
+        run(0, "set crash/old 1");
+        Future<String> watch = background.submit(
+                () -> run(1, "watch crash/ --retry --write " + home.resolve("files"), "--exec", command));
+        await().until(() -> Files.exists(home.resolve("started")));
+        Path batch = Files.writeString(home.resolve("batch"), """
+                {"key":"crash/old","deleted":true}
+                {"key":"crash/new","value":"2"}
+                """);
+        Future<String> start = background.submit(() -> run(1, "rollout start --soak 1h --batch " + batch));
+        await().until(() -> Files.exists(home.resolve("down")));
+
+        client.abortRollout(awaitStaged("crash/new"));
+
+        assertThat(start.get()).contains("aborted");
+        Path failures = home.resolve("failures");
+        await("a retry")
+                .until(() ->
+                        Files.exists(failures) && Files.readAllLines(failures).size() > 1);
+        assertThat(home.resolve("files/old")).hasContent("1");
+        assertThat(home.resolve("files/new")).doesNotExist();
+        Files.delete(home.resolve("started"));
+        Files.delete(home.resolve("down"));
+        await("a successful retry").until(() -> Files.exists(home.resolve("started")));
+        watch.cancel(true);
+    }
+
     private String result() {
         return client.get("rumor-watch/w/n1").flatMap(KeyValue::text).orElse("");
     }

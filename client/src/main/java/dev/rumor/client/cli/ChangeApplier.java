@@ -29,6 +29,9 @@ final class ChangeApplier {
     /// The [KeyState#withdrawals] of the state before the current one.
     private int withdrawals;
 
+    /// Whether the current state withdraws a staged value. The target forgets this after the first attempt.
+    private boolean isReturn;
+
     /// The changed keys of the last command, if it has failed.
     private SortedSet<String> failedKeys = Collections.emptySortedSet();
 
@@ -54,6 +57,7 @@ final class ChangeApplier {
             if (isNew && last != null) {
                 withdrawals = last.withdrawals();
             }
+            isReturn = isNew ? target.isReturn(next) : isReturn;
             // Halted hosts must not all continue at the same time.
             if ((isNew || published.startsWith(HostResults.HALTED)) && !isWithdrawal(next)) {
                 delay.run();
@@ -82,7 +86,7 @@ final class ChangeApplier {
 
     /// The return to the stable values protects this host, so neither a delay nor other hosts may prevent it.
     private boolean isWithdrawal(KeyState next) {
-        return next.withdrawals() != withdrawals;
+        return isReturn || next.withdrawals() != withdrawals;
     }
 
     private static Duration longer(Duration pause) {
@@ -116,6 +120,7 @@ final class ChangeApplier {
                     : results.flatMap(all -> all.reasonToHalt(next.id()));
             if (reasonToHalt.isPresent()) {
                 target.repair();
+                runForReturnedKeys();
                 return HostResults.HALTED + reasonToHalt.get();
             }
             SortedSet<String> changed = new TreeSet<>(target.write());
@@ -129,10 +134,29 @@ final class ChangeApplier {
             }
         } catch (IOException | RumorException e) {
             target.restore();
-            return HostResults.FAILED + (e instanceof IOException io ? FileWrites.message(io) : e.getMessage());
+            runForReturnedKeys();
+            return HostResults.FAILED + message(e);
         }
         target.commit();
         return success();
+    }
+
+    /// The program must leave a withdrawn value, also if the change that should replace this value is not applied.
+    private void runForReturnedKeys() {
+        SortedSet<String> keys = target.returnedKeys();
+        if (keys.isEmpty() || command.isEmpty()) {
+            return;
+        }
+        try {
+            command.get().run(keys, stdio::printError);
+            target.confirmReturn();
+        } catch (IOException | RumorException e) {
+            stdio.printError("restored the files from before the rollout, but " + message(e));
+        }
+    }
+
+    private static String message(Exception e) {
+        return e instanceof IOException io ? FileWrites.message(io) : e.getMessage();
     }
 
     private String success() {

@@ -25,11 +25,25 @@ interface ChangeTarget {
     /// The state that was written last is good.
     void commit() throws IOException;
 
-    /// Returns to the last good version.
+    /// Returns to the last good version. A staged value that the node no longer shows is not a part of it.
     void restore() throws IOException;
 
     /// Undoes the changes that other programs have made to the last good version.
     default void repair() throws IOException {}
+
+    /// Whether this state withdraws a staged value, also one that an earlier process has applied.
+    default boolean isReturn(KeyState next) {
+        return false;
+    }
+
+    /// The keys whose staged files [#restore] or [#repair] has just replaced. Empty if the command has already run
+    /// with the restored files.
+    default SortedSet<String> returnedKeys() {
+        return Collections.emptySortedSet();
+    }
+
+    /// The command has succeeded for the [#returnedKeys].
+    default void confirmReturn() throws IOException {}
 
     /// The number of files that could not be changed, because of a problem on this host.
     default int blockedFiles() {

@@ -50,6 +50,8 @@ final class FileJournal implements AutoCloseable {
     /// The last known access of files and directories, including deleted ones.
     final Map<String, FileAccess> access = new HashMap<>();
 
+    final StagedFiles staged;
+
     /// The cursor of the keys that the files were compared with, or an empty string.
     String cursor = "";
 
@@ -65,6 +67,7 @@ final class FileJournal implements AutoCloseable {
     private FileJournal(Path directory, String prefix) throws IOException {
         this.directory = directory;
         this.prefix = prefix;
+        staged = new StagedFiles(prefix);
         own = directory.resolve(FilePaths.RESERVED);
         if (!Files.isDirectory(own, LinkOption.NOFOLLOW_LINKS)) {
             Files.createDirectory(own);
@@ -142,6 +145,8 @@ final class FileJournal implements AutoCloseable {
                 access.put(name.substring(ACCESS.length()), FileAccess.decode(value));
             } else if (name.startsWith(PLANNED)) {
                 planned.put(name.substring(PLANNED.length()), value);
+            } else {
+                staged.load(name, value);
             }
         }
     }
@@ -151,6 +156,11 @@ final class FileJournal implements AutoCloseable {
         saveNotes();
         saveFiles(INCOMPLETE);
         isChanging = true;
+    }
+
+    /// Saves a new last good version while the change remains incomplete.
+    void saveGood() throws IOException {
+        saveFiles(INCOMPLETE);
     }
 
     void finish() throws IOException {
@@ -176,6 +186,7 @@ final class FileJournal implements AutoCloseable {
         notes.setProperty("cursor", cursor);
         access.forEach((path, each) -> notes.setProperty(ACCESS + path, each.encode()));
         planned.forEach((path, hash) -> notes.setProperty(PLANNED + path, hash));
+        staged.saveTo(notes);
         if (!notes.equals(savedNotes)) {
             StringWriter text = new StringWriter();
             notes.store(text, "Written by rumor watch.");

@@ -1,13 +1,18 @@
 package dev.rumor.client.cli;
 
+import dev.rumor.client.KeyValue;
 import dev.rumor.client.RumorException;
+import dev.rumor.client.cli.StagedFiles.Version;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
-import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -22,7 +27,7 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// The last good version of the files is also in a [FileJournal], so a change that was interrupted is undone at
 /// the next start. Only files that this class has written are deleted. A problem with one path affects only
-/// that file.
+/// that file. [StagedFiles] knows the versions that replace the values of a rollout.
 @NullMarked
 final class KeyFiles implements ChangeTarget, AutoCloseable {
 
@@ -35,6 +40,7 @@ final class KeyFiles implements ChangeTarget, AutoCloseable {
     private final String prefix;
     private final Consumer<String> log;
     private final FileJournal journal;
+    private final StagedFiles staged;
     private final FileTree tree;
 
     /// The access that the options demand.
@@ -48,6 +54,12 @@ final class KeyFiles implements ChangeTarget, AutoCloseable {
 
     /// The paths that differ from [#wanted]. After [#write], the paths that it has changed.
     private final SortedSet<String> changed = new TreeSet<>();
+
+    /// The paths of the [#returnedKeys].
+    private final Set<String> returned = new HashSet<>();
+
+    /// Whether the restored files differ from those that the command has seen.
+    private boolean hasRestoredAny;
 
     private final Set<String> blocked = new HashSet<>();
     private int refusedKeys;
@@ -63,6 +75,7 @@ final class KeyFiles implements ChangeTarget, AutoCloseable {
         this.prefix = prefix;
         this.log = log;
         this.journal = journal;
+        staged = journal.staged;
         tree = new FileTree(directory, journal.access);
         Path scratch = directory.resolve(FilePaths.RESERVED).resolve("scratch");
         Files.deleteIfExists(scratch);
@@ -82,12 +95,20 @@ final class KeyFiles implements ChangeTarget, AutoCloseable {
             KeyFiles files = new KeyFiles(directory, prefix, options, log, journal);
             if (journal.isChanging) {
                 files.wasInterrupted = true;
-                files.restoreFiles();
+                files.undoInterruptedChange();
             }
             return files;
         } catch (IOException | RuntimeException e) {
             journal.close();
             throw e;
+        }
+    }
+
+    private void undoInterruptedChange() throws IOException {
+        boolean changesGood = !staged.fallbacks().isEmpty();
+        restoreFiles();
+        if (changesGood) {
+            journal.saveGood();
         }
     }
 
@@ -112,11 +133,29 @@ final class KeyFiles implements ChangeTarget, AutoCloseable {
     }
 
     @Override
+    public boolean isReturn(KeyState next) {
+        return next.hadKeys() && staged.isReturn(next.writes());
+    }
+
+    @Override
+    public SortedSet<String> returnedKeys() {
+        return keys(hasRestoredAny ? returned : Set.of());
+    }
+
+    @Override
+    public void confirmReturn() throws IOException {
+        staged.unconfirmed.removeAll(returned);
+        journal.saveNotes();
+    }
+
+    @Override
     public boolean prepare(KeyState next) throws IOException {
         earlierProblems = problems;
         problems = new HashSet<>();
         blocked.clear();
         changed.clear();
+        returned.clear();
+        hasRestoredAny = false;
         journal.replaced.clear();
         SortedSet<String> paths = new TreeSet<>(wanted.keySet());
         wanted = files(next);
@@ -125,10 +164,43 @@ final class KeyFiles implements ChangeTarget, AutoCloseable {
         for (String path : paths) {
             attempt(path, () -> compare(path));
         }
-        if (changed.isEmpty()) {
-            journal.saveNotes();
+        if (next.hadKeys()) {
+            followRollouts(next.writes());
         }
-        return !changed.isEmpty();
+        if (changed.isEmpty() && staged.unconfirmed.isEmpty()) {
+            forgetWithdrawn();
+            journal.saveNotes();
+            return false;
+        }
+        return true;
+    }
+
+    private void followRollouts(KeyWrites writes) throws IOException {
+        Set<String> paths = new HashSet<>(wanted.keySet());
+        paths.addAll(journal.good.keySet());
+        staged.follow(writes, paths);
+        for (KeyValue value : writes.staged().values()) {
+            String path = value.key().substring(prefix.length());
+            if (paths.contains(path) && !staged.contains(path)) {
+                attempt(path, () -> staged.add(path, value, goodVersion(path)));
+            }
+        }
+        staged.fallbacks().keySet().stream().filter(changed::contains).forEach(staged.unconfirmed::add);
+    }
+
+    private Version goodVersion(String path) throws IOException {
+        byte[] good = journal.good.get(path);
+        if (good != null) {
+            return Version.own(good);
+        }
+        byte[] content = tree.read(path);
+        return content == null ? Version.ABSENT : new Version(content, false, FileAccess.of(tree.file(path)));
+    }
+
+    private void forgetWithdrawn() {
+        staged.fallbacks().keySet().stream()
+                .filter(path -> !blocked.contains(path))
+                .forEach(staged::markReplaced);
     }
 
     private SortedMap<String, byte[]> files(KeyState state) {
@@ -171,11 +243,13 @@ final class KeyFiles implements ChangeTarget, AutoCloseable {
             attempt(path, () -> plan(path));
         }
         changed.removeAll(blocked);
+        changed.stream().filter(staged::contains).forEach(staged.unconfirmed::add);
         journal.begin();
+        SortedMap<String, Version> fallbacks = staged.fallbacks();
         // A new file can have the name of a directory that contained deleted files.
         for (String path : changed) {
             if (!wanted.containsKey(path) && journal.good.containsKey(path)) {
-                attempt(path, () -> delete(path));
+                attempt(path, () -> release(path, fallbacks.getOrDefault(path, Version.ABSENT)));
             }
         }
         for (String path : changed) {
@@ -185,8 +259,15 @@ final class KeyFiles implements ChangeTarget, AutoCloseable {
             }
         }
         changed.removeAll(blocked);
+        Set<String> paths = new HashSet<>(staged.unconfirmed);
+        paths.removeAll(blocked);
+        paths.addAll(changed);
+        return keys(paths);
+    }
+
+    private SortedSet<String> keys(Collection<String> paths) {
         SortedSet<String> keys = new TreeSet<>();
-        changed.forEach(path -> keys.add(prefix + path));
+        paths.forEach(path -> keys.add(prefix + path));
         return keys;
     }
 
@@ -195,21 +276,31 @@ final class KeyFiles implements ChangeTarget, AutoCloseable {
         byte[] value = wanted.get(path);
         if (value != null && !journal.good.containsKey(path)) {
             journal.replaced.put(path, Optional.ofNullable(content));
-            journal.planned.put(path, hash(value));
+            journal.planned.put(path, KeyState.hash(value));
         } else if (value == null && content != null && !Arrays.equals(content, journal.good.get(path))) {
             journal.good.remove(path);
             reportKept(path);
         }
     }
 
-    private void delete(String path) throws IOException {
-        if (tree.read(path) != null) {
+    /// Deletes a file of the watcher, or restores the file of another program that a rollout has replaced.
+    private void release(String path, Version original) throws IOException {
+        byte[] content = tree.read(path);
+        byte[] wantedContent = original.isOwn() ? null : original.content();
+        if (wantedContent != null) {
+            tree.write(path, wantedContent, original.access());
+        } else if (content != null) {
             Files.delete(tree.file(path));
         }
     }
 
     @Override
     public void commit() throws IOException {
+        SortedMap<String, byte[]> deleted = new TreeMap<>(journal.good);
+        deleted.keySet().removeIf(path -> wanted.containsKey(path) || !changed.contains(path));
+        staged.markDeleted(deleted);
+        staged.unconfirmed.clear();
+        forgetWithdrawn();
         for (String path : changed) {
             byte[] value = wanted.get(path);
             if (value == null) {
@@ -235,8 +326,12 @@ final class KeyFiles implements ChangeTarget, AutoCloseable {
     }
 
     private void restoreFiles() throws IOException {
+        SortedMap<String, Version> fallbacks = staged.fallbacks();
         SortedMap<String, byte[]> previous = new TreeMap<>(journal.good);
         for (Map.Entry<String, Optional<byte[]>> each : journal.replaced.entrySet()) {
+            if (fallbacks.getOrDefault(each.getKey(), Version.ABSENT).isOwn()) {
+                continue;
+            }
             if (each.getValue().isPresent()) {
                 previous.put(each.getKey(), each.getValue().get());
             } else {
@@ -244,6 +339,8 @@ final class KeyFiles implements ChangeTarget, AutoCloseable {
             }
         }
         Set<String> untouched = Set.copyOf(blocked);
+        previous.keySet().removeIf(path -> fallbacks.containsKey(path) && journal.good.containsKey(path));
+        replaceWithdrawn(fallbacks);
         restoreAll(previous);
         for (String path : blocked) {
             // The journal has the only copy of such a file, and must not be finished.
@@ -255,6 +352,32 @@ final class KeyFiles implements ChangeTarget, AutoCloseable {
         }
     }
 
+    /// Deletions come first, because a restored file can have the name of a directory.
+    private void replaceWithdrawn(SortedMap<String, Version> fallbacks) throws IOException {
+        List<String> paths = new ArrayList<>(fallbacks.keySet());
+        paths.sort(Comparator.comparing(
+                path -> fallbacks.getOrDefault(path, Version.ABSENT).content() != null));
+        for (String path : paths) {
+            attempt(path, () -> replaceWithdrawn(path, fallbacks.getOrDefault(path, Version.ABSENT)));
+        }
+    }
+
+    private void replaceWithdrawn(String path, Version fallback) throws IOException {
+        byte[] content = fallback.content();
+        if (content != null && fallback.isOwn()) {
+            restoreFile(path, content);
+            journal.good.put(path, content);
+        } else if (journal.good.containsKey(path)) {
+            hasRestoredAny |= !Arrays.equals(tree.read(path), content);
+            release(path, fallback);
+            journal.good.remove(path);
+        }
+        staged.markReplaced(path);
+        if (staged.unconfirmed.contains(path)) {
+            returned.add(path);
+        }
+    }
+
     /// The command may have edited a file of the current change. After a restart, only the content shows that the
     /// watcher has written a file. Release 0.2 has saved no hashes.
     private void deleteNewFile(String path) throws IOException {
@@ -263,9 +386,10 @@ final class KeyFiles implements ChangeTarget, AutoCloseable {
             return;
         }
         String planned = journal.planned.get(path);
-        if (changed.contains(path) || planned == null || planned.equals(hash(content))) {
+        if (changed.contains(path) || planned == null || planned.equals(KeyState.hash(content))) {
             tree.rememberAccess(path);
             Files.delete(tree.file(path));
+            hasRestoredAny = true;
         } else {
             reportKept(path);
         }
@@ -273,7 +397,12 @@ final class KeyFiles implements ChangeTarget, AutoCloseable {
 
     @Override
     public void repair() throws IOException {
-        restoreAll(journal.good);
+        if (staged.fallbacks().isEmpty()) {
+            restoreAll(journal.good);
+        } else {
+            journal.begin();
+            restore();
+        }
     }
 
     private void restoreAll(SortedMap<String, byte[]> files) throws IOException {
@@ -291,6 +420,7 @@ final class KeyFiles implements ChangeTarget, AutoCloseable {
         FileAccess actual = content == null ? chosen : FileAccess.of(tree.file(path));
         if (!Arrays.equals(content, previous) || !tree.lastAccess(path).isMetBy(actual)) {
             tree.write(path, previous, tree.lastAccess(path).or(actual));
+            hasRestoredAny = true;
         }
     }
 
@@ -315,10 +445,6 @@ final class KeyFiles implements ChangeTarget, AutoCloseable {
         if (problems.add(problem) && !earlierProblems.contains(problem)) {
             log.accept(problem);
         }
-    }
-
-    private static String hash(byte[] content) {
-        return HexFormat.of().formatHex(KeyState.sha256().digest(content));
     }
 
     @Override

@@ -22,9 +22,20 @@ record KeyState(
         boolean hadKeys,
         String cursor,
         String liveCursor,
-        int withdrawals) {
+        int withdrawals,
+        KeyWrites writes) {
 
     private static final int ID_BYTES = 6;
+
+    KeyState(
+            String id,
+            SortedMap<String, byte[]> values,
+            boolean hadKeys,
+            String cursor,
+            String liveCursor,
+            int withdrawals) {
+        this(id, values, hadKeys, cursor, liveCursor, withdrawals, KeyWrites.NONE);
+    }
 
     static KeyState of(SortedMap<String, KeyValue> keys, boolean hadKeys, String cursor) {
         MessageDigest digest = sha256();
@@ -38,7 +49,11 @@ record KeyState(
     }
 
     KeyState at(String newLiveCursor, int newWithdrawals) {
-        return new KeyState(id, values, hadKeys, cursor, newLiveCursor, newWithdrawals);
+        return new KeyState(id, values, hadKeys, cursor, newLiveCursor, newWithdrawals, writes);
+    }
+
+    KeyState with(KeyWrites newWrites) {
+        return new KeyState(id, values, hadKeys, cursor, liveCursor, withdrawals, newWrites);
     }
 
     /// A state with one value that is not the result of a write.
@@ -52,7 +67,11 @@ record KeyState(
         return id.equals(earlier.id) && hadKeys == earlier.hadKeys;
     }
 
-    static MessageDigest sha256() {
+    static String hash(byte[] content) {
+        return HexFormat.of().formatHex(sha256().digest(content));
+    }
+
+    private static MessageDigest sha256() {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {

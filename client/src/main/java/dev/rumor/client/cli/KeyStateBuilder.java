@@ -3,9 +3,11 @@ package dev.rumor.client.cli;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
+import dev.rumor.client.RecordId;
 import dev.rumor.client.protocol.CursorTracker;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -17,6 +19,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class KeyStateBuilder {
 
+    private static final int MAX_COMPLETED = 10_000;
+
     private final Consumer<KeyEvent.Conflict> conflicts;
     private final Consumer<KeyState> states;
     private final SortedMap<String, KeyValue> keys = new TreeMap<>();
@@ -27,6 +31,9 @@ final class KeyStateBuilder {
 
     private List<KeyValue> stagedBefore = List.of();
     private int withdrawals;
+
+    /// See [KeyWrites#completed]. The oldest entry comes first.
+    private final Map<String, RecordId> completed = new LinkedHashMap<>();
 
     /// The cursor of the last complete state that had keys before it, or an empty string.
     private String cursor;
@@ -62,8 +69,26 @@ final class KeyStateBuilder {
             hadKeys |= CursorTracker.continues(cursor, live.cursor());
             cursor = hadKeys ? live.cursor() : cursor;
             withdrawals += stagedBefore.stream().anyMatch(this::isWithdrawn) ? 1 : 0;
+            stagedBefore.forEach(this::noteCompletion);
             stagedBefore = List.copyOf(staged.values());
-            states.accept(KeyState.of(keys, hadKeys, cursor).at(live.cursor(), withdrawals));
+            // After a change of the node, a value can be staged again.
+            stagedBefore.forEach(each -> completed.remove(each.key(), each.id()));
+            KeyWrites writes = new KeyWrites(new TreeMap<>(keys), Map.copyOf(staged), Map.copyOf(completed));
+            states.accept(KeyState.of(keys, hadKeys, cursor)
+                    .at(live.cursor(), withdrawals)
+                    .with(writes));
+        }
+    }
+
+    private void noteCompletion(KeyValue earlier) {
+        KeyValue current = keys.get(earlier.key());
+        byte[] content = current == null ? null : current.value();
+        if (!staged.containsKey(earlier.key()) && Arrays.equals(content, earlier.value())) {
+            completed.remove(earlier.key());
+            completed.put(earlier.key(), earlier.id());
+            if (completed.size() > MAX_COMPLETED) {
+                completed.remove(completed.keySet().iterator().next());
+            }
         }
     }
 
