@@ -10,12 +10,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs the `console` examples of each page from top to bottom, and compares their output with the page.
 @Tag("slow")
 class DocumentationIT {
+
+    private static final String README = "README.md";
 
     @TempDir
     Path directory;
@@ -25,8 +28,32 @@ class DocumentationIT {
         ExternalTool.required("curl");
         ExternalTool.required("python3");
         return DocumentationPage.all().stream()
+                .filter(page -> !page.name().equals(README))
                 .filter(page -> page.blocks("console").findAny().isPresent())
                 .map(page -> DynamicTest.dynamicTest(page.name(), () -> run(page)));
+    }
+
+    /// A new user types every command of the README, so this test also runs the `sh` blocks, except the build.
+    @Test
+    void allExamplesOfTheReadmeWorkInOrder() throws IOException {
+        ExternalTool.required("dig");
+        ExternalTool.required("consul");
+        try (ExampleTerminals terminals = new ExampleTerminals(directory)) {
+            for (DocumentationPage.Block block :
+                    DocumentationPage.read(README).blocks("console", "sh").toList()) {
+                if (block.text().startsWith("$ ./rumor cluster")) {
+                    terminals.interruptAll();
+                }
+                if (block.language().equals("console")) {
+                    block.examples().forEach(terminals::run);
+                } else {
+                    block.text()
+                            .lines()
+                            .filter(line -> !line.startsWith("mvn "))
+                            .forEach(terminals::runOnce);
+                }
+            }
+        }
     }
 
     private void run(DocumentationPage page) throws IOException {

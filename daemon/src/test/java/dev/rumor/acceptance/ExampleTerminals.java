@@ -23,8 +23,8 @@ import java.util.stream.IntStream;
 /// A command that keeps running has a terminal of its own until the page ends. If the page repeats the command,
 /// the example continues in the same terminal. `^C` stops the command.
 ///
-/// The examples use the default ports from 7400 and 7500, and others from 7600 and 7700. This class replaces them
-/// with free ports.
+/// The examples use the default ports from 7400 and 7500, others from 7600 and 7700, and Consul's ports from 8500 and
+/// 8600. This class replaces them with free ports.
 final class ExampleTerminals implements AutoCloseable {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -37,7 +37,12 @@ final class ExampleTerminals implements AutoCloseable {
 
     private static final Pattern NODES_START = Pattern.compile("\\./rumor (cluster|daemon).*");
 
-    private static final Pattern PORT = Pattern.compile("\\b7([4-7])0([0-4])\\b");
+    private static final Pattern PORT = Pattern.compile("\\b(7[4-7]|8[56])0[0-4]\\b");
+
+    /// Consul's ports get the same free ports as those from 7600 and 7700.
+    private static final int CONSUL_PORT = 8500;
+
+    private static final int CONSUL_OFFSET = 200;
 
     /// Text that differs in each run: cursors, record ids, origins, times, temporary directories, durations.
     private static final Pattern VARIABLE = Pattern.compile(String.join(
@@ -83,6 +88,27 @@ final class ExampleTerminals implements AutoCloseable {
         }
     }
 
+    /// Runs a command whose output the page does not show. Its first attempt must succeed.
+    void runOnce(String command) {
+        try (Program program = start(command)) {
+            assertThat(program.exitCode())
+                    .as(() -> "exit code of " + command + ": " + output(program))
+                    .isZero();
+        }
+    }
+
+    /// Presses Ctrl-C in each terminal whose command still runs.
+    void interruptAll() {
+        List.copyOf(running.keySet()).forEach(this::interrupt);
+    }
+
+    private void interrupt(String command) {
+        Program program = running.get(command);
+        program.signal("INT");
+        assertThat(program.exitCode()).as(command).isZero();
+        running.remove(command);
+    }
+
     private void compare(DocumentationPage.Example example) {
         try (Program program = start(example.command())) {
             program.exitCode();
@@ -110,9 +136,7 @@ final class ExampleTerminals implements AutoCloseable {
             }
         });
         if (interrupted) {
-            program.signal("INT");
-            assertThat(program.exitCode()).as(example.command()).isZero();
-            running.remove(example.command());
+            interrupt(example.command());
         }
     }
 
@@ -129,6 +153,7 @@ final class ExampleTerminals implements AutoCloseable {
                 "-u",
                 "XDG_STATE_HOME",
                 "HOME=" + directory,
+                "CONSUL_HTTP_ADDR=127.0.0.1:" + (firstPort + CONSUL_OFFSET),
                 "RUMOR_JAVA_OPTS=-XX:TieredStopAtLevel=1 -Duser.name=ada",
                 "bash",
                 "-c",
@@ -136,7 +161,8 @@ final class ExampleTerminals implements AutoCloseable {
     }
 
     private int port(MatchResult match) {
-        return firstPort + Integer.parseInt(match.group()) - 7400;
+        int port = Integer.parseInt(match.group());
+        return firstPort + (port < CONSUL_PORT ? port - 7400 : port - CONSUL_PORT + CONSUL_OFFSET);
     }
 
     /// The output of a program, with the ports and the home directory that the page uses.
