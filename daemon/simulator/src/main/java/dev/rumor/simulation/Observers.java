@@ -35,6 +35,20 @@ final class Observers implements SimulationObserver {
     }
 
     @Override
+    public void processPaused(SimulatedHost host) {
+        for (SimulationObserver observer : observers) {
+            observer.processPaused(host);
+        }
+    }
+
+    @Override
+    public void processResumed(SimulatedHost host) {
+        for (SimulationObserver observer : observers) {
+            observer.processResumed(host);
+        }
+    }
+
+    @Override
     public void broadcastRequested(SimulatedHost host, long request, int records) {
         for (SimulationObserver observer : observers) {
             observer.broadcastRequested(host, request, records);
@@ -101,6 +115,13 @@ final class Observers implements SimulationObserver {
     public void messageSent(SimulatedHost from, SimulatedHost to, Message message, int bytes) {
         for (SimulationObserver observer : observers) {
             observer.messageSent(from, to, message, bytes);
+        }
+    }
+
+    @Override
+    public void messageArrived(SimulatedHost from, SimulatedHost to, long delayNanos, boolean canAnswer) {
+        for (SimulationObserver observer : observers) {
+            observer.messageArrived(from, to, delayNanos, canAnswer);
         }
     }
 

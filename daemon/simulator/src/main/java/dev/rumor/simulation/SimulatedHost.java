@@ -37,12 +37,14 @@ public final class SimulatedHost implements Endpoint {
     private final int number;
     private final String name;
     private final boolean isEphemeral;
+    private final LateLoop lateLoop;
     private SimulatedDisk disk;
     private Delay syncDelay;
     private Delay readDelay;
     private long clockOffsetMillis;
     private int starts;
     private boolean isTransient;
+    private boolean isPoweredOff;
 
     /// Null while no process is running.
     private SimulatedProcess process;
@@ -62,6 +64,7 @@ public final class SimulatedHost implements Endpoint {
         this.name = name;
         this.disk = disk;
         this.random = random;
+        this.lateLoop = new LateLoop(simulation.queue(), random, this::pause);
         this.syncDelay = simulation.options().syncDelay();
         this.readDelay = simulation.options().readDelay();
         this.isEphemeral = simulation.settings(name, false, software).isEphemeral();
@@ -95,11 +98,6 @@ public final class SimulatedHost implements Endpoint {
         software = newSoftware;
     }
 
-    /// Without a release number, the cluster version would never rise.
-    void useCurrentRelease() {
-        software = software.equals(Simulation.SOFTWARE) ? ClusterVersion.V0_3 + ".0" : software;
-    }
-
     /// Whether the running or the last process is one of release 0.2.
     public boolean runsRelease02() {
         return settings != null && settings.software().equals(Release02.SOFTWARE);
@@ -123,6 +121,7 @@ public final class SimulatedHost implements Endpoint {
             throw new IllegalStateException(name + " is already running");
         }
         starts++;
+        isPoweredOff = false;
         this.seeds = seeds;
         process = new SimulatedProcess(this, simulation, core, disk, random);
         simulation.observers().processStarted(this);
@@ -172,9 +171,11 @@ public final class SimulatedHost implements Endpoint {
         kill(false);
     }
 
-    /// Kills the process and leaves its connections open until the peers detect that it is silent.
+    /// Kills the process and leaves its connections open until the peers detect that it is silent. Attempts
+    /// to connect time out until the next start.
     public void powerOff() {
         reportFault("power off " + this);
+        isPoweredOff = true;
         kill(true);
     }
 
@@ -187,9 +188,19 @@ public final class SimulatedHost implements Endpoint {
     /// Pauses the process, as a long garbage collection does. The process handles the missed events afterwards.
     public void pause(Duration time) {
         reportFault("pause " + this + " for " + time.toMillis() + " ms");
+        pause(time.toNanos());
+    }
+
+    private void pause(long nanos) {
         if (process != null) {
-            process.pause(time.toNanos());
+            process.pause(nanos);
         }
+    }
+
+    /// Makes each turn of the event loop late by this delay, also in later processes. [Delay#NONE] ends this.
+    public void setLoopDelay(Delay delay) {
+        reportFault("event loop of " + this + " late by " + delay);
+        lateLoop.setDelay(delay);
     }
 
     public void resume() {
@@ -468,6 +479,11 @@ public final class SimulatedHost implements Endpoint {
     }
 
     @Override
+    public boolean isPoweredOff() {
+        return isPoweredOff;
+    }
+
+    @Override
     public void connected(SimulatedConnection connection, boolean isDialler) {
         if (process != null) {
             process.connected(connection, isDialler);
@@ -505,6 +521,11 @@ public final class SimulatedHost implements Endpoint {
     @Override
     public void reportSent(Endpoint to, Message message, int bytes) {
         simulation.observers().messageSent(this, (SimulatedHost) to, message, bytes);
+    }
+
+    @Override
+    public void reportArrived(Endpoint from, long delayNanos, boolean canAnswer) {
+        simulation.observers().messageArrived((SimulatedHost) from, this, delayNanos, canAnswer);
     }
 
     @Override

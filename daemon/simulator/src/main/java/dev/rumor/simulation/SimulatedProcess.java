@@ -265,6 +265,7 @@ final class SimulatedProcess implements SimulatedStore.Listener {
 
     private void accept(Effect.Accept accept) {
         if (connections.containsKey(accept.link())) {
+            connections.get(accept.link()).accept(host);
             memberByLink.put(accept.link(), accept.name());
             dialer.linked(accept.name());
             if (unreachedSeeds.remove(accept.name()) && unreachedSeeds.isEmpty()) {
@@ -383,8 +384,9 @@ final class SimulatedProcess implements SimulatedStore.Listener {
         }
         ArrayDeque<Event> pause = new ArrayDeque<>();
         delayedEvents = pause;
+        simulation.observers().processPaused(host);
         queue.scheduleAfter(nanos, () -> {
-            if (delayedEvents == pause) {
+            if (delayedEvents == pause && !hasEnded) {
                 resume();
             }
         });
@@ -394,6 +396,7 @@ final class SimulatedProcess implements SimulatedStore.Listener {
         if (delayedEvents != null) {
             ArrayDeque<Event> events = delayedEvents;
             delayedEvents = null;
+            simulation.observers().processResumed(host);
             events.forEach(this::handle);
             delayedReads.forEach(store::read);
             delayedReads.clear();

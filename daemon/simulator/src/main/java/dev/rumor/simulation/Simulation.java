@@ -25,12 +25,18 @@ import java.util.SplittableRandom;
 /// for each fault of a host.
 public final class Simulation {
 
+    /// The release that the hosts run, unless another one is installed.
+    public static final String SOFTWARE = "0.4.0";
+
     /// The wall clock at the start of each simulation, in milliseconds since 1970.
     static final long START_MILLIS = 1_800_000_000_000L;
 
     private static final int MAX_SEED_HOSTS = 3;
     private static final String CLUSTER = "simulated";
-    static final String SOFTWARE = "simulated";
+
+    /// The software in the member list of an existing cluster, before the hosts have started. It has no release
+    /// number, so the cluster version waits until each host has published the release that it runs.
+    private static final String INITIAL_SOFTWARE = "simulated";
 
     private final SimulationOptions options;
     private final EventQueue queue = new EventQueue();
@@ -81,7 +87,7 @@ public final class Simulation {
     private List<Entry> initialMembers() {
         List<Entry> members = new ArrayList<>(names.size());
         for (String name : names) {
-            Settings settings = settings(name, false, SOFTWARE);
+            Settings settings = settings(name, false, INITIAL_SOFTWARE);
             Member member = new Member(
                     new Origin(name, random.nextInt(Origin.MAX_TAG)),
                     START_MILLIS,
@@ -119,7 +125,6 @@ public final class Simulation {
 
     public void useKeys(Limits limits) {
         keyLimits = limits;
-        hosts.forEach(SimulatedHost::useCurrentRelease);
     }
 
     public void useGates(SimulatedGates newGates) {
@@ -216,6 +221,42 @@ public final class Simulation {
 
     public void healPartition() {
         partition(Partition.NONE, "partition healed");
+    }
+
+    /// Blocks all messages between two hosts. A change of the partition does not end this.
+    public void breakLink(SimulatedHost one, SimulatedHost other) {
+        observers.faultInjected("link between " + one + " and " + other + " broken");
+        network.setLoss(one, List.of(other), 1);
+    }
+
+    /// Loses a share of the messages in one direction; 1 blocks the direction.
+    public void loseMessages(SimulatedHost from, SimulatedHost to, double share) {
+        observers.faultInjected(Math.round(100 * share) + " % of the messages from " + from + " to " + to + " lost");
+        network.setLoss(from, to, share);
+    }
+
+    /// Loses a share of the messages that this host sends or receives. This replaces the faults of its links.
+    public void loseMessages(SimulatedHost host, double share) {
+        observers.faultInjected(Math.round(100 * share) + " % of the messages from and to " + host + " lost");
+        network.setLoss(host, hosts, share);
+    }
+
+    /// Repairs the links that lose some messages. Broken links remain broken.
+    public void endPartialLoss() {
+        observers.faultInjected("lossy links repaired");
+        network.endPartialLoss();
+    }
+
+    /// The host can open connections, but accepts no new ones, as behind NAT.
+    public void allowOnlyDialling(SimulatedHost host) {
+        observers.faultInjected(host + " can only dial out");
+        network.allowOnlyDialling(host);
+    }
+
+    /// Ends the faults of [#breakLink], [#loseMessages] and [#allowOnlyDialling].
+    public void repairLinks() {
+        observers.faultInjected("links repaired");
+        network.repairLinks();
     }
 
     public void changeNetwork(NetworkConditions conditions) {

@@ -19,6 +19,11 @@ public interface SimulationObserver {
     /// @param reason why the process stopped; empty if it was killed
     default void processEnded(SimulatedHost host, String reason) {}
 
+    default void processPaused(SimulatedHost host) {}
+
+    /// Called before the process handles the events that it has missed.
+    default void processResumed(SimulatedHost host) {}
+
     /// Called before the core handles the request.
     ///
     /// @param request number of the request, which the answers repeat
@@ -50,6 +55,12 @@ public interface SimulationObserver {
 
     /// @param bytes size of the encoded message
     default void messageSent(SimulatedHost from, SimulatedHost to, Message message, int bytes) {}
+
+    /// Called when a message arrives on a connection, even if the receiver is paused.
+    ///
+    /// @param delayNanos the time since it was sent
+    /// @param canAnswer whether the network passes messages in the other direction
+    default void messageArrived(SimulatedHost from, SimulatedHost to, long delayNanos, boolean canAnswer) {}
 
     /// Called before a fault is injected or repaired.
     default void faultInjected(String description) {}

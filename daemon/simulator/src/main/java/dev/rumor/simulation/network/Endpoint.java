@@ -12,6 +12,9 @@ public interface Endpoint {
     /// Whether a process is running and accepts connections.
     boolean isUp();
 
+    /// Whether the host does not even refuse connections.
+    boolean isPoweredOff();
+
     /// @param isDialler whether this host opened the connection
     void connected(SimulatedConnection connection, boolean isDialler);
 
@@ -28,4 +31,10 @@ public interface Endpoint {
 
     /// Reports a sent message to the observers of the simulation.
     void reportSent(Endpoint to, Message message, int bytes);
+
+    /// Reports a message that has arrived on a connection to the observers of the simulation.
+    ///
+    /// @param delayNanos the time since it was sent
+    /// @param canAnswer whether the network passes messages in the other direction
+    void reportArrived(Endpoint from, long delayNanos, boolean canAnswer);
 }

@@ -10,6 +10,28 @@ public interface Partition {
 
     boolean allows(int from, int to);
 
+    /// Hub and spokes: each host reaches only the hub.
+    static Partition hub(int hub) {
+        return (from, to) -> from == hub || to == hub;
+    }
+
+    /// Two sites that do not reach each other.
+    ///
+    /// @param size the number of hosts in the first site; these are the first hosts
+    static Partition sites(int size) {
+        return (from, to) -> from < size == to < size;
+    }
+
+    /// Adds a host that reaches all others.
+    default Partition withGateway(int gateway) {
+        return (from, to) -> from == gateway || to == gateway || allows(from, to);
+    }
+
+    /// Adds a link between two hosts, such as a tunnel between the gateways of two sites.
+    default Partition withLink(int one, int other) {
+        return (from, to) -> from == one && to == other || from == other && to == one || allows(from, to);
+    }
+
     /// The partitions that [Jepsen](https://github.com/jepsen-io/jepsen) uses, and one that blocks a single
     /// direction.
     enum Shape {

@@ -10,6 +10,10 @@ import java.util.ArrayDeque;
 /// it has been sent again. The two sides detect the end of the connection at different times.
 public final class SimulatedConnection {
 
+    /// A good connection delivers each message within this time, including queueing and retransmission.
+    public static final Duration PROMPT = Duration.ofMillis(100);
+
+    private static final long PROMPT_NANOS = PROMPT.toNanos();
     private static final long KEEPALIVE_NANOS = Duration.ofSeconds(5).toNanos();
     private static final int MAX_SILENT_INTERVALS = 2;
     private static final long LAST_PING_NANOS = Duration.ofSeconds(3).toNanos();
@@ -28,6 +32,9 @@ public final class SimulatedConnection {
         private long lastReceivedAt;
         private int silentIntervals;
 
+        /// When the receiver has identified the sender.
+        private long acceptedAt = Long.MAX_VALUE;
+
         /// The number of bytes that were added to the send buffer since it was last empty.
         private long bufferedBytes;
 
@@ -40,6 +47,9 @@ public final class SimulatedConnection {
         /// The messages that a partition or a stall delays, and perhaps [#END] after them; null if nothing is
         /// delayed.
         private ArrayDeque<Object> blocked;
+
+        /// When the first element of [#blocked] was sent.
+        private long blockedAt;
 
         private Direction(Endpoint from, Endpoint to) {
             this.from = from;
@@ -70,7 +80,7 @@ public final class SimulatedConnection {
                 return;
             }
             if (isOpen()) {
-                transmit(message, bytes);
+                transmit(message, bytes, queue.now());
             } else {
                 block(message);
                 addToBuffer(bytes);
@@ -78,7 +88,7 @@ public final class SimulatedConnection {
             }
         }
 
-        private void transmit(Message message, int bytes) {
+        private void transmit(Message message, int bytes, long queuedAt) {
             long now = queue.now();
             long bytesPerSecond = network.bytesPerSecond(from, to);
             long sentAt = now;
@@ -91,8 +101,11 @@ public final class SimulatedConnection {
                     queue.scheduleAt(sentAt, this::reportWhenDrained);
                 }
             }
-            long arrivesAt = nextArrival(sentAt, network.delayNanos(from, to) + network.retransmissionNanos());
-            queue.scheduleAt(arrivesAt, new Delivery(this, message));
+            long arrivesAt = nextArrival(sentAt, network.delayNanos(from, to) + network.retransmissionNanos(from, to));
+            if (arrivesAt - queuedAt > PROMPT_NANOS) {
+                disturbUntil(arrivesAt);
+            }
+            queue.scheduleAt(arrivesAt, new Delivery(this, message, queuedAt));
             from.reportSent(to, message, bytes);
         }
 
@@ -131,6 +144,7 @@ public final class SimulatedConnection {
         private void block(Object messageOrEnd) {
             if (blocked == null) {
                 blocked = new ArrayDeque<>();
+                blockedAt = queue.now();
             }
             blocked.add(messageOrEnd);
         }
@@ -146,7 +160,7 @@ public final class SimulatedConnection {
             nextArrival(queue.now(), network.timeToNextRetransmission());
             for (Object each : waiting) {
                 if (each instanceof Message message) {
-                    transmit(message, MessageSize.of(message));
+                    transmit(message, MessageSize.of(message), blockedAt);
                 } else {
                     sendEnd();
                 }
@@ -154,9 +168,10 @@ public final class SimulatedConnection {
             reportWhenDrained();
         }
 
-        private void receive(Message message) {
+        private void receive(Message message, long queuedAt) {
             if (isReceiverConnected) {
                 lastReceivedAt = queue.now();
+                to.reportArrived(from, queue.now() - queuedAt, opposite().isOpen());
                 to.handle(new Event.Received(number, message));
             }
         }
@@ -217,15 +232,17 @@ public final class SimulatedConnection {
     private static final class Delivery extends EventQueue.Task {
         private final Direction direction;
         private final Message message;
+        private final long queuedAt;
 
-        private Delivery(Direction direction, Message message) {
+        private Delivery(Direction direction, Message message, long queuedAt) {
             this.direction = direction;
             this.message = message;
+            this.queuedAt = queuedAt;
         }
 
         @Override
         protected void run() {
-            direction.receive(message);
+            direction.receive(message, queuedAt);
         }
     }
 
@@ -237,6 +254,9 @@ public final class SimulatedConnection {
 
     /// The index in the list of [SimulatedNetwork#connections]; -1 after both sides were disconnected.
     int index;
+
+    /// The end of the last time in which a message was late, or a direction was blocked.
+    private long disturbedUntil;
 
     SimulatedConnection(
             SimulatedNetwork network, EventQueue queue, long number, int index, Endpoint dialler, Endpoint acceptor) {
@@ -299,6 +319,37 @@ public final class SimulatedConnection {
         outgoing(from).send(message, bytes);
     }
 
+    /// The node at this side has identified its peer.
+    public void accept(Endpoint side) {
+        outgoing(side).opposite().acceptedAt = queue.now();
+    }
+
+    /// Whether both sides have accepted the connection before this time, and it has delivered in both directions
+    /// within [#PROMPT] ever since.
+    public boolean isGoodSince(long time) {
+        return toAcceptor.isReceiverConnected
+                && toDialler.isReceiverConnected
+                && Math.max(toAcceptor.acceptedAt, toDialler.acceptedAt) <= time
+                && disturbedUntil <= time
+                && !isBlocked();
+    }
+
+    private boolean isBlocked() {
+        return !toAcceptor.isOpen() || !toDialler.isOpen();
+    }
+
+    /// Called before a fault can end. A blocked connection is not good, even if no message has waited.
+    void recordBlockage() {
+        if (isBlocked()) {
+            disturbedUntil = Math.max(disturbedUntil, queue.now());
+        }
+    }
+
+    private void disturbUntil(long time) {
+        disturbedUntil = Math.max(disturbedUntil, time);
+        network.disturbUntil(time);
+    }
+
     /// Closes the connection. The peer still receives all earlier messages, but this side receives nothing more.
     public void close(Endpoint side) {
         Direction outgoing = outgoing(side);
@@ -324,6 +375,7 @@ public final class SimulatedConnection {
     /// Breaks the connection. Messages in transit can be lost, and each side detects the end after a random
     /// time.
     public void reset() {
+        disturbUntil(queue.now());
         toAcceptor.disconnectReceiver(network.randomNanos(2 * network.delayNanos(dialler(), acceptor())));
         toDialler.disconnectReceiver(network.randomNanos(2 * network.delayNanos(acceptor(), dialler())));
     }

@@ -24,10 +24,15 @@ public final class SimulatedNetwork {
     /// The end of each current stall, by [#pair].
     private final Map<Long, Long> stalledUntil = new HashMap<>();
 
+    private final LinkFaults linkFaults = new LinkFaults();
+
     private NetworkConditions conditions;
     private int conditionsVersion;
     private Partition partition = Partition.NONE;
     private long lastConnection;
+
+    /// See [#steadySince].
+    private long disturbedUntil;
 
     public SimulatedNetwork(EventQueue queue, RandomGenerator random, NetworkConditions conditions) {
         this.queue = queue;
@@ -39,6 +44,7 @@ public final class SimulatedNetwork {
 
     public void setConditions(NetworkConditions newConditions) {
         conditions = newConditions;
+        disturbUntil(queue.now());
         conditionsVersion++;
         if (conditions.resetsPerSecond() > 0) {
             scheduleReset(conditionsVersion);
@@ -60,7 +66,41 @@ public final class SimulatedNetwork {
 
     /// Replaces the current partition.
     public void setPartition(Partition newPartition) {
-        partition = newPartition;
+        changeRoutes(() -> partition = newPartition);
+    }
+
+    /// Loses this share of the messages in one direction; 1 breaks the direction, and 0 repairs it.
+    public void setLoss(Endpoint from, Endpoint to, double share) {
+        changeRoutes(() -> linkFaults.setLoss(from, to, share));
+    }
+
+    /// Loses this share of the messages in both directions between a host and each of the others.
+    public void setLoss(Endpoint host, List<? extends Endpoint> others, double share) {
+        changeRoutes(() -> others.forEach(other -> {
+            linkFaults.setLoss(host, other, share);
+            linkFaults.setLoss(other, host, share);
+        }));
+    }
+
+    /// Repairs the links that lose some messages. Broken links remain broken.
+    public void endPartialLoss() {
+        changeRoutes(linkFaults::endPartialLoss);
+    }
+
+    /// Lets all further attempts to connect to this host time out.
+    public void allowOnlyDialling(Endpoint host) {
+        changeRoutes(() -> linkFaults.allowOnlyDialling(host));
+    }
+
+    /// Ends the faults of [#setLoss] and [#allowOnlyDialling].
+    public void repairLinks() {
+        changeRoutes(linkFaults::clear);
+    }
+
+    private void changeRoutes(Runnable change) {
+        connections.forEach(SimulatedConnection::recordBlockage);
+        change.run();
+        disturbUntil(queue.now());
         for (SimulatedConnection connection : List.copyOf(connections)) {
             connection.unblock(connection.dialler());
             connection.unblock(connection.acceptor());
@@ -80,8 +120,10 @@ public final class SimulatedNetwork {
     public void stall(Endpoint from, Endpoint to, long nanos) {
         long until = queue.now() + nanos;
         stalledUntil.merge(pair(from, to), until, Math::max);
+        disturbUntil(until);
         queue.scheduleAt(until, () -> {
             if (stalledUntil.getOrDefault(pair(from, to), 0L) <= queue.now()) {
+                connections.forEach(SimulatedConnection::recordBlockage);
                 stalledUntil.remove(pair(from, to));
                 connections.stream()
                         .filter(connection -> connection.connects(from, to))
@@ -101,14 +143,30 @@ public final class SimulatedNetwork {
                 .forEach(SimulatedConnection::reset);
     }
 
-    private static long pair(Endpoint from, Endpoint to) {
+    /// The time since which the network has not changed, and each link has either delivered all messages within
+    /// [SimulatedConnection#PROMPT] or delivered none. It is not in the past while the network is unsteady.
+    public long steadySince() {
+        boolean hasRandomFaults =
+                conditions.loss() > 0 || conditions.resetsPerSecond() > 0 || linkFaults.hasPartialLoss();
+        return hasRandomFaults ? queue.now() : disturbedUntil;
+    }
+
+    void disturbUntil(long time) {
+        disturbedUntil = Math.max(disturbedUntil, time);
+    }
+
+    static long pair(Endpoint from, Endpoint to) {
         return (long) from.number() << 32 | to.number();
     }
 
     // --- delays, bandwidth and loss
 
     private boolean isPartitioned(Endpoint from, Endpoint to) {
-        return !partition.allows(from.number(), to.number());
+        return !partition.allows(from.number(), to.number()) || linkFaults.isBroken(from, to);
+    }
+
+    private double loss(Endpoint from, Endpoint to) {
+        return conditions.loss() + (1 - conditions.loss()) * linkFaults.loss(from, to);
     }
 
     boolean isOpen(Endpoint from, Endpoint to) {
@@ -127,10 +185,10 @@ public final class SimulatedNetwork {
 
     /// Returns the additional delay of a message that is lost at random, possibly several times; 0 if it is not
     /// lost.
-    long retransmissionNanos() {
+    long retransmissionNanos(Endpoint from, Endpoint to) {
         long nanos = 0;
         long wait = conditions.retransmission().toNanos();
-        for (double loss = conditions.loss(); loss > 0 && random.nextDouble() < loss; wait *= 2) {
+        for (double loss = loss(from, to); loss > 0 && random.nextDouble() < loss; wait *= 2) {
             nanos += wait;
         }
         return nanos;
@@ -154,14 +212,19 @@ public final class SimulatedNetwork {
 
     /// Opens a connection, or calls [Endpoint#dialFailed].
     public void dial(Endpoint from, Endpoint to) {
-        if (isPartitioned(from, to) || isPartitioned(to, from)) {
-            queue.scheduleAfter(CONNECT_TIMEOUT.toNanos(), () -> from.dialFailed(to));
+        long timeout = queue.now() + CONNECT_TIMEOUT.toNanos();
+        if (isPartitioned(from, to) || isPartitioned(to, from) || !linkFaults.acceptsConnections(to)) {
+            queue.scheduleAt(timeout, () -> from.dialFailed(to));
             return;
         }
-        queue.scheduleAfter(delayNanos(from, to) + retransmissionNanos(), () -> accept(from, to));
+        queue.scheduleAfter(delayNanos(from, to) + retransmissionNanos(from, to), () -> accept(from, to, timeout));
     }
 
-    private void accept(Endpoint from, Endpoint to) {
+    private void accept(Endpoint from, Endpoint to, long timeout) {
+        if (to.isPoweredOff()) {
+            queue.scheduleAt(timeout, () -> from.dialFailed(to));
+            return;
+        }
         if (!to.isUp()) {
             queue.scheduleAfter(delayNanos(to, from), () -> from.dialFailed(to));
             return;
@@ -187,7 +250,7 @@ public final class SimulatedNetwork {
     ///
     /// @param deliver passes the datagram to the receiver
     public void sendDatagram(Endpoint from, Endpoint to, Runnable deliver) {
-        if (isPartitioned(from, to) || random.nextDouble() < conditions.loss()) {
+        if (isPartitioned(from, to) || random.nextDouble() < loss(from, to)) {
             return;
         }
         int copies = random.nextDouble() < conditions.duplication() ? 2 : 1;

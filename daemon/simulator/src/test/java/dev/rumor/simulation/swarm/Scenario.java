@@ -166,7 +166,21 @@ record Scenario(
 
     /// Whether the hosts run different releases, see [Upgrades].
     boolean hasUpgrades() {
-        return usesConnections && (seed % 10 == 7 || without.contains(Feature.UNIFORM));
+        return usesConnections && (seed % 10 == 7 || without.contains(Feature.UNIFORM)) && hasDetector();
+    }
+
+    boolean hasDetector() {
+        return !without.contains(Feature.DETECTOR);
+    }
+
+    /// Whether the scenario ends with an [OutagePhase].
+    boolean hasOutages() {
+        return usesConnections && !without.contains(Feature.OUTAGES) && !without.contains(Feature.FAULTS);
+    }
+
+    /// Whether [Outages] also occur among the other faults, while the clients are active.
+    boolean hasEarlyOutages() {
+        return hasOutages() && seed % 11 < 3;
     }
 
     /// Whether acknowledged records can be lost with their disk, or while only removed members have them.
@@ -235,6 +249,6 @@ record Scenario(
                 network.toString(),
                 "disk sync " + syncDelay + ", read " + readDelay,
                 steps + " steps of up to " + maxStepMillis + " ms, records of up to " + maxPayload + " bytes",
-                "faults " + faults);
+                "faults " + faults + (hasEarlyOutages() ? ", and outages" : ""));
     }
 }

@@ -6,6 +6,7 @@ import dev.rumor.protocol.log.Run;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.SimulationObserver;
+import dev.rumor.simulation.detection.DetectorChecker;
 import dev.rumor.simulation.disk.SimulatedDisk;
 import dev.rumor.simulation.invariant.InvariantChecker;
 import dev.rumor.simulation.invariant.LivenessCheck;
@@ -24,11 +25,12 @@ import java.util.SplittableRandom;
 import java.util.function.Function;
 
 /// Runs a [Scenario] in four steps: it starts the cluster, broadcasts records and injects faults, repairs all
-/// faults, and checks that the cluster converges.
+/// faults, and checks that the cluster converges. Then it runs an [OutagePhase], and repeats the last two steps.
 final class ScenarioRun {
 
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final int READERS = 2;
+    private static final int STEPS_PER_OUTAGE = 15;
     private static final int MAX_CLOCK_OFFSET_SECONDS = 400 * 86_400;
 
     private final Scenario scenario;
@@ -39,6 +41,11 @@ final class ScenarioRun {
     private final List<RoamingReader> readers = new ArrayList<>();
 
     private final StatusRequests statusRequests;
+    private final SplittableRandom outageRandom;
+    private final Outages outages;
+
+    /// Null if the hosts use datagrams.
+    private final DetectorChecker detectorChecker;
 
     /// Null if the clients of this scenario write no keys.
     private final KeyWorkload keys;
@@ -65,6 +72,9 @@ final class ScenarioRun {
         observers.apply(simulation).forEach(simulation::observe);
         this.checker = InvariantChecker.of(simulation);
         simulation.observe(new ReceiptChecker());
+        this.detectorChecker = scenario.usesConnections() ? DetectorChecker.of(simulation) : null;
+        this.outageRandom = new SplittableRandom(Long.rotateLeft(~scenario.seed(), 16));
+        this.outages = new Outages(simulation, outageRandom.split());
         checker.allowStops(this::isAllowedStop);
         if (scenario.canCopyDisks()) {
             checker.allowCopiedDisks();
@@ -84,8 +94,9 @@ final class ScenarioRun {
             if (keys != null) {
                 keys.useNewerFormat();
             }
-        } else if (scenario.usesConnections()) {
-            simulation.hosts().forEach(host -> host.install(Upgrades.CURRENT));
+        } else if (scenario.usesConnections() && !scenario.hasDetector()) {
+            simulation.hosts().forEach(host -> host.install(Upgrades.RELEASE_0_3));
+            detectorChecker.includeOlderReleases();
         }
         simulation.hosts().stream()
                 .filter(host -> scenario.isTransient(host.number()))
@@ -100,6 +111,10 @@ final class ScenarioRun {
             readers.add(reader);
             simulation.observe(reader);
         }
+    }
+
+    DetectorChecker detectorChecker() {
+        return detectorChecker;
     }
 
     private boolean isAllowedStop(String reason) {
@@ -121,6 +136,9 @@ final class ScenarioRun {
         simulation.run(random.nextBoolean() ? Duration.ZERO : SECOND.multipliedBy(5));
         for (int step = 0; step < scenario.steps(); step++) {
             broadcastOrInjectFault();
+            if (scenario.hasEarlyOutages()) {
+                outages.injectOneIn(STEPS_PER_OUTAGE);
+            }
             if (upgrades != null) {
                 upgrades.step();
             }
@@ -156,8 +174,18 @@ final class ScenarioRun {
         if (keys != null) {
             keys.restartAlone();
         }
+        if (scenario.hasOutages()) {
+            runOutagePhase();
+        }
         return new Result(
                 simulation.events(), checker.checks(), recordsRead, Duration.ofNanos(simulation.now()), outcomes);
+    }
+
+    private void runOutagePhase() {
+        simulation.healPartition();
+        new OutagePhase(simulation, outageRandom, outages, detectorChecker).run();
+        repairEverything();
+        LivenessCheck.run(simulation, checker);
     }
 
     // --- faults
@@ -287,7 +315,7 @@ final class ScenarioRun {
         simulation.observe(new SimulationObserver() {
             @Override
             public void processEnded(SimulatedHost host, String reason) {
-                if (!clones.contains(host)) {
+                if (!clones.contains(host) && !outages.keepsDown(host)) {
                     simulation.scheduleAfter(SECOND, host::start);
                 }
             }
@@ -296,7 +324,7 @@ final class ScenarioRun {
 
     private void repairEverything() {
         simulation.changeNetwork(NetworkConditions.GOOD);
-        simulation.healPartition();
+        outages.repair();
         clones.stream().filter(SimulatedHost::isUp).forEach(SimulatedHost::kill);
         simulation.hosts().stream().filter(SimulatedHost::isPaused).forEach(SimulatedHost::resume);
         // Gives nodes with a full disk the time to stop.

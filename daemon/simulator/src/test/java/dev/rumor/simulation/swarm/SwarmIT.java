@@ -2,6 +2,7 @@ package dev.rumor.simulation.swarm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rumor.simulation.detection.Property;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -9,6 +10,7 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
@@ -52,6 +54,23 @@ class SwarmIT {
                 .containsKeys("failed", "aborted", "superseded", "paused", "resumed", "promoted", "undone");
         assertThat(swarm.rollouts().get("completed"))
                 .isGreaterThan(2 * swarm.rollouts().get("promoted"));
+    }
+
+    @Test
+    void theChecksOfTheDetectorFindViolationsInRelease03() {
+        Set<Property> inMesh = EnumSet.noneOf(Property.class);
+        Set<Property> inTree = EnumSet.noneOf(Property.class);
+
+        for (long seed = 1; seed <= 110; seed++) {
+            Scenario scenario = Scenario.of(seed, Set.of(Feature.DETECTOR, Feature.DATAGRAMS));
+            Set<Property> violated = scenario.hosts() > scenario.tree().minMembers() ? inTree : inMesh;
+            ScenarioRun run = new ScenarioRun(scenario);
+            run.detectorChecker().reportTo((property, text) -> violated.add(property));
+            run.run();
+        }
+
+        assertThat(inMesh).contains(Property.ACCURACY, Property.COMPLETENESS, Property.STABILITY);
+        assertThat(inTree).contains(Property.ACCURACY, Property.COMPLETENESS, Property.STABILITY);
     }
 
     @Test

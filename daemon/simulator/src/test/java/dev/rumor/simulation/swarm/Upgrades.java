@@ -13,15 +13,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/// An operator who upgrades hosts from release 0.2 while faults occur. The operator also holds the cluster version
-/// back, and returns to the old release, even if it is too late for this.
+/// An operator who upgrades hosts from the releases 0.2 and 0.3 while faults occur. The operator also holds the
+/// cluster version back, and returns to the old release, even if it is too late for this.
 ///
 /// A host of release 0.2 must never store a change of keys that it cannot decode. At the end, all hosts must have
 /// the new cluster version.
 final class Upgrades implements SimulationObserver {
 
-    static final String CURRENT = "0.3.0";
-    private static final String HELD = ClusterVersion.V0_2.asLimitOf(CURRENT);
+    static final String CURRENT = Simulation.SOFTWARE;
+    static final String RELEASE_0_3 = "0.3.0";
 
     /// Two idle members compare their lists after at most 16 s.
     private static final int MAX_SECONDS_TO_RISE = 60;
@@ -32,21 +32,35 @@ final class Upgrades implements SimulationObserver {
     /// One of this number of steps installs a release.
     private final int stepsPerChange;
 
+    /// The hosts with a lower number begin with release 0.2, and the others with 0.3, if they are old.
+    private final int oldestHosts;
+
     private int next;
 
     Upgrades(Simulation simulation, SplittableRandom random, int steps) {
         this.simulation = simulation;
         this.random = random;
         this.stepsPerChange = 1 + random.nextInt(1 + steps / simulation.hosts().size());
+        int hosts = simulation.hosts().size();
+        this.oldestHosts = switch ((int) (simulation.options().seed() % 3)) {
+            case 0 -> hosts;
+            case 1 -> 0;
+            default -> hosts / 2;
+        };
         int oldOfFour = 1 + random.nextInt(4);
-        simulation.hosts().forEach(host -> host.install(random.nextInt(4) < oldOfFour ? Release02.SOFTWARE : CURRENT));
+        simulation.hosts().forEach(host -> host.install(random.nextInt(4) < oldOfFour ? oldRelease(host) : CURRENT));
+    }
+
+    private String oldRelease(SimulatedHost host) {
+        return host.number() < oldestHosts ? Release02.SOFTWARE : RELEASE_0_3;
     }
 
     void step() {
         if (random.nextInt(stepsPerChange) == 0) {
             SimulatedHost host = simulation.host(next++ % simulation.hosts().size());
             int choice = random.nextInt(8);
-            restart(host, choice == 0 ? Release02.SOFTWARE : choice == 1 ? HELD : CURRENT);
+            String held = ClusterVersion.supportedBy(oldRelease(host)).asLimitOf(CURRENT);
+            restart(host, choice == 0 ? oldRelease(host) : choice == 1 ? held : CURRENT);
         }
     }
 
@@ -104,7 +118,7 @@ final class Upgrades implements SimulationObserver {
 
     private List<SimulatedHost> notRisen() {
         return simulation.hosts().stream()
-                .filter(host -> host.disk().clusterVersion().isBefore(ClusterVersion.V0_3))
+                .filter(host -> host.disk().clusterVersion().isBefore(ClusterVersion.V0_4))
                 .toList();
     }
 }

@@ -1,0 +1,221 @@
+package dev.rumor.simulation.detection;
+
+import dev.rumor.protocol.Effect;
+import dev.rumor.protocol.Event;
+import dev.rumor.protocol.cluster.Removal;
+import dev.rumor.protocol.message.Message;
+import dev.rumor.simulation.SimulatedHost;
+import dev.rumor.simulation.Simulation;
+import dev.rumor.simulation.SimulationObserver;
+import dev.rumor.simulation.invariant.Violation;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/// Checks each [Property] of the failure detector in a cluster with connections. This class passes the events of
+/// the simulation to the checks. It reads the verdicts of a node only if they can have changed, and checks the time
+/// limits once per second.
+///
+/// The checks apply when all running nodes have had the cluster version 0.4 for [#UPGRADE].
+public final class DetectorChecker implements SimulationObserver {
+
+    private static final Duration UPGRADE = Duration.ofSeconds(20);
+    private static final long INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
+    private static final long NEVER = Long.MAX_VALUE;
+
+    private final Simulation simulation;
+    private final Map<SimulatedHost, ProcessView> processes = new LinkedHashMap<>();
+    private final SteadyState steadyState;
+    private final AccuracyCheck accuracy;
+    private final CompletenessCheck completeness;
+    private final StabilityCheck stability;
+    private final IdleCostCheck idleCost;
+
+    private BiConsumer<Property, String> violations = (property, text) -> {
+        throw new Violation(property.name().toLowerCase(Locale.ROOT).replace('_', ' ') + ": " + text);
+    };
+
+    private boolean includesOlderReleases;
+    private long activeFrom = NEVER;
+    private long nextCheck;
+
+    private DetectorChecker(Simulation simulation) {
+        this.simulation = simulation;
+        this.steadyState = new SteadyState(simulation);
+        this.accuracy = new AccuracyCheck(processes, text -> report(Property.ACCURACY, text));
+        this.completeness = new CompletenessCheck(simulation.hosts(), text -> report(Property.COMPLETENESS, text));
+        this.stability = new StabilityCheck(text -> report(Property.STABILITY, text));
+        this.idleCost = new IdleCostCheck(text -> report(Property.BOUNDED_COST, text));
+    }
+
+    /// Adds a checker to a simulation that has not started yet.
+    public static DetectorChecker of(Simulation simulation) {
+        DetectorChecker checker = new DetectorChecker(simulation);
+        simulation.observe(checker);
+        return checker;
+    }
+
+    /// Applies the checks from the start and at each cluster version, although older releases violate them.
+    public void includeOlderReleases() {
+        includesOlderReleases = true;
+    }
+
+    /// Passes each violation to this consumer. By default, the first one throws a [Violation].
+    public void reportTo(BiConsumer<Property, String> consumer) {
+        violations = consumer;
+    }
+
+    private void report(Property property, String text) {
+        violations.accept(property, text);
+    }
+
+    /// Whether the checks apply at the moment.
+    public boolean isActive() {
+        return includesOlderReleases || simulation.now() >= activeFrom;
+    }
+
+    /// Whether stability and cost have been checked for this time without interruption.
+    public boolean hasCheckedIdleCluster(Duration time) {
+        return isActive() && steadyState.idleNanos() >= time.toNanos();
+    }
+
+    private boolean mustBeIdle() {
+        return hasCheckedIdleCluster(Duration.ZERO);
+    }
+
+    // --- processes and faults
+
+    @Override
+    public void processStarted(SimulatedHost host) {
+        processes.put(host, new ProcessView(host, simulation.now()));
+        processesChanged();
+    }
+
+    @Override
+    public void processEnded(SimulatedHost host, String reason) {
+        processes.remove(host);
+        processesChanged();
+    }
+
+    private void processesChanged() {
+        steadyState.changed();
+        boolean isUpgraded = processes.values().stream().allMatch(ProcessView::usesDetector);
+        activeFrom = isUpgraded ? Math.min(activeFrom, simulation.now() + UPGRADE.toNanos()) : NEVER;
+    }
+
+    @Override
+    public void processPaused(SimulatedHost host) {
+        process(host).paused(simulation.now());
+        steadyState.changed();
+    }
+
+    @Override
+    public void processResumed(SimulatedHost host) {
+        long now = simulation.now();
+        process(host).resumed(now);
+        completeness.contacts().resumed(host.number(), process(host).pauseNanos(now), now);
+        steadyState.changed();
+    }
+
+    private ProcessView process(SimulatedHost host) {
+        ProcessView process = processes.get(host);
+        if (process == null) {
+            throw new IllegalStateException(host + " has started before the checker was added");
+        }
+        return process;
+    }
+
+    @Override
+    public void faultInjected(String description) {
+        steadyState.changed();
+    }
+
+    // --- messages
+
+    @Override
+    public void messageSent(SimulatedHost from, SimulatedHost to, Message message, int bytes) {
+        if (mustBeIdle()) {
+            stability.messageSent(from, to, message);
+            idleCost.sent(bytes);
+        }
+    }
+
+    @Override
+    public void messageArrived(SimulatedHost from, SimulatedHost to, long delayNanos, boolean canAnswer) {
+        if (to.isPaused()) {
+            completeness.contacts().arrivedDuringPause(from.number(), to.number(), delayNanos, simulation.now());
+        } else {
+            completeness.contacts().received(from.number(), to.number(), delayNanos, canAnswer, simulation.now());
+        }
+    }
+
+    // --- events of the nodes
+
+    @Override
+    public void eventHandled(SimulatedHost host, Event event, List<Effect> effects) {
+        ProcessView process = process(host);
+        if (isRequest(event)) {
+            steadyState.changed();
+        }
+        // Before the cluster version 0.4, a link can change a verdict without a new version of the member list.
+        boolean hasOtherLinks = event instanceof Event.Disconnected;
+        for (int k = 0; k < effects.size(); k++) {
+            Effect effect = effects.get(k);
+            hasOtherLinks |= effect instanceof Effect.Accept || effect instanceof Effect.Close;
+            effectCaused(process, effect);
+        }
+        if (hasOtherLinks || process.isOutdated()) {
+            process.update(simulation.now(), (before, after) -> verdictChanged(process, before, after));
+        }
+        if (simulation.now() >= nextCheck) {
+            checkTimeLimits(simulation.now());
+        }
+    }
+
+    private static boolean isRequest(Event event) {
+        return event instanceof Event.BroadcastRequested
+                || event instanceof Event.StatusRequested
+                || event instanceof Event.DetailChanged;
+    }
+
+    private void effectCaused(ProcessView process, Effect effect) {
+        if (effect instanceof Effect.SaveClusterVersion save) {
+            process.raised(save.version());
+            processesChanged();
+        } else if (effect instanceof Effect.SaveEntry(Removal removal) && removal.reason() == Removal.Reason.ABSENT) {
+            steadyState.removed(process.host, removal.origin().name());
+        } else if (effect instanceof Effect.Accept accept) {
+            SimulatedHost peer = process.host.peer(accept.link());
+            if (peer != null) {
+                steadyState.connected(process.host.number(), peer.number());
+            }
+        }
+    }
+
+    private void verdictChanged(ProcessView judge, ProcessView.@Nullable Verdict before, ProcessView.Verdict after) {
+        if (isActive() && before != null && !before.isAbsent() && after.isAbsent()) {
+            accuracy.turnedAbsent(judge, after.member().origin(), simulation.now());
+        }
+        if (mustBeIdle()) {
+            stability.verdictChanged(judge, before, after);
+        }
+    }
+
+    private void checkTimeLimits(long now) {
+        nextCheck = now + INTERVAL_NANOS;
+        steadyState.addExistingConnections();
+        if (isActive()) {
+            accuracy.checkAbsentMembers(now);
+            completeness.check(processes.values(), now);
+        }
+        if (mustBeIdle()) {
+            idleCost.check(processes.values(), now);
+        } else {
+            idleCost.startPeriod(now);
+        }
+    }
+}

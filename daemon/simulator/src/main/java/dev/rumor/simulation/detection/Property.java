@@ -1,0 +1,13 @@
+package dev.rumor.simulation.detection;
+
+/// The guarantees of the failure detector.
+public enum Property {
+    /// See [AccuracyCheck].
+    ACCURACY,
+    /// See [CompletenessCheck].
+    COMPLETENESS,
+    /// See [StabilityCheck].
+    STABILITY,
+    /// See [IdleCostCheck].
+    BOUNDED_COST
+}

@@ -1,0 +1,64 @@
+package dev.rumor.simulation.detection;
+
+import dev.rumor.protocol.cluster.Branch;
+import dev.rumor.protocol.message.Message;
+import dev.rumor.simulation.SimulatedHost;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// Checks that no verdict and no member entry changes in a [SteadyState], and that the nodes send only the messages
+/// of an idle cluster.
+final class StabilityCheck {
+
+    /// Idle maps exchange their clocks in messages of at most this size.
+    private static final int MAX_CLOCK_BYTES = 32;
+
+    private final Consumer<String> violations;
+
+    StabilityCheck(Consumer<String> violations) {
+        this.violations = violations;
+    }
+
+    void verdictChanged(ProcessView judge, ProcessView.@Nullable Verdict before, ProcessView.Verdict after) {
+        String name = after.member().name();
+        if (before == null || before.isAbsent() == after.isAbsent()) {
+            report(judge.host + " gets a new entry of " + name);
+        } else {
+            report(name + (after.isAbsent() ? " turns absent at " : " returns at ") + judge.host);
+        }
+    }
+
+    void messageSent(SimulatedHost from, SimulatedHost to, Message message) {
+        if (!isIdle(message)) {
+            report(from + " sends " + message + " to " + to);
+        }
+    }
+
+    private void report(String change) {
+        violations.accept(
+                change + ", although the cluster has been constant for " + SteadyState.SETTLE.toSeconds() + " s");
+    }
+
+    /// A dial includes the messages that start each link: the handshake, the branches and the version vector.
+    private static boolean isIdle(Message message) {
+        return switch (message) {
+            case Message.Ping _, Message.Pong _, Message.Digest _ -> true;
+            case Message.Hello _, Message.Refusal _, Message.Attach _, Message.Vector _ -> true;
+            case Message.StateSync sync -> sync.content().length <= MAX_CLOCK_BYTES;
+            case Message.Entries entries ->
+                !entries.isComplete()
+                        && !entries.entries().isEmpty()
+                        && entries.entries().getFirst() instanceof Branch;
+            case Message.Commits _,
+                    Message.DirectoryQuery _,
+                    Message.DirectoryStatus _,
+                    Message.Fetch _,
+                    Message.History _,
+                    Message.Receipts _,
+                    Message.Runs _,
+                    Message.StatusAnswer _,
+                    Message.StatusQuery _,
+                    Message.Unavailable _ -> false;
+        };
+    }
+}

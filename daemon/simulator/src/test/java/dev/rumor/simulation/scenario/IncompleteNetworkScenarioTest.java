@@ -1,0 +1,119 @@
+package dev.rumor.simulation.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rumor.simulation.detection.Property;
+import dev.rumor.simulation.network.Partition;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// A fault of the network makes no member absent that can still be reached through others.
+class IncompleteNetworkScenarioTest {
+
+    private static void assertNobodyEverTurnsAbsent(WatchedCluster cluster) {
+        cluster.runUntilSteady();
+        assertThat(cluster.absences()).isEmpty();
+    }
+
+    @Test
+    void aBrokenLinkMakesNobodyAbsent() {
+        WatchedCluster cluster = WatchedCluster.started(5);
+        cluster.simulation.breakLink(cluster.host(1), cluster.host(2));
+        assertNobodyEverTurnsAbsent(cluster);
+    }
+
+    @Test
+    void aLinkThatWorksInOneDirectionMakesNobodyAbsent() {
+        WatchedCluster cluster = WatchedCluster.started(5);
+        cluster.simulation.loseMessages(cluster.host(1), cluster.host(2), 1);
+        assertNobodyEverTurnsAbsent(cluster);
+    }
+
+    /// With ten hosts, some spokes are not neighbours of the hub.
+    @ParameterizedTest
+    @ValueSource(ints = {5, 10})
+    void spokesReachEachOtherThroughTheHub(int hosts) {
+        WatchedCluster cluster = WatchedCluster.started(hosts);
+        cluster.simulation.partition(Partition.hub(2), "hub and spokes");
+        assertNobodyEverTurnsAbsent(cluster);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {5, 10})
+    void twoSitesReachEachOtherThroughAGateway(int hosts) {
+        WatchedCluster cluster = WatchedCluster.started(hosts);
+        cluster.simulation.partition(Partition.sites(hosts / 2).withGateway(hosts - 1), "two sites");
+        assertNobodyEverTurnsAbsent(cluster);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {5, 10})
+    void twoSitesReachEachOtherThroughOneLink(int hosts) {
+        WatchedCluster cluster = WatchedCluster.started(hosts);
+        cluster.simulation.partition(Partition.sites(hosts / 2).withLink(1, hosts - 1), "two sites");
+        assertNobodyEverTurnsAbsent(cluster);
+    }
+
+    @Test
+    void aHostBehindNatIsNeverAbsent() {
+        WatchedCluster cluster =
+                WatchedCluster.started(100, simulation -> simulation.allowOnlyDialling(simulation.host(57)));
+        assertNobodyEverTurnsAbsent(cluster);
+    }
+
+    @Test
+    void aReturningSeedMakesNoOtherHostAbsent() {
+        WatchedCluster cluster = WatchedCluster.started(100);
+
+        isolateSeedFor22Seconds(cluster);
+
+        assertThat(cluster.absencesAmong(cluster.hosts(1, 100))).isEmpty();
+        cluster.assertNobodyIsAbsent();
+    }
+
+    private static void isolateSeedFor22Seconds(WatchedCluster cluster) {
+        cluster.simulation.setCutOff(cluster.host(0), true);
+        cluster.run(22);
+        cluster.simulation.setCutOff(cluster.host(0), false);
+        cluster.run(45);
+    }
+
+    @Test
+    void aHealedPartitionMakesNobodyAbsentOnItsOwnSide() {
+        WatchedCluster cluster = WatchedCluster.started(100);
+        cluster.simulation.partition(Partition.sites(70), "partition of 70 and 30");
+        cluster.run(30);
+        assertThat(WatchedCluster.absentAt(cluster.host(0))).hasSize(30);
+        assertThat(WatchedCluster.absentAt(cluster.host(99))).hasSize(70);
+
+        cluster.simulation.healPartition();
+        cluster.run(45);
+
+        assertThat(cluster.absencesAmong(cluster.hosts(0, 70))).isEmpty();
+        assertThat(cluster.absencesAmong(cluster.hosts(70, 100))).isEmpty();
+        cluster.assertNobodyIsAbsent();
+    }
+
+    // --- release 0.3, which shows that the checks find violations
+
+    @Test
+    void aBrokenLinkMakesMembersOfRelease03Flap() {
+        WatchedCluster cluster = WatchedCluster.startedWithRelease03(5);
+
+        cluster.simulation.breakLink(cluster.host(1), cluster.host(2));
+        cluster.runUntilSteady();
+
+        assertThat(cluster.violations).containsKeys(Property.ACCURACY, Property.STABILITY);
+    }
+
+    @Test
+    void aReturningSeedOfRelease03MakesHealthyHostsAbsent() {
+        WatchedCluster cluster = WatchedCluster.startedWithRelease03(100);
+
+        isolateSeedFor22Seconds(cluster);
+
+        assertThat(cluster.violations).containsKeys(Property.ACCURACY, Property.COMPLETENESS);
+        assertThat(cluster.absencesAmong(cluster.hosts(1, 100))).isNotEmpty();
+    }
+}
