@@ -19,6 +19,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -93,7 +94,12 @@ public final class DnsTestClient {
     }
 
     static Response tcp(Address server, byte[] query) throws IOException {
+        return tcp(server, query, Duration.ofMillis(TIMEOUT_MILLIS));
+    }
+
+    public static Response tcp(Address server, byte[] query, Duration timeout) throws IOException {
         try (Socket socket = connect(server)) {
+            socket.setSoTimeout((int) timeout.toMillis());
             send(socket, query);
             return decode(receive(socket));
         }

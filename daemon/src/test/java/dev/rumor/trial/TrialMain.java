@@ -2,6 +2,7 @@ package dev.rumor.trial;
 
 import dev.rumor.node.TestTimeout;
 import dev.rumor.trial.consul.ConsulTrial;
+import dev.rumor.trial.fleet.FleetTrial;
 import dev.rumor.trial.history.HistoryTrial;
 import dev.rumor.trial.micro.MicroTrial;
 import dev.rumor.trial.peers.PeersTrial;
@@ -32,6 +33,7 @@ import picocli.CommandLine.Spec;
             ThroughputTrial.class,
             PeersTrial.class,
             ConsulTrial.class,
+            FleetTrial.class,
             MicroTrial.class,
             SlowMembersTrial.class,
             MemoryTrial.class,

@@ -1,3 +1,3 @@
 /// Long tests and measurements of the whole program. `daemon/src/test/trial` starts them. `BitFlipTrialIT`,
-/// `DurabilityTrialIT` and `HistoryTrialIT` run short versions of four trials.
+/// `DurabilityTrialIT`, `HistoryTrialIT` and `FleetIT` run short versions of five trials.
 package dev.rumor.trial;

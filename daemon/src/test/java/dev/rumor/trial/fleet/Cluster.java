@@ -1,0 +1,108 @@
+package dev.rumor.trial.fleet;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// The hosts on one network, and the answers of their members.
+final class Cluster {
+
+    static final int DAEMONS = 5;
+
+    private static final int SEEDS = 2;
+
+    /// A cluster has recovered when no instance was missing for this time.
+    private static final Duration STABLE = Duration.ofSeconds(2);
+
+    final Network network;
+    final Views views = new Views();
+    private final Installation installation;
+    private final List<Daemon> daemons = new ArrayList<>();
+    private final List<Rack> racks = new ArrayList<>();
+
+    /// Does not start the daemons.
+    Cluster(Installation installation) throws IOException, InterruptedException {
+        this.installation = installation;
+        network = new Network();
+        for (int k = 1; k <= DAEMONS; k++) {
+            daemons.add(new Daemon("h" + k, network.addHost(), installation, seeds(), views));
+        }
+    }
+
+    Rack addRack(String name) throws IOException, InterruptedException {
+        racks.add(new Rack(name, network.addHost(), installation, seeds(), views));
+        return racks.getLast();
+    }
+
+    Variant variant() {
+        return installation.variant();
+    }
+
+    /// @param number 1 for `h1`
+    Daemon daemon(int number) {
+        return daemons.get(number - 1);
+    }
+
+    List<Daemon> daemons() {
+        return daemons;
+    }
+
+    List<Rack> racks() {
+        return racks;
+    }
+
+    List<Host> hosts() {
+        return Stream.<Host>concat(daemons.stream(), racks.stream()).toList();
+    }
+
+    List<Host> except(Collection<? extends Host> excluded) {
+        return hosts().stream().filter(each -> !excluded.contains(each)).toList();
+    }
+
+    /// Drops the packets first, so that no FIN or RST announces the end of the process.
+    void cutPower(Host host) throws IOException, InterruptedException {
+        network.cut(List.of(host), except(List.of(host)));
+        host.kill();
+    }
+
+    /// Ends all faults, starts the stopped hosts, and waits until all members list each other.
+    void recover() throws IOException, InterruptedException {
+        network.repair();
+        for (Host host : hosts()) {
+            if (!host.isRunning()) {
+                host.start();
+            }
+        }
+        Set<String> all = Host.membersOf(hosts());
+        if (!Timing.await(() -> views.agree(all) && isUnchanged(all))) {
+            throw new IOException("the members do not list each other after " + Timing.LIMIT.toSeconds() + " s: "
+                    + lossesSince(System.nanoTime() - STABLE.toNanos(), hosts()).text());
+        }
+    }
+
+    /// Checks that the members on these hosts have listed each other all the time.
+    Outcome lossesSince(long start, Collection<? extends Host> healthy) {
+        return Losses.among(Host.membersOf(healthy), views, start, System.nanoTime())
+                .outcome();
+    }
+
+    void kill() throws InterruptedException {
+        for (Host host : hosts()) {
+            host.kill();
+        }
+    }
+
+    private boolean isUnchanged(Set<String> members) {
+        long limit = System.nanoTime() - STABLE.toNanos();
+        return members.stream().allMatch(each -> views.current(each).nanos() - limit < 0);
+    }
+
+    /// The seeds that exist so far, so that the first daemon founds the cluster.
+    private List<String> seeds() {
+        return daemons.stream().limit(SEEDS).map(Host::address).toList();
+    }
+}

@@ -1,0 +1,101 @@
+package dev.rumor.trial.fleet;
+
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/// A network namespace with one process, which runs one or more members.
+abstract class Host {
+
+    /// All hosts share a few cores, which the optimizing compiler would occupy for minutes.
+    static final List<String> SMALL_JVM = List.of(
+            "-XX:TieredStopAtLevel=1",
+            "-XX:+UseSerialGC",
+            "-XX:-UsePerfData",
+            "--enable-native-access=ALL-UNNAMED",
+            "--sun-misc-unsafe-memory-access=allow");
+
+    final String name;
+    final Namespace namespace;
+    final Installation installation;
+    private Process process;
+
+    Host(String name, Namespace namespace, Installation installation) {
+        this.name = name;
+        this.namespace = namespace;
+        this.installation = installation;
+    }
+
+    static Set<String> membersOf(Collection<? extends Host> hosts) {
+        return hosts.stream().flatMap(each -> each.members().stream()).collect(Collectors.toSet());
+    }
+
+    abstract List<String> members();
+
+    /// Starts the members with the data that they have, and begins to record their answers.
+    abstract void start() throws IOException, InterruptedException;
+
+    /// Marks the next end of the process as intended, so that missing answers are no failure.
+    abstract void expectStop();
+
+    String address() {
+        return namespace.address();
+    }
+
+    boolean isRunning() {
+        return process != null && process.isAlive();
+    }
+
+    void signal(String signal) throws IOException, InterruptedException {
+        Commands.run("", List.of("sh", "-c", "kill -" + signal + " " + process.pid()));
+    }
+
+    /// Sends SIGTERM, and waits for the end of the process.
+    void stop() throws IOException, InterruptedException {
+        expectStop();
+        process.toHandle().destroy();
+        if (!process.waitFor(Timing.LIMIT.toSeconds(), TimeUnit.SECONDS)) {
+            throw new IOException(name + " still runs " + Timing.LIMIT.toSeconds() + " s after SIGTERM");
+        }
+    }
+
+    void kill() throws InterruptedException {
+        if (process != null) {
+            expectStop();
+            process.toHandle().destroyForcibly();
+            process.waitFor();
+        }
+    }
+
+    Duration cpuTime() throws IOException {
+        return process.info().totalCpuDuration().orElseThrow(this::ended);
+    }
+
+    Process launch(List<String> command, Redirect output) throws IOException {
+        process = new ProcessBuilder(namespace.enter(command))
+                .redirectOutput(output)
+                .redirectError(Redirect.appendTo(log().toFile()))
+                .start();
+        return process;
+    }
+
+    Path log() {
+        return installation.logs().resolve(name + ".log");
+    }
+
+    IOException ended() {
+        try {
+            List<String> lines = Files.readAllLines(log());
+            return new IOException(name + " has ended: " + (lines.isEmpty() ? "its log is empty" : lines.getLast()));
+        } catch (IOException unreadable) {
+            return new IOException(name + " has ended", unreadable);
+        }
+    }
+}

@@ -1,0 +1,98 @@
+package dev.rumor.trial.fleet;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
+
+/// The hosts of a cluster, and the order in which they join. Each layout has the daemons `h1` to `h5`, of which the
+/// first two are the seeds.
+enum Layout {
+
+    /// With Consul, the first three hosts are the servers.
+    FIVE_HOSTS("five hosts") {
+        @Override
+        void start(Cluster cluster, int fleetSize) throws IOException, InterruptedException {
+            if (cluster.variant() == Variant.CONSUL) {
+                cluster.daemons().subList(0, 3).forEach(each -> each.addOptions("-server", "-bootstrap-expect=3"));
+            }
+            startAll(cluster.daemons());
+        }
+    },
+
+    /// Four racks hold the other members. The first rack has 25 % of all members. The second one and two daemons have
+    /// 30 %.
+    FLEET("fleet") {
+        @Override
+        void start(Cluster cluster, int fleetSize) throws IOException, InterruptedException {
+            int first = fleetSize / 4;
+            int second = fleetSize * 3 / 10 - 2;
+            int rest = fleetSize - Cluster.DAEMONS - first - second;
+            List<Rack> places = addRacks(cluster, first, second, rest / 2, rest - rest / 2);
+            startAll(cluster.daemons().subList(0, 1));
+            join(places.subList(0, OLDER_THAN_SECOND_SEED));
+            startAll(cluster.daemons().subList(1, Cluster.DAEMONS));
+            join(places.subList(OLDER_THAN_SECOND_SEED, places.size()));
+            for (Rack rack : cluster.racks()) {
+                for (String member : rack.members()) {
+                    rack.serve(member);
+                }
+            }
+        }
+    };
+
+    static final int SMALLEST_FLEET = 20;
+
+    /// The oldest members are near the root of the tree. One seed is among them, and the other is not.
+    private static final int OLDER_THAN_SECOND_SEED = 10;
+
+    /// Many joins at the same time need more CPU time than a small machine has.
+    private static final int CONCURRENT_JOINS = 2;
+
+    final String title;
+
+    Layout(String title) {
+        this.title = title;
+    }
+
+    abstract void start(Cluster cluster, int fleetSize) throws IOException, InterruptedException;
+
+    private static void startAll(List<Daemon> daemons) throws IOException, InterruptedException {
+        for (Daemon each : daemons) {
+            each.start();
+        }
+        for (Daemon each : daemons) {
+            each.awaitAnswer();
+        }
+    }
+
+    /// Returns the rack of each future member. The racks take turns, so that each has old and young members.
+    private static List<Rack> addRacks(Cluster cluster, int... sizes) throws IOException, InterruptedException {
+        for (int k = 0; k < sizes.length; k++) {
+            cluster.addRack(Character.toString('a' + k)).start();
+        }
+        List<Rack> places = new ArrayList<>();
+        for (int turn = 0; turn < IntStream.of(sizes).max().orElseThrow(); turn++) {
+            for (int k = 0; k < sizes.length; k++) {
+                if (turn < sizes[k]) {
+                    places.add(cluster.racks().get(k));
+                }
+            }
+        }
+        return places;
+    }
+
+    private static void join(List<Rack> places) throws IOException, InterruptedException {
+        for (List<Rack> racks :
+                places.stream().gather(Gatherers.windowFixed(CONCURRENT_JOINS)).toList()) {
+            List<String> members = new ArrayList<>();
+            for (Rack rack : racks) {
+                members.add(rack.addMember());
+            }
+            for (int k = 0; k < racks.size(); k++) {
+                racks.get(k).awaitActive(members.get(k));
+            }
+        }
+    }
+}

@@ -1,0 +1,128 @@
+package dev.rumor.trial.fleet;
+
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.net.URISyntaxException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+
+/// A host with many embedded nodes in one [RackProcess], because a small machine cannot run 100 JVMs.
+final class Rack extends Host {
+
+    private static final int FIRST_PORT = 7400;
+
+    private final List<String> seeds;
+    private final Views views;
+    private final List<String> members = new CopyOnWriteArrayList<>();
+    private final BlockingQueue<String> replies = new LinkedBlockingQueue<>();
+    private Process process;
+    private Thread reader;
+    private volatile boolean isStopping;
+
+    Rack(String name, Namespace namespace, Installation installation, List<String> seeds, Views views) {
+        super(name, namespace, installation);
+        this.seeds = seeds;
+        this.views = views;
+    }
+
+    @Override
+    List<String> members() {
+        return members;
+    }
+
+    @Override
+    void start() throws IOException, InterruptedException {
+        if (reader != null) {
+            reader.join();
+        }
+        replies.clear();
+        isStopping = false;
+        List<String> command = new ArrayList<>(List.of(Commands.JAVA, "-Xms192m", "-Xmx1200m"));
+        command.addAll(SMALL_JVM);
+        command.addAll(List.of("-cp", classPath(), RackProcess.class.getName()));
+        process = launch(command, Redirect.PIPE);
+        reader = Thread.ofPlatform().daemon().start(this::read);
+        for (String member : members) {
+            startNode(member);
+        }
+        for (String member : members) {
+            serve(member);
+        }
+    }
+
+    @Override
+    void expectStop() {
+        isStopping = true;
+    }
+
+    /// Starts a new member without a service, and returns its name.
+    String addMember() throws IOException, InterruptedException {
+        String member = name + (members.size() + 1);
+        members.add(member);
+        startNode(member);
+        return member;
+    }
+
+    void awaitActive(String member) throws IOException, InterruptedException {
+        request(RackProcess.AWAIT_ACTIVE + " " + member);
+    }
+
+    /// Registers the instance of the member, and begins to record its answers.
+    void serve(String member) throws IOException, InterruptedException {
+        request(RackProcess.SERVE + " " + member);
+    }
+
+    private void startNode(String member) throws IOException, InterruptedException {
+        StringBuilder line = new StringBuilder(RackProcess.START + " " + member);
+        installation
+                .settings(member, address() + ":" + (FIRST_PORT + members.indexOf(member)), seeds)
+                .forEach((setting, value) -> line.append(" " + setting + "=" + value));
+        request(line.toString());
+    }
+
+    private void request(String line) throws IOException, InterruptedException {
+        process.outputWriter().append(line).append('\n').flush();
+        String reply = replies.poll(Timing.LIMIT.toSeconds(), TimeUnit.SECONDS);
+        if (!RackProcess.DONE.equals(reply)) {
+            throw new IOException("rack " + name + " failed to " + line + ": " + (reply == null ? "timeout" : reply));
+        }
+    }
+
+    private void read() {
+        try {
+            process.inputReader().lines().forEach(this::accept);
+        } finally {
+            members.forEach(member -> views.ended(member, isStopping));
+            replies.add(ended().getMessage());
+        }
+    }
+
+    private void accept(String line) {
+        List<String> words = List.of(line.split(" "));
+        if (!words.getFirst().equals(RackProcess.HEALTHY)) {
+            replies.add(line);
+        } else if (words.getLast().equals(RackProcess.END)) {
+            views.add(words.get(1), Long.parseLong(words.get(2)), Set.copyOf(words.subList(3, words.size() - 1)));
+        }
+    }
+
+    /// The nodes come from the measured checkout, and only `RackProcess` from this one.
+    private String classPath() throws IOException {
+        try {
+            Path tests = Path.of(RackProcess.class
+                    .getProtectionDomain()
+                    .getCodeSource()
+                    .getLocation()
+                    .toURI());
+            return installation.program().resolve("daemon/target/lib") + "/*:" + tests;
+        } catch (URISyntaxException e) {
+            throw new IOException(e);
+        }
+    }
+}

@@ -1,0 +1,90 @@
+package dev.rumor.trial.fleet;
+
+import static dev.rumor.trial.fleet.Layout.FIVE_HOSTS;
+import static dev.rumor.trial.fleet.Layout.FLEET;
+import static dev.rumor.trial.fleet.Target.NO_LOSS;
+
+import dev.rumor.trial.fleet.Table.Cell;
+import java.io.IOException;
+import java.util.EnumSet;
+import java.util.Locale;
+import java.util.Set;
+
+/// The rows of the table, in the order of the run. The rows of one layout share a cluster, which recovers before each
+/// of them. So a row that leaves large logs or needs a long recovery comes last.
+enum Row {
+    POWER_LOSS(
+            FIVE_HOSTS,
+            "a host loses power: gone everywhere",
+            PowerRows::oneHost,
+            Target.relative("0.8 of Consul's time", 0.8, cell -> new Cell(cell.row(), Variant.CONSUL))),
+    BROKEN_LINK(FIVE_HOSTS, "one broken link", NetworkRows::brokenLink, NO_LOSS),
+    GATEWAY(FIVE_HOSTS, "two sites with one gateway", NetworkRows::gateway, NO_LOSS),
+    HUB(FIVE_HOSTS, "hub and spokes", NetworkRows::hubAndSpokes, NO_LOSS),
+    PACKET_LOSS(FIVE_HOSTS, "a host loses 30 % of its packets", NetworkRows::packetLoss, Target.of("no other loss")),
+    PAUSE(FIVE_HOSTS, "each daemon pauses for 2 s", ProcessRows::pauses, NO_LOSS),
+    RESTART(FIVE_HOSTS, "each daemon restarts cleanly", ProcessRows::restarts, NO_LOSS),
+    DEAD_HOST(
+            FIVE_HOSTS,
+            "daemons restart while a host is dead",
+            PowerRows::restartsBesideDeadHost,
+            Target.of("never listed")),
+    STALLED_DISK(FIVE_HOSTS, "a disk stalls under load", LoadRows::stalledDisk, NO_LOSS),
+    FLOOD(FIVE_HOSTS, "a flood of records", LoadRows::flood, NO_LOSS),
+
+    IDLE(FLEET, "cost of an idle member", IdleRow::measure, Target.of("2 kB/s, 0.5 % of a core", 2.0, 0.5)),
+    FLEET_POWER_LOSS(
+            FLEET,
+            "a host loses power: gone everywhere",
+            PowerRows::oneHost,
+            Target.relative("1.5 times the time of five hosts", 1.5, cell -> new Cell(POWER_LOSS, cell.variant()))),
+    SEED_RETURNS(
+            FLEET, "a seed returns after 22 s without network", NetworkRows::seedReturns, Target.of("no other loss")),
+    PARTITION(FLEET, "a partition of 70 % and 30 % heals", NetworkRows::partition, Target.of("no loss within a side")),
+    NAT(FLEET, "a host behind NAT", NetworkRows::hostBehindNat, NO_LOSS),
+    FLEET_PACKET_LOSS(FLEET, "a host loses 30 % of its packets", NetworkRows::packetLoss, Target.of("no other loss")),
+    FLEET_PAUSE(FLEET, "each daemon pauses for 2 s", ProcessRows::pauses, NO_LOSS),
+    FLEET_RESTART(FLEET, "each daemon restarts cleanly", ProcessRows::restarts, NO_LOSS),
+    RACK_POWER_LOSS(
+            FLEET,
+            "a rack with 25 % of the members loses power: gone everywhere",
+            PowerRows::rack,
+            Target.relative("twice the time of one host", 2, cell -> new Cell(FLEET_POWER_LOSS, cell.variant())));
+
+    interface Measurement {
+        /// Begins with a healthy cluster. It may leave hosts stopped and the network broken.
+        Outcome run(Cluster cluster, Effort effort) throws IOException, InterruptedException;
+    }
+
+    /// @param seconds the duration of a lasting fault
+    /// @param kills the number of power losses for a median
+    record Effort(int seconds, int kills) {}
+
+    private static final Set<Row> WITH_CONSUL = EnumSet.of(POWER_LOSS, BROKEN_LINK, GATEWAY, HUB);
+
+    final Layout layout;
+    final String title;
+    final Measurement measurement;
+    final Target target;
+
+    Row(Layout layout, String title, Measurement measurement, Target target) {
+        this.layout = layout;
+        this.title = title;
+        this.measurement = measurement;
+        this.target = target;
+    }
+
+    boolean appliesTo(Variant variant) {
+        return variant != Variant.CONSUL || WITH_CONSUL.contains(this);
+    }
+
+    /// Most rows wait, so several clusters can run them at the same time.
+    boolean needsAllCores() {
+        return this == FLOOD;
+    }
+
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

@@ -1,0 +1,29 @@
+package dev.rumor.trial.fleet;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+
+/// The condition of a row. Each target also requires a correct outcome.
+///
+/// @param reference selects the cell with which the figures are compared, if any
+/// @param limits one for each figure: its maximum, or with a reference its largest ratio
+record Target(String text, Optional<UnaryOperator<Table.Cell>> reference, List<Double> limits) {
+
+    static final Target NO_LOSS = of("no loss");
+
+    static Target of(String text, Double... limits) {
+        return new Target(text, Optional.empty(), List.of(limits));
+    }
+
+    static Target relative(String text, double ratio, UnaryOperator<Table.Cell> reference) {
+        return new Target(text, Optional.of(reference), List.of(ratio));
+    }
+
+    /// A missing figure is not within the limits.
+    boolean allows(List<Double> figures) {
+        return figures.size() >= limits.size()
+                && IntStream.range(0, limits.size()).allMatch(k -> figures.get(k) <= limits.get(k));
+    }
+}
