@@ -85,6 +85,9 @@ final class NodeLifecycle {
     private void stopAndHalt() {
         List<DaemonNode> running =
                 nodes.stream().filter(each -> !each.ended().isDone()).toList();
+        if (HostShutdown.isInProgress()) {
+            running.forEach(each -> each.rumor().host().setHostStopping());
+        }
         close();
         boolean hasFailed = running.stream().anyMatch(each -> each.ended().isCompletedExceptionally());
         Runtime.getRuntime().halt((hasFailed ? ExitCode.FAILED : ExitCode.DONE).number());

@@ -87,6 +87,8 @@ final class GossipEncoder {
             case Message.DirectoryStatus status -> throw notSupported(status);
             case Message.Hello hello -> throw notSupported(hello);
             case Message.Refusal refusal -> throw notSupported(refusal);
+            case Message.Heartbeat heartbeat -> throw notSupported(heartbeat);
+            case Message.Reports reports -> throw notSupported(reports);
             case Message.Attach attach -> throw notSupported(attach);
             case Message.StateSync sync -> throw notSupported(sync);
         };

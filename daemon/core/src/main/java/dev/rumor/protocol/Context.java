@@ -1,11 +1,12 @@
 package dev.rumor.protocol;
 
+import dev.rumor.protocol.liveness.Clock;
 import dev.rumor.protocol.message.Message;
 import java.util.ArrayList;
 import java.util.List;
 
 /// The event that the node is handling: its time, and the effects that it has caused so far.
-final class Context {
+final class Context implements Clock {
 
     /// No time is later than this one.
     static final long NEVER = Long.MAX_VALUE;
@@ -47,7 +48,8 @@ final class Context {
     }
 
     /// Monotonic time in nanoseconds.
-    long now() {
+    @Override
+    public long now() {
         return now;
     }
 
@@ -56,7 +58,8 @@ final class Context {
     }
 
     /// Milliseconds since 1970, as the host has reported them last plus the time since then.
-    long wallMillis() {
+    @Override
+    public long wallMillis() {
         return wallOffset + now / 1_000_000;
     }
 

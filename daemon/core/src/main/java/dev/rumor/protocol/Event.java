@@ -71,7 +71,13 @@ public sealed interface Event {
     record AlarmExpired() implements Event {}
 
     /// The process stops soon. The node accepts no new records and sends the pending ones.
-    record StopRequested() implements Event {}
+    ///
+    /// @param isHostStopping whether the applications stop too, because the host shuts down
+    record StopRequested(boolean isHostStopping) implements Event {
+        public StopRequested() {
+            this(false);
+        }
+    }
 
     // --- connections
 
@@ -94,6 +100,9 @@ public sealed interface Event {
     record SendBufferDrained(long link) implements Event {}
 
     record Received(long link, Message message) implements Event {}
+
+    /// A part of a message has arrived, so the peer runs although the message takes long.
+    record Receiving(long link) implements Event {}
 
     // --- store
 

@@ -487,7 +487,7 @@ final class Fetcher {
         Member member = membership.get(origin);
         boolean canAsk = member != null
                 && !origin.name().equals(ownName)
-                && membership.absentNanos(origin) < ABSENT_NANOS
+                && membership.verdicts().absentNanos(origin) < ABSENT_NANOS
                 && !member.details().has(Details.STOPPED)
                 && membership.named(ownName).stream().anyMatch(Member::isActive);
         if (!canAsk || request.refusals.containsKey(origin.name())) {

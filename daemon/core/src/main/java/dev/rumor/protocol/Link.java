@@ -1,20 +1,17 @@
 package dev.rumor.protocol;
 
+import dev.rumor.protocol.liveness.Peer;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message.Hello;
 import dev.rumor.protocol.message.Message.TreeLink;
 import dev.rumor.protocol.version.ClusterVersion;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
 /// A connection to another node, or to another member of a host without connections. Components keep their state
 /// for this peer here, so that it disappears together with the connection.
-final class Link {
-
-    /// The host pings an idle peer after 10 seconds, and closes the link after 13 seconds at the earliest.
-    static final long SILENT_NANOS = Duration.ofMillis(12_500).toNanos();
+final class Link implements Peer {
 
     final long id;
     final boolean isDialler;
@@ -26,7 +23,7 @@ final class Link {
     /// The public key of the peer; empty without security.
     String key = "";
 
-    /// When the last message has arrived.
+    /// When the last bytes have arrived.
     long receivedAt;
 
     boolean isHelloSent;
@@ -94,8 +91,19 @@ final class Link {
         this.connectedAt = connectedAt;
     }
 
-    boolean isSilent(long now) {
-        return now - receivedAt >= SILENT_NANOS;
+    @Override
+    public Origin origin() {
+        return hello.origin();
+    }
+
+    @Override
+    public long receivedAt() {
+        return receivedAt;
+    }
+
+    @Override
+    public boolean isFull() {
+        return isFull;
     }
 
     String name() {

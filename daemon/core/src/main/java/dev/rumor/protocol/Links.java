@@ -1,7 +1,6 @@
 package dev.rumor.protocol;
 
 import dev.rumor.protocol.Effect.Reject.Kind;
-import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
@@ -208,6 +207,13 @@ final class Links {
         Link link = links.get(id);
         if (link != null) {
             link.isFull = isFull;
+        }
+    }
+
+    void receiving(long id) {
+        Link link = links.get(id);
+        if (link != null) {
+            link.receivedAt = context.now();
         }
     }
 
@@ -545,18 +551,6 @@ final class Links {
     /// The link to this member, or null.
     Link to(String name) {
         return accepted.get(name);
-    }
-
-    /// Whether the member was announced as absent, and has not connected to this node since. A new directory with
-    /// its name is another member.
-    boolean isAbsent(Member member) {
-        Link link = to(member.name());
-        return membership.isAbsent(member) && (link == null || !link.isTo(member.origin()));
-    }
-
-    /// Whether a client that waits for all members also waits for this one.
-    boolean isAwaited(Member member) {
-        return member.isActive() || !isAbsent(member) && !member.details().has(Details.TOO_SMALL);
     }
 
     /// The accepted link with this number, or null.

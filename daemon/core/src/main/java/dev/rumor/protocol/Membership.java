@@ -6,6 +6,8 @@ import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.cluster.Entry;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.cluster.Removal;
+import dev.rumor.protocol.liveness.Roster;
+import dev.rumor.protocol.liveness.Verdicts;
 import dev.rumor.protocol.log.Hash;
 import dev.rumor.protocol.log.Origin;
 import java.time.Duration;
@@ -21,7 +23,7 @@ import java.util.Map;
 import java.util.Set;
 
 /// The member list as this node knows it. All nodes merge the same entries, so all lists become equal.
-final class Membership {
+final class Membership implements Roster {
 
     private static final int MAX_MEMBERS = 20_000;
 
@@ -55,10 +57,12 @@ final class Membership {
     /// Null until [#ranked] is called.
     private List<Member> ranked;
 
+    private final Verdicts verdicts;
+
+    /// See [AnnouncedAbsences].
     private final Map<Origin, Absence> absences = new LinkedHashMap<>();
 
-    /// When this node has learned of each absence.
-    private final Map<Origin, Long> absentSince = new LinkedHashMap<>();
+    private boolean acceptsAbsences = true;
 
     /// The origin from which each branch was moved.
     private final Map<Origin, Origin> branchSources = new LinkedHashMap<>();
@@ -93,11 +97,12 @@ final class Membership {
     Membership(Context context, Settings settings) {
         this.context = context;
         this.settings = settings;
+        this.verdicts = new Verdicts(context, settings.timing(), this);
     }
 
     void load(List<Entry> entries) {
         members.ensureCapacity(entries.size());
-        entries.forEach(this::put);
+        entries.stream().filter(entry -> !(entry instanceof Absence)).forEach(this::put);
         if (hasRemovals()) {
             entries.stream()
                     .filter(entry -> entry instanceof Member && removals.containsKey(entry.origin()))
@@ -239,8 +244,13 @@ final class Membership {
 
     private void removeAbsence(Absence absence) {
         absences.remove(absence.origin());
-        absentSince.remove(absence.origin());
         hash -= absence.contentHash();
+    }
+
+    /// From the cluster version 0.4 on, no node adopts the verdict of another one.
+    void dropAnnouncedAbsences() {
+        acceptsAbsences = false;
+        List.copyOf(absences.values()).forEach(this::removeAbsence);
     }
 
     private boolean hasRoom(int size, int limit) {
@@ -257,10 +267,9 @@ final class Membership {
 
     private Entry putAbsence(Absence absence) {
         Member member = get(absence.origin());
-        if (member == null || member.version() > absence.version()) {
+        if (!acceptsAbsences || member == null || member.version() > absence.version()) {
             return null;
         }
-        absentSince.putIfAbsent(absence.origin(), context.now());
         return replace(absences, absence);
     }
 
@@ -347,7 +356,8 @@ final class Membership {
     }
 
     /// The version of this member's entry, or 0.
-    long versionOf(Origin origin) {
+    @Override
+    public long versionOf(Origin origin) {
         Member member = get(origin);
         return member == null ? 0 : member.version();
     }
@@ -379,7 +389,8 @@ final class Membership {
     }
 
     /// All members except for this node.
-    List<Member> others() {
+    @Override
+    public List<Member> others() {
         return members.stream()
                 .filter(member -> !member.name().equals(settings.name()))
                 .toList();
@@ -405,13 +416,14 @@ final class Membership {
         return activeHash;
     }
 
-    /// Changes with each change of an entry.
+    /// Changes with each change of an entry or a verdict.
     int version() {
-        return version;
+        return version + verdicts.version();
     }
 
     /// Changes when a member is added or removed, or gets other addresses.
-    int listVersion() {
+    @Override
+    public int listVersion() {
         return listVersion;
     }
 
@@ -425,7 +437,22 @@ final class Membership {
         return activeSince.isEmpty() ? 0 : activeSince.getOrDefault(member, 0);
     }
 
+    Verdicts verdicts() {
+        return verdicts;
+    }
+
     boolean isAbsent(Member member) {
+        return verdicts.isAbsent(member.origin());
+    }
+
+    /// The other members that some node has announced as absent.
+    List<Origin> announcedAbsent() {
+        return absences.keySet().stream()
+                .filter(origin -> !origin.name().equals(settings.name()))
+                .toList();
+    }
+
+    boolean isAnnouncedAbsent(Member member) {
         Absence absence = absences.get(member.origin());
         return absence != null && absence.version() >= member.version();
     }
@@ -443,11 +470,6 @@ final class Membership {
     long absentVersion(Origin origin) {
         Absence absence = absences.get(origin);
         return absence == null ? 0 : absence.version();
-    }
-
-    /// How long this node has known that the member is absent, or 0.
-    long absentNanos(Origin origin) {
-        return context.now() - absentSince.getOrDefault(origin, context.now());
     }
 
     /// Whether this node has never known another member.

@@ -108,13 +108,6 @@ final class Mesh implements Routing {
     }
 
     @Override
-    public List<Member> unreachable() {
-        return membership.others().stream()
-                .filter(member -> links.to(member.name()) == null)
-                .toList();
-    }
-
-    @Override
     public List<Link> vectorLinks() {
         return List.of();
     }
@@ -211,6 +204,9 @@ final class Mesh implements Routing {
 
     @Override
     public void visit(Member member) {}
+
+    @Override
+    public void stayConnected(List<String> names) {}
 
     @Override
     public void attached(Link link, TreeLink use) {

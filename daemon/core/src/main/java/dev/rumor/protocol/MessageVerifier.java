@@ -68,6 +68,8 @@ final class MessageVerifier implements Verifier {
             case Message.Unavailable answer -> isPossible(link, answer.origin(), answer.next()) ? answer : null;
             case Message.History history -> canDivide(link, history.origin()) ? history : null;
             case Message.Entries _,
+                    Message.Heartbeat _,
+                    Message.Reports _,
                     Message.Ping _,
                     Message.Pong _,
                     Message.Attach _,

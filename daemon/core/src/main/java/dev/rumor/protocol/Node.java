@@ -5,6 +5,8 @@ import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.cluster.Entry;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.cluster.Removal;
+import dev.rumor.protocol.liveness.Connectivity;
+import dev.rumor.protocol.liveness.Observations;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
@@ -27,6 +29,7 @@ public final class Node implements Links.Listener, Routing.Listener {
     private final Links links;
     private final Logs logs;
     private final Topology routes;
+    private final Liveness liveness;
     private final Presence presence;
     private final Sender sender;
     private final Fetcher fetcher;
@@ -63,18 +66,19 @@ public final class Node implements Links.Listener, Routing.Listener {
         this.versions = new VersionAgreement(context, settings, membership);
         this.links = new Links(context, settings, random, directory, logs, membership, versions, this);
         this.routes = new Topology(context, settings, random, directory, links, membership, this);
-        this.presence = new Presence(context, settings, random, directory, routes, membership, versions);
+        this.liveness = new Liveness(context, settings, random, membership, links, routes);
+        this.presence = new Presence(context, settings, random, directory, routes, membership, versions, liveness);
         this.sender = new Sender(context, directory, links, logs, routes);
         this.fetcher = new Fetcher(context, settings, random, links, logs, routes, membership);
         ReceiptTable table = new ReceiptTable(directory, membership);
         this.receiptSender = new ReceiptSender(context, directory, logs, routes, membership, table);
         this.announcer = new CommitAnnouncer(context, directory, logs, routes);
-        this.waits = new QuorumWaits(context, membership, table, links::isAwaited);
+        this.waits = new QuorumWaits(context, membership, table, liveness::isAwaited);
         this.receipts = new ReceiptCollector(context, logs, routes, membership, table, receiptSender, announcer, waits);
-        this.statusQueries = new StatusQueries(context, logs, routes, membership, table, links::isAwaited);
+        this.statusQueries = new StatusQueries(context, logs, routes, membership, table, liveness::isAwaited);
         this.antiEntropy = new AntiEntropy(context, settings, random, logs, membership, fetcher, routes);
         this.branches = new Branches(context, directory, logs, membership, waits);
-        this.retention = new Retention(context, settings, logs, membership, routes);
+        this.retention = new Retention(context, settings, logs, membership, liveness::unreachable);
         WriteThrottle throttle =
                 new WriteThrottle(context, logs, retention, () -> links.all().forEach(antiEntropy::requestVector));
         this.publisher = new Publisher(context, settings, directory, logs, receipts, throttle, links::requireVersion);
@@ -97,6 +101,7 @@ public final class Node implements Links.Listener, Routing.Listener {
     public List<Effect> handle(Event event, long now) {
         context.begin(now);
         if (!context.isStopped()) {
+            liveness.checkClock();
             dispatch(event);
         }
         if (!context.isStopped()) {
@@ -110,10 +115,11 @@ public final class Node implements Links.Listener, Routing.Listener {
             case Event.Started started -> start(started);
             case Event.OriginOpened _ -> opened();
             case Event.AlarmExpired _ -> expired();
-            case Event.StopRequested _ -> {
+            case Event.StopRequested stop -> {
                 publisher.reject("this node is stopping");
                 sender.stop();
                 presence.setDetail(Details.STOPPED, "true");
+                liveness.stop(stop.isHostStopping());
             }
             case Event.Connected connected -> links.connected(connected.link(), connected.isDialler());
             case Event.Authenticated peer -> links.authenticated(peer.link(), peer.key());
@@ -134,6 +140,7 @@ public final class Node implements Links.Listener, Routing.Listener {
                     received(link, verified);
                 }
             }
+            case Event.Receiving receiving -> links.receiving(receiving.link());
             case Event.Stored stored -> stored(stored);
             case Event.Sent sent -> sender.sent(sent.reference(), sent.upTo());
             case Event.NotSent notSent -> sender.notSent(notSent.reference());
@@ -158,7 +165,7 @@ public final class Node implements Links.Listener, Routing.Listener {
         }
     }
 
-    /// Changes whenever the member list does. No effect reports that a member has become absent.
+    /// Changes whenever the member list does, or a member becomes absent or present.
     public long membersVersion() {
         return membership.version();
     }
@@ -168,6 +175,7 @@ public final class Node implements Links.Listener, Routing.Listener {
     private void start(Event.Started started) {
         context.setWallClock(started.wallMillis());
         membership.load(started.entries());
+        liveness.start(started.entries());
         versions.start(started.clusterVersion());
         logs.start(started);
         directory.start(started);
@@ -187,8 +195,8 @@ public final class Node implements Links.Listener, Routing.Listener {
     private void disconnected(long id) {
         Link link = links.get(id);
         links.disconnected(id);
-        if (link != null && link.isSilent(context.now()) && links.to(link.name()) == null) {
-            presence.timedOut(link);
+        if (link != null) {
+            liveness.disconnected(link);
         }
     }
 
@@ -196,6 +204,7 @@ public final class Node implements Links.Listener, Routing.Listener {
     public void linked(Link link) {
         antiEntropy.linked(link);
         routes.linked(link);
+        liveness.linked(link);
     }
 
     @Override
@@ -204,6 +213,7 @@ public final class Node implements Links.Listener, Routing.Listener {
         departures.unlinked(link);
         receipts.unlinked();
         routes.unlinked(link);
+        liveness.unlinked(link);
     }
 
     @Override
@@ -224,10 +234,22 @@ public final class Node implements Links.Listener, Routing.Listener {
         receipts.rerouted();
     }
 
+    @Override
+    public boolean isReached(Member member) {
+        return liveness.isReached(member);
+    }
+
+    @Override
+    public void visitFailed(Member member) {
+        liveness.visitFailed(member);
+    }
+
     private void received(Link link, Message received) {
         switch (received) {
             case Message.Ping ping -> context.send(link, new Message.Pong(ping.number()));
             case Message.Pong pong -> departures.received(link, pong);
+            case Message.Heartbeat heartbeat -> liveness.received(link, heartbeat);
+            case Message.Reports reports -> liveness.received(link, reports);
             case Message.Entries entries -> received(link, entries);
             case Message.Attach attach -> routes.attached(link, attach.use());
             case Message.Runs runs -> runs.runs().forEach(run -> received(link, runs.delivery(), run));
@@ -378,6 +400,7 @@ public final class Node implements Links.Listener, Routing.Listener {
 
     private void finishMembers() {
         presence.publishDetails();
+        liveness.finish(versions.current(), directory.isOpen() ? directory.origin() : null);
         if (membersVersion != membership.version()) {
             membersVersion = membership.version();
             presence.membersChanged();
@@ -399,6 +422,7 @@ public final class Node implements Links.Listener, Routing.Listener {
             listVersion = membership.listVersion();
             routes.membersChanged();
             links.membersChanged();
+            liveness.membersChanged();
             receipts.rerouted();
         }
         if (directory.isOpen() && antiEntropy.isCaughtUp()) {
@@ -439,7 +463,7 @@ public final class Node implements Links.Listener, Routing.Listener {
         next = Math.min(next, Math.min(presence.alarm(), fetcher.alarm()));
         next = Math.min(next, Math.min(antiEntropy.alarm(), receipts.alarm()));
         next = Math.min(next, Math.min(receiptSender.alarm(), announcer.alarm()));
-        next = Math.min(next, statusQueries.alarm());
+        next = Math.min(next, Math.min(statusQueries.alarm(), liveness.alarm()));
         next = Math.min(next, Math.min(retention.alarm(), publisher.alarm()));
         next = Math.min(next, Math.min(departures.alarm(), routes.alarm()));
         next = Math.min(next, Math.min(membership.alarm(), sender.alarm()));
@@ -476,7 +500,12 @@ public final class Node implements Links.Listener, Routing.Listener {
     public Status status() {
         List<Status.MemberStatus> members = new ArrayList<>();
         for (Member member : membership.all()) {
-            members.add(new Status.MemberStatus(member, reachability(member), membership.absentNanos(member.origin())));
+            members.add(new Status.MemberStatus(
+                    member,
+                    reachability(member),
+                    membership.verdicts().absentNanos(member.origin()),
+                    membership.verdicts().silentNanos(member.origin()),
+                    liveness.isReached(member)));
         }
         List<Status.LogStatus> states = logs.all().stream()
                 .filter(log -> log.received().number() > 0)
@@ -494,11 +523,20 @@ public final class Node implements Links.Listener, Routing.Listener {
                 versions.heldBackBy());
     }
 
+    /// Explains why this node considers a member present or absent.
+    public Observations observations(Origin member) {
+        return liveness.observations(member);
+    }
+
+    public Connectivity connectivity() {
+        return liveness.connectivity();
+    }
+
     private Status.Reachability reachability(Member member) {
         if (member.name().equals(settings.name())) {
             return Status.Reachability.SELF;
         }
-        if (links.isAbsent(member)) {
+        if (membership.isAbsent(member)) {
             return Status.Reachability.ABSENT;
         }
         return links.to(member.name()) != null ? Status.Reachability.CONNECTED : Status.Reachability.INDIRECT;

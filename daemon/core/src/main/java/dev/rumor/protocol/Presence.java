@@ -1,32 +1,25 @@
 package dev.rumor.protocol;
 
 import dev.rumor.protocol.Effect.Reject.Kind;
-import dev.rumor.protocol.cluster.Absence;
 import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.cluster.Proof;
 import dev.rumor.protocol.cluster.Removal;
+import dev.rumor.protocol.liveness.Timing;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.version.ClusterVersion;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.random.RandomGenerator;
 
 /// Publishes this node's own entry in the member list, and removes members that are unreachable for too long.
 ///
-/// A node that cannot reach a member announces it as absent. If the member still runs and receives this
-/// announcement from another node, it publishes a newer entry. Only a node that reaches a majority removes a
-/// durable member, so that the two halves of a partitioned cluster do not remove each other. A member that has
-/// announced its stop is not in the other half.
+/// Only a node that reaches a majority removes a durable member, so that the two halves of a partitioned cluster do
+/// not remove each other. A member that has announced its stop is not in the other half.
 final class Presence {
 
     private static final long CHECK_NANOS = Duration.ofSeconds(5).toNanos();
-
-    /// A member without a connection is announced as absent after this time.
-    private static final long ABSENT_NANOS = Duration.ofSeconds(15).toNanos();
 
     /// An ephemeral member cannot return after it has stopped, so it is removed earlier.
     private static final Duration FORGET_EPHEMERAL = Duration.ofMinutes(1);
@@ -48,14 +41,8 @@ final class Presence {
     private final Routing routes;
     private final Membership membership;
     private final VersionAgreement versions;
+    private final Liveness liveness;
 
-    /// How long each member was unreachable while this node was running.
-    private final Map<Origin, Long> unreachableNanos = new LinkedHashMap<>();
-
-    /// When this process has last continued after a pause.
-    private long resumedAt = Long.MIN_VALUE;
-
-    private long checkedAt;
     private long nextCheck = Context.NEVER;
     private long joinedMillis;
     private boolean isLeaving;
@@ -76,7 +63,9 @@ final class Presence {
             Directory directory,
             Routing routes,
             Membership membership,
-            VersionAgreement versions) {
+            VersionAgreement versions,
+            Liveness liveness) {
+        this.liveness = liveness;
         this.versions = versions;
         this.context = context;
         this.settings = settings;
@@ -95,7 +84,6 @@ final class Presence {
         boolean isActive = known == null ? !directory.hasJoined() : known.isActive();
         publish(isActive);
         removeReplaced();
-        checkedAt = context.now();
         nextCheck = context.now() + CHECK_NANOS;
     }
 
@@ -186,7 +174,7 @@ final class Presence {
         }
         Member own = membership.get(directory.origin());
         // The identity check avoids the first call of the generated equals method, which delays the start.
-        if (own != null && (membership.isAbsent(own) || own != published && !own.equals(published))) {
+        if (own != null && (membership.isAnnouncedAbsent(own) || own != published && !own.equals(published))) {
             publish(own.isActive());
         }
         removeReplaced();
@@ -223,11 +211,7 @@ final class Presence {
         if (context.now() < nextCheck) {
             return;
         }
-        // A process that was paused does not know whether the others were reachable in the meantime.
-        resumedAt = wasPaused() ? context.now() : resumedAt;
-        long elapsed = Math.min(context.now() - checkedAt, 2 * CHECK_NANOS);
-        checkedAt = context.now();
-        nextCheck = checkedAt + CHECK_NANOS - Math.floorMod(checkedAt, CHECK_NANOS); // together with other checks
+        nextCheck = context.now() + CHECK_NANOS - Math.floorMod(context.now(), CHECK_NANOS); // with other checks
         if (context.hasSecurity()
                 && !isLeaving
                 && directory.isOpen()
@@ -238,50 +222,24 @@ final class Presence {
             joinedMillis = context.wallMillis();
             publish(published.isActive());
         }
-        if (settings.hasConnections()) {
-            Map<Origin, Long> before = new LinkedHashMap<>(unreachableNanos);
-            unreachableNanos.clear();
-            for (Member member : routes.unreachable()) {
-                long nanos = before.getOrDefault(member.origin(), 0L) + elapsed;
-                unreachableNanos.put(member.origin(), nanos);
-                check(member, nanos);
+        for (Origin origin : membership.verdicts().missing()) {
+            Member member = membership.get(origin);
+            if (member != null && overdueNanos(member) >= forgetAfter(member).toNanos() && mayRemove(member)) {
+                membership.publish(removal(member, Removal.Reason.ABSENT, ""));
             }
         }
     }
 
-    private boolean wasPaused() {
-        return context.now() - checkedAt > 2 * CHECK_NANOS;
-    }
-
-    /// A host that loses power closes no connections. When its link ends, it has already been unreachable for
-    /// about [#ABSENT_NANOS].
-    void timedOut(Link link) {
-        Member member = membership.get(link.hello.origin());
-        if (member != null && !membership.isAbsent(member) && !wasPaused() && link.receivedAt >= resumedAt) {
-            membership.publish(new Absence(member.origin(), member.version()));
-        }
-    }
-
-    /// @param nanos how long the member is unreachable, since its absence was announced or before that
-    private void check(Member member, long nanos) {
-        if (!membership.isAbsent(member)) {
-            if (nanos >= ABSENT_NANOS - CHECK_NANOS) {
-                routes.visit(member); // the network may work again
-            }
-            if (nanos >= ABSENT_NANOS) {
-                unreachableNanos.put(member.origin(), 0L);
-                membership.publish(new Absence(member.origin(), member.version()));
-            }
-        } else if (nanos >= forgetAfter(member).toNanos() && mayRemove(member)) {
-            membership.publish(removal(member, Removal.Reason.ABSENT, ""));
-        }
+    /// The part of the member's silence that counts for its removal; negative if it is not absent.
+    private long overdueNanos(Member member) {
+        return membership.verdicts().silentNanos(member.origin()) - Timing.SILENCE_BEFORE_REMOVAL;
     }
 
     /// Whether this node agrees with the removal of an absent member. Another node can have noticed the absence
     /// a little earlier.
     boolean wouldRemoveSoon(Member member) {
         long nanos = forgetAfter(member).toNanos();
-        return membership.absentNanos(member.origin()) >= Math.max(nanos / 2, nanos - 2 * ABSENT_NANOS)
+        return overdueNanos(member) >= Math.max(nanos / 2, nanos - 2 * Timing.SILENCE_BEFORE_REMOVAL)
                 && mayRemove(member);
     }
 
@@ -298,7 +256,7 @@ final class Presence {
 
     /// Whether this node and the members that it can reach are more than half of the cluster.
     private boolean reachesMajority() {
-        return 2 * routes.unreachable().size() < membership.all().size();
+        return 2 * liveness.unreachable().size() < membership.all().size();
     }
 
     boolean isStarting() {

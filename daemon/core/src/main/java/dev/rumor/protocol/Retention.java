@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /// Removes old records when the logs exceed their size or age.
 ///
@@ -48,7 +49,7 @@ final class Retention {
     private final Settings.Retention limits;
     private final Logs logs;
     private final Membership membership;
-    private final Routing routes;
+    private final Supplier<List<Member>> unreachable;
     private final Attempt normal = new Attempt();
     private final Attempt early = new Attempt();
     private boolean isTrimming;
@@ -72,12 +73,13 @@ final class Retention {
     /// When the map last had applied all removable records of a log at its limit.
     private long appliedAt = Long.MIN_VALUE;
 
-    Retention(Context context, Settings settings, Logs logs, Membership membership, Routing routes) {
+    Retention(
+            Context context, Settings settings, Logs logs, Membership membership, Supplier<List<Member>> unreachable) {
         this.membership = membership;
         this.context = context;
         this.limits = settings.retention();
         this.logs = logs;
-        this.routes = routes;
+        this.unreachable = unreachable;
     }
 
     /// Called after each event.
@@ -138,7 +140,7 @@ final class Retention {
 
     /// The number of active members that this node cannot reach.
     private long unreachable() {
-        return routes.unreachable().stream().filter(Member::isActive).count();
+        return unreachable.get().stream().filter(Member::isActive).count();
     }
 
     /// The origins whose records this node stores even if its reserve is full. All members complete the first log

@@ -18,6 +18,12 @@ interface Routing {
 
         /// Receipts take another way now.
         void rerouted();
+
+        /// Whether a path is known to lead to this member, so that a visit would find nothing new.
+        boolean isReached(Member member);
+
+        /// This node could not connect to the member for a visit.
+        void visitFailed(Member member);
     }
 
     /// Whether this node sends the records of this origin on this link as soon as it has them.
@@ -37,9 +43,6 @@ interface Routing {
 
     /// Whether this node receives the records of this origin without a request, because some link delivers them.
     boolean receives(Origin origin);
-
-    /// The members with which this node cannot exchange messages, neither directly nor through others.
-    List<Member> unreachable();
 
     /// The links on which this node regularly sends the changes of its version vector.
     List<Link> vectorLinks();
@@ -71,6 +74,9 @@ interface Routing {
 
     /// Connects to this member for a few seconds, if the topology does not connect to it anyway.
     void visit(Member member);
+
+    /// Keeps connections to these members until the next call, even if no records travel on them.
+    void stayConnected(List<String> names);
 
     // --- events
 

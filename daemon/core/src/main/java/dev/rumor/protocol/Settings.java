@@ -1,5 +1,6 @@
 package dev.rumor.protocol;
 
+import dev.rumor.protocol.liveness.Timing;
 import dev.rumor.protocol.log.Origin;
 import java.time.Duration;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.List;
 /// @param deliveryBudget how long a record can take to reach all members; 0 to send each record immediately, or
 ///     10 ms to 1 min
 /// @param forgetAfter how long a member can be unreachable before it is removed
+/// @param failureTimeout see [Timing]
 /// @param fixedMembers the names of all members, including this one, if the host has no connections; empty
 ///     otherwise. Link `k` then is the member with the k-th name, and the network can lose, duplicate and
 ///     reorder messages
@@ -30,6 +32,7 @@ public record Settings(
         int maxPayload,
         Duration deliveryBudget,
         Duration forgetAfter,
+        Duration failureTimeout,
         List<String> fixedMembers,
         String software) {
 
@@ -108,6 +111,7 @@ public record Settings(
                 "delivery budget",
                 deliveryBudget);
         require(!forgetAfter.isNegative() && !forgetAfter.isZero(), "time until a member is removed", forgetAfter);
+        require(isBetween(failureTimeout, Timing.MIN_TIMEOUT, Timing.MAX_TIMEOUT), "failure timeout", failureTimeout);
         require(
                 fixedMembers.isEmpty() || fixedMembers.contains(name) && fixedMembers.size() <= MAX_FIXED_MEMBERS,
                 "list of members",
@@ -139,6 +143,7 @@ public record Settings(
                 1 << 20,
                 Duration.ZERO,
                 Duration.ofHours(72),
+                Timing.DEFAULT_TIMEOUT,
                 List.of(),
                 software);
     }
@@ -167,6 +172,24 @@ public record Settings(
         return with(gossip, tree, retention, deliveryBudget, isEphemeral, forgetAfter, newMembers);
     }
 
+    public Settings withFailureTimeout(Duration newTimeout) {
+        return new Settings(
+                name,
+                cluster,
+                addresses,
+                hasSeeds,
+                isEphemeral,
+                gossip,
+                tree,
+                retention,
+                maxPayload,
+                deliveryBudget,
+                forgetAfter,
+                newTimeout,
+                fixedMembers,
+                software);
+    }
+
     private Settings with(
             Gossip newGossip,
             Tree newTree,
@@ -187,8 +210,13 @@ public record Settings(
                 maxPayload,
                 newBudget,
                 newForgetAfter,
+                failureTimeout,
                 newMembers,
                 software);
+    }
+
+    Timing timing() {
+        return new Timing(failureTimeout.toNanos());
     }
 
     boolean hasConnections() {

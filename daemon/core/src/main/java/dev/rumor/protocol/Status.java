@@ -38,17 +38,20 @@ public record Status(
     public enum Reachability {
         SELF,
         CONNECTED,
-        /// This node needs no connection to the member, and nobody reports it as absent.
+        /// This node has no connection to the member, and the member is not absent.
         INDIRECT,
         /// No member can reach it at the moment.
         ABSENT
     }
 
     /// @param absentNanos how long this process has known that the member is absent, or 0
-    public record MemberStatus(Member member, Reachability reachability, long absentNanos) {
+    /// @param silentNanos how long an absent member has been unreachable, or 0
+    /// @param isReached whether a path is known to lead to the member. Always false below the cluster version 0.4
+    public record MemberStatus(
+            Member member, Reachability reachability, long absentNanos, long silentNanos, boolean isReached) {
 
         public MemberStatus(Member member, Reachability reachability) {
-            this(member, reachability, 0);
+            this(member, reachability, 0, 0, false);
         }
     }
 

@@ -14,6 +14,7 @@ final class Topology implements Routing {
     private final Mesh mesh;
     private final Tree tree;
     private Routing current;
+    private List<String> kept = List.of();
 
     Topology(
             Context context,
@@ -39,6 +40,7 @@ final class Topology implements Routing {
             mesh.stop();
             current = tree;
             tree.start();
+            tree.stayConnected(kept);
         } else if (current == tree && size <= limit - limit / 9) {
             tree.stop();
             current = mesh;
@@ -76,11 +78,6 @@ final class Topology implements Routing {
     @Override
     public boolean receives(Origin origin) {
         return current.receives(origin);
-    }
-
-    @Override
-    public List<Member> unreachable() {
-        return current.unreachable();
     }
 
     @Override
@@ -131,6 +128,12 @@ final class Topology implements Routing {
     @Override
     public void visit(Member member) {
         current.visit(member);
+    }
+
+    @Override
+    public void stayConnected(List<String> names) {
+        kept = names;
+        current.stayConnected(names);
     }
 
     @Override

@@ -88,9 +88,11 @@ final class Tree implements Routing {
     /// The members that were chosen for a comparison, and when it ends.
     private final Map<String, Long> visits = new LinkedHashMap<>();
 
-    /// The members that could not be reached for a comparison or have lost their link, and their version at that
-    /// time.
-    private final Map<Origin, Long> unreachable = new LinkedHashMap<>();
+    /// See [#stayConnected].
+    private List<String> kept = List.of();
+
+    /// The addresses at which the host looks for each of these members.
+    private final Map<String, List<String>> keptAddresses = new LinkedHashMap<>();
 
     private long nextCheck = Context.NEVER;
 
@@ -113,7 +115,12 @@ final class Tree implements Routing {
 
     void start() {
         nextCheck = context.now();
-        links.all().forEach(link -> use(link, TreeLink.NONE));
+        for (Link link : links.all()) {
+            use(link, TreeLink.NONE);
+            if (link.isDialler) {
+                visits.put(link.name(), context.now() + STABLE_NANOS); // closes the link, unless it finds a use
+            }
+        }
         updateChildren();
         membersChanged();
     }
@@ -126,6 +133,9 @@ final class Tree implements Routing {
         nextCheck = Context.NEVER;
         candidates.keySet().forEach(name -> context.add(new Effect.Disconnect(name)));
         visits.keySet().forEach(name -> context.add(new Effect.Disconnect(name)));
+        keptAddresses.keySet().forEach(name -> context.add(new Effect.Disconnect(name)));
+        kept = List.of();
+        keptAddresses.clear();
         candidates.clear();
         visits.clear();
 
@@ -145,6 +155,7 @@ final class Tree implements Routing {
             boolean isBackupLower = backup != null && rank(backup.name()) < rank;
             assign(isParentLower ? parent : null, isBackupLower ? backup : null);
         }
+        connectToKept();
         update();
     }
 
@@ -198,8 +209,14 @@ final class Tree implements Routing {
         for (String name : List.copyOf(candidates.keySet())) {
             if (!wanted.contains(name) && !isUplink(name)) {
                 candidates.remove(name);
-                context.add(new Effect.Disconnect(name));
+                disconnect(name);
             }
+        }
+    }
+
+    private void disconnect(String name) {
+        if (!candidates.containsKey(name) && !kept.contains(name)) {
+            context.add(new Effect.Disconnect(name));
         }
     }
 
@@ -287,17 +304,11 @@ final class Tree implements Routing {
         if (visits.containsKey(link.name())) {
             listener.comparisonDue(link);
         }
-        unreachable.keySet().removeIf(origin -> origin.name().equals(link.name()));
         update();
     }
 
     @Override
     public void unlinked(Link link) {
-        // The neighbours of a member notice its end long before a random comparison does.
-        Member member = membership.get(link.hello.origin());
-        if (member != null && (!isUnused(link) || link.isSilent(context.now()))) {
-            unreachable.put(member.origin(), member.version());
-        }
         updateChildren();
         if (link == parent) {
             failed.put(link.name(), context.now() + CONNECT_NANOS);
@@ -349,15 +360,6 @@ final class Tree implements Routing {
     @Override
     public boolean receives(Origin origin) {
         return parent != null;
-    }
-
-    @Override
-    public List<Member> unreachable() {
-        unreachable.entrySet().removeIf(each -> membership.versionOf(each.getKey()) != each.getValue());
-        return unreachable.keySet().stream()
-                .map(membership::get)
-                .filter(member -> links.to(member.name()) == null)
-                .toList();
     }
 
     @Override
@@ -414,15 +416,44 @@ final class Tree implements Routing {
 
     // --- comparisons with random members
 
+    /// A connection costs much more than a comparison. The existing links lead to all reachable members, so only
+    /// the others get a visit.
     @Override
     public void compareWithRandomMembers(int count) {
+        List<Link> peers = new ArrayList<>(links.all());
         for (int k = 0; k < count && ranked.size() > 1; k++) {
             Member member = ranked.get(random.nextInt(ranked.size()));
             Link link = links.to(member.name());
             if (link != null) {
                 listener.comparisonDue(link);
-            } else {
+            } else if (!listener.isReached(member)) {
                 visit(member);
+            } else if (!peers.isEmpty()) {
+                listener.comparisonDue(peers.remove(random.nextInt(peers.size())));
+            }
+        }
+    }
+
+    @Override
+    public void stayConnected(List<String> names) {
+        List<String> before = kept;
+        kept = names;
+        keptAddresses.keySet().retainAll(kept);
+        for (String name : before) {
+            if (!kept.contains(name) && links.to(name) == null) {
+                disconnect(name);
+            } else if (!kept.contains(name)) {
+                visits.put(name, context.now() + VISIT_NANOS);
+            }
+        }
+        connectToKept();
+    }
+
+    private void connectToKept() {
+        for (String name : kept) {
+            Member member = membership.get(name);
+            if (member != null && !member.addresses().equals(keptAddresses.put(name, member.addresses()))) {
+                context.add(new Effect.Connect(name, member.addresses()));
             }
         }
     }
@@ -459,12 +490,10 @@ final class Tree implements Routing {
             Member member = membership.get(name);
             Link link = links.to(name);
             if (link == null && member != null) {
-                unreachable.put(member.origin(), member.version());
+                listener.visitFailed(member);
             }
-            if (!candidates.containsKey(name)) {
-                context.add(new Effect.Disconnect(name));
-            }
-            if (link != null && link.isDialler && isUnused(link)) {
+            disconnect(name);
+            if (link != null && link.isDialler && isUnused(link) && !kept.contains(name)) {
                 links.close(link, "the comparison is complete");
             }
         }
@@ -488,7 +517,7 @@ final class Tree implements Routing {
             if (context.now() >= candidate.getValue() && links.to(candidate.getKey()) == null) {
                 candidates.remove(candidate.getKey());
                 failed.put(candidate.getKey(), context.now() + STABLE_NANOS);
-                context.add(new Effect.Disconnect(candidate.getKey()));
+                disconnect(candidate.getKey());
             }
         }
         update();

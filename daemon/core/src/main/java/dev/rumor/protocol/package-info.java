@@ -18,7 +18,8 @@
 /// (`CommitAnnouncer`). `QuorumWaits` and `StatusQueries` answer the clients, and `Retention` removes old records.
 ///
 /// **Members.** All nodes merge the same entries about members into one list, `Membership`. `Presence` publishes
-/// the entry of this node, and announces and removes members that are unreachable. `Directory` gives a data
+/// the entry of this node, and removes members that are absent for too long. `Liveness` runs the failure detector
+/// of the package `liveness`, which decides who is absent. `Directory` gives a data
 /// directory a new origin if it has lost records, and `Branches` separates the records of two copies of one
 /// directory. `Links` identifies the peers.
 ///

@@ -246,6 +246,7 @@ public final class Config {
                 maxPayload(),
                 get(NodeSettings.DELIVERY_BUDGET),
                 get(NodeSettings.FORGET_AFTER),
+                get(NodeSettings.FAILURE_TIMEOUT),
                 List.of(),
                 find(NodeSettings.MAX_CLUSTER_VERSION)
                         .map(limit -> limit.asLimitOf(Version.TEXT))

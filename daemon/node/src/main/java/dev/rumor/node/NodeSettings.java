@@ -255,6 +255,14 @@ public final class NodeSettings {
             "Time that a record may take to reach all members. With more time, more records share a network"
                     + " message. With 0, each record is sent at once."));
 
+    public static final Setting<Duration> FAILURE_TIMEOUT = GOSSIP.add(Setting.duration(
+            "failure-timeout",
+            "1s",
+            "5m",
+            "4s",
+            "Time until a host that has lost power is absent everywhere. All times of the failure detector grow with"
+                    + " it, so raise it on a slow network."));
+
     public static final Setting<Duration> FORGET_AFTER = GOSSIP.add(Setting.duration(
             "forget-after",
             "1s",

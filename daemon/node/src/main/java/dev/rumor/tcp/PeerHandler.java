@@ -27,6 +27,9 @@ final class PeerHandler extends SimpleChannelInboundHandler<ByteBuf> {
         /// @param bytes size of the frame, including its length field
         void received(PeerConnection connection, Message message, int bytes);
 
+        /// A part of a frame has arrived.
+        void receiving(PeerConnection connection);
+
         void writabilityChanged(PeerConnection connection, boolean writable);
 
         void closed(PeerConnection connection);
@@ -78,6 +81,9 @@ final class PeerHandler extends SimpleChannelInboundHandler<ByteBuf> {
 
     @Override
     public void channelReadComplete(ChannelHandlerContext context) {
+        if (connection.isAccepted() && connection.framing().bufferedBytes() > 0) {
+            events.receiving(connection);
+        }
         readCompleted();
     }
 

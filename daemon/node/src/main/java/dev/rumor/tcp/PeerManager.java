@@ -224,6 +224,11 @@ final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
         }
     }
 
+    @Override
+    public void receiving(PeerConnection connection) {
+        host.handle(new Event.Receiving(connection.number));
+    }
+
     /// Applies the [StrangerCheck] to a message of the handshake. Returns false if it has closed the connection.
     private boolean admit(PeerConnection connection, Message message) {
         KnownMembers known = host.knownMembers().orElse(null);

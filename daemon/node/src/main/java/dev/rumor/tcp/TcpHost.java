@@ -142,6 +142,14 @@ public final class TcpHost implements NodeLoop {
     /// Empty unless the disk is full.
     private String diskFullReason = "";
 
+    /// Whether the disk has paused the peers for too long. The host then reads from them again, because their
+    /// heartbeats and reports must not wait for a disk. The node discards the records for which it has no room.
+    private boolean isDiskStalled;
+
+    private long pausedAt;
+
+    private volatile boolean isHostStopping;
+
     private boolean handling;
     private boolean hasInternalError;
 
@@ -163,7 +171,9 @@ public final class TcpHost implements NodeLoop {
         this.listener = new Listener(accepted);
         this.store = options.store().apply(event -> post(() -> handle(event)), this::post);
         this.backpressure = new Backpressure(
-                () -> diskFullReason.isEmpty() ? store.backlogBytes() : 0, MAX_BACKLOG_BYTES, this::post);
+                () -> diskFullReason.isEmpty() && !isDiskStalled ? store.backlogBytes() : 0,
+                MAX_BACKLOG_BYTES,
+                this::post);
         this.peerConnections = new PeerConnections(channels, options.observer(), backpressure);
         this.signer = options.security() == null
                 ? RunCodec::withChecksum
@@ -364,6 +374,11 @@ public final class TcpHost implements NodeLoop {
         return ended();
     }
 
+    /// The machine shuts down, so the next stop takes the instances of this member out at once.
+    public void setHostStopping() {
+        isHostStopping = true;
+    }
+
     /// See [Event.DetailChanged].
     public void setDetail(String name, String value) {
         post(() -> handle(new Event.DetailChanged(name, value)));
@@ -431,11 +446,17 @@ public final class TcpHost implements NodeLoop {
     }
 
     private void updateBackpressure() {
+        if (isDiskStalled || backpressure.isPaused()) {
+            boolean isLong = isDiskStalled
+                    || now() - pausedAt > node.settings().failureTimeout().toNanos() / 8;
+            isDiskStalled = isLong && diskFullReason.isEmpty() && store.backlogBytes() > MAX_BACKLOG_BYTES / 2;
+        }
         if (backpressure.update()) {
+            pausedAt = now();
             options.observer().readingPaused();
         }
         // The store can report a full disk before the keys are loaded.
-        if (areClientsPaused != (backpressure.isPaused() || keys != null && keys.isBehind())) {
+        if (areClientsPaused != (backpressure.isPaused() || isDiskStalled || keys != null && keys.isBehind())) {
             areClientsPaused = !areClientsPaused;
             clients.setDiskBehind(areClientsPaused);
         }
@@ -683,7 +704,7 @@ public final class TcpHost implements NodeLoop {
             failure = reason;
             listener.stopAccepting();
             peers.stop();
-            handle(new Event.StopRequested());
+            handle(new Event.StopRequested(isHostStopping));
             loop.schedule(this::closeConnections, STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS);
             if (failure != null) {
                 closeRequests(failure);

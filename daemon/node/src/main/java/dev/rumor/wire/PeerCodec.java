@@ -8,6 +8,8 @@ import dev.rumor.proto.peer.v2.History;
 import dev.rumor.proto.peer.v2.Member;
 import dev.rumor.proto.peer.v2.PeerFrame;
 import dev.rumor.proto.peer.v2.Receipts;
+import dev.rumor.proto.peer.v2.Report;
+import dev.rumor.proto.peer.v2.Reports;
 import dev.rumor.proto.peer.v2.Runs;
 import dev.rumor.proto.peer.v2.StatusAnswer;
 import dev.rumor.proto.peer.v2.Vector;
@@ -36,6 +38,9 @@ public final class PeerCodec {
             .with(Entry.getDescriptor(), Entry.MEMBER_FIELD_NUMBER, 1)
             .with(Member.getDescriptor(), Member.ADDRESSES_FIELD_NUMBER, MAX_ADDRESSES)
             .with(Member.getDescriptor(), Member.DETAILS_FIELD_NUMBER, Details.MAX_PAIRS)
+            .with(Reports.getDescriptor(), Reports.REPORTS_FIELD_NUMBER, MAX_ENTRIES)
+            .with(Reports.getDescriptor(), Reports.COUNTDOWNS_FIELD_NUMBER, MAX_ENTRIES)
+            .with(Report.getDescriptor(), Report.CONTACTS_FIELD_NUMBER, dev.rumor.protocol.cluster.Report.MAX_CONTACTS)
             .with(Runs.getDescriptor(), Runs.RUNS_FIELD_NUMBER, MAX_ENTRIES)
             .with(Fetch.getDescriptor(), Fetch.MISSING_FIELD_NUMBER, MAX_ENTRIES)
             .with(Vector.getDescriptor(), Vector.STORED_FIELD_NUMBER, MAX_ENTRIES)

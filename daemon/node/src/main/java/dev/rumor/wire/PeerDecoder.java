@@ -38,7 +38,7 @@ final class PeerDecoder {
     private static final int MAX_SOFTWARE_CHARACTERS = 64;
     private static final int MAX_KEY_CHARACTERS = 44;
     private static final int MAX_ADMISSION_CHARACTERS = 24_000;
-    private static final int MAX_SIGNATURE_CHARACTERS = 512;
+    static final int MAX_SIGNATURE_CHARACTERS = 512;
 
     /// A stored run must fit into each frame in which this node forwards it.
     private static final int MAX_RUN_BYTES = Framing.MAX_FRAME_BYTES - (128 << 10);
@@ -93,6 +93,8 @@ final class PeerDecoder {
             case REFUSAL -> refusal(frame.getRefusal());
             case PING -> new Message.Ping(frame.getPing().getNumber());
             case PONG -> new Message.Pong(frame.getPong().getNumber());
+            case HEARTBEAT -> LivenessCodec.decode(frame.getHeartbeat());
+            case REPORTS -> LivenessCodec.decode(frame.getReports(), this);
             case ENTRIES ->
                 new Message.Entries(
                         decodeAll(frame.getEntries().getEntriesList(), this::entry),
@@ -213,7 +215,7 @@ final class PeerDecoder {
                 checkBase64("a signature", message.getSignature(), MAX_SIGNATURE_CHARACTERS));
     }
 
-    private static String checkBase64(String name, String text, int maxCharacters) throws MalformedException {
+    static String checkBase64(String name, String text, int maxCharacters) throws MalformedException {
         try {
             // The core compares keys as text, so each key must have only one form.
             return Base64.getEncoder().encodeToString(Base64.getDecoder().decode(checkText(name, text, maxCharacters)));
@@ -353,7 +355,7 @@ final class PeerDecoder {
     // --- values
 
     /// Returns an entry of the list of origins.
-    private Origin origin(int index) throws MalformedException {
+    Origin origin(int index) throws MalformedException {
         if (index < 0 || index >= origins.size()) {
             throw new MalformedException(
                     "a frame with " + origins.size() + " origins refers to origin " + Integer.toUnsignedString(index));
@@ -380,7 +382,7 @@ final class PeerDecoder {
         return checkRange("a version", version, 1, Member.MAX_VERSION);
     }
 
-    private static long checkRange(String subject, long value, long min, long max) throws MalformedException {
+    static long checkRange(String subject, long value, long min, long max) throws MalformedException {
         if (value < min || value > max) {
             throw new MalformedException(
                     subject + " must be " + min + " to " + max + ", not " + Long.toUnsignedString(value));
@@ -414,15 +416,15 @@ final class PeerDecoder {
         return text;
     }
 
-    private static MalformedException unknown(String subject, int value) {
+    static MalformedException unknown(String subject, int value) {
         return new MalformedException("unknown " + subject + ": " + value);
     }
 
-    private interface Decoder<S, T> {
+    interface Decoder<S, T> {
         T decode(S message) throws MalformedException;
     }
 
-    private static <S, T> List<T> decodeAll(List<S> messages, Decoder<S, T> decoder) throws MalformedException {
+    static <S, T> List<T> decodeAll(List<S> messages, Decoder<S, T> decoder) throws MalformedException {
         List<T> decoded = new ArrayList<>(messages.size());
         for (S each : messages) {
             decoded.add(decoder.decode(each));

@@ -68,6 +68,8 @@ final class PeerEncoder {
             case Message.Refusal message -> frame.setRefusal(refusal(message));
             case Message.Ping message -> frame.setPing(Ping.newBuilder().setNumber(message.number()));
             case Message.Pong message -> frame.setPong(Pong.newBuilder().setNumber(message.number()));
+            case Message.Heartbeat message -> frame.setHeartbeat(LivenessCodec.encode(message));
+            case Message.Reports message -> frame.setReports(LivenessCodec.encode(message, this::index));
             case Message.Entries message -> frame.setEntries(entries(message));
             case Message.Attach message -> frame.setAttach(attach(message));
             case Message.Runs message -> frame.setRuns(runs(message));

@@ -1,5 +1,6 @@
 package dev.rumor.wire;
 
+import dev.rumor.protocol.cluster.Report;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.cluster.Absence;
 import dev.rumor.protocol.cluster.Branch;
@@ -64,6 +65,16 @@ public final class SampleMessages {
                     new Message.Receipt(OTHER, 3, 1, OTHER, EARLY))),
             new Message.Commits(List.of(new Message.Commit(ORIGIN, LATE, 3, -7, true))),
             new Message.StatusQuery(9, ORIGIN, FIRST),
+            new Message.Heartbeat(1_000_001, 900_001, 40_000, Message.Hearing.BOTH_WAYS, true, 4_000, -5),
+            new Message.Reports(
+                    List.of(new Report(
+                            ORIGIN,
+                            7,
+                            Report.Phase.RESTARTING,
+                            List.of(new Report.Contact(new Origin("db", 3), Report.State.BROKEN, 6, 1_000, 250)),
+                            "c2lnbmF0dXJl")),
+                    true,
+                    List.of(new Message.Countdown(new Origin("db", 3), 1_750))),
             new Message.StatusAnswer(9, true, 2, List.of("db", "web-2")),
             new Message.StateSync(new byte[] {1, 2, 3}));
 

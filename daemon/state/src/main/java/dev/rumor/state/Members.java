@@ -3,7 +3,6 @@ package dev.rumor.state;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.Status.LogStatus;
 import dev.rumor.protocol.Status.MemberStatus;
-import dev.rumor.protocol.Status.Reachability;
 import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Origin;
 import java.time.Duration;
@@ -24,9 +23,6 @@ final class Members {
     /// removal, an origin that was never a member counts as removed only after this time.
     private static final long UNKNOWN_NANOS = Duration.ofSeconds(30).toNanos();
 
-    /// The members agree that one of them is absent after about this time.
-    private static final long ABSENT_NANOS = Duration.ofSeconds(15).toNanos();
-
     /// A working disk has stored a removal long before this time has passed.
     private static final long UNSAVED_NANOS = Duration.ofMinutes(10).toNanos();
 
@@ -34,7 +30,7 @@ final class Members {
     private final StateMap map;
     private final long hideNanos;
 
-    /// Since when each origin has no reachable member.
+    /// Since when each origin has no member.
     private final TreeMap<Origin, Long> missingSince = new TreeMap<>();
 
     /// All members, and former members, that this node knows.
@@ -43,8 +39,8 @@ final class Members {
     /// The newest removals with their times, at most [Replica.Host#keptRemovals] after each update.
     private final Map<Origin, Long> removals = new LinkedHashMap<>();
 
-    /// The members whose values are hidden, with the version of their entry. A member that returns publishes a
-    /// newer one. A restarted node does not know yet that they are absent.
+    /// The members whose values are hidden, with the version of their entry. They stay hidden until this node
+    /// reaches the member or gets a newer entry, because a restarted node may not know that they are absent.
     private TreeMap<Origin, Long> hidden;
 
     /// When this node has noticed the removal of a member that is still [#hidden].
@@ -54,7 +50,7 @@ final class Members {
         this.hidden = new TreeMap<>(hiddenBefore);
         this.host = host;
         this.map = map;
-        this.hideNanos = hideAfter.toNanos() - ABSENT_NANOS;
+        this.hideNanos = hideAfter.toNanos();
     }
 
     void removed(Removal removal) {
@@ -114,8 +110,8 @@ final class Members {
         boolean wasHidden = hidden.getOrDefault(origin, 0L) == status.member().version();
         return switch (status.reachability()) {
             case SELF, CONNECTED -> false;
-            case INDIRECT -> wasHidden;
-            case ABSENT -> missingNanos(origin) >= hideNanos || hidden.containsKey(origin);
+            case INDIRECT -> wasHidden && !status.isReached();
+            case ABSENT -> status.silentNanos() >= hideNanos || hidden.containsKey(origin);
         };
     }
 
@@ -130,9 +126,7 @@ final class Members {
                 hiddenNow.put(each.member().origin(), each.member().version());
             }
             presences.put(each.member().origin(), isHidden ? WriterState.UNREACHABLE : WriterState.REACHABLE);
-            if (each.reachability() != Reachability.ABSENT) {
-                missingSince.remove(each.member().origin());
-            }
+            missingSince.remove(each.member().origin());
         }
         keepRemoved(hiddenNow);
         hidden = hiddenNow;

@@ -1,6 +1,7 @@
 package dev.rumor.protocol.message;
 
 import dev.rumor.protocol.cluster.Entry;
+import dev.rumor.protocol.cluster.Report;
 import dev.rumor.protocol.log.Gap;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
@@ -82,6 +83,38 @@ public sealed interface Message {
     record Ping(long number) implements Message {}
 
     record Pong(long number) implements Message {}
+
+    // --- liveness, from the cluster version 0.4 on
+
+    /// Shows a neighbour that the sender runs, and that the link works in both directions.
+    ///
+    /// @param stamp a positive time in microseconds, which only the sender can interpret
+    /// @param echo the last stamp that the sender has received on this link, or 0
+    /// @param heldMicros how long ago the sender has received that stamp
+    /// @param isWanted whether the sender needs these heartbeats; they end when neither side does
+    /// @param timeoutMillis the failure timeout of the sender, which determines how often it sends heartbeats
+    /// @param reports hash of the sender's reports
+    record Heartbeat(
+            long stamp, long echo, long heldMicros, Hearing hearing, boolean isWanted, int timeoutMillis, long reports)
+            implements Message {}
+
+    /// What the sender of a heartbeat knows about the link.
+    enum Hearing {
+        NOTHING,
+        /// Data arrives, but the sender has not completed a round trip yet.
+        ONE_WAY,
+        BOTH_WAYS
+    }
+
+    /// Reports of members: those that have changed, or all.
+    ///
+    /// @param isAnswerRequired whether the receiver answers with the reports that this message lacks
+    /// @param countdowns in such an answer: the members that the sender does not reach. The receiver uses them only
+    ///     for members that it has never reached
+    record Reports(List<Report> reports, boolean isAnswerRequired, List<Countdown> countdowns) implements Message {}
+
+    /// @param millis the time until the member is absent; 0 if it is absent already
+    record Countdown(Origin member, int millis) {}
 
     // --- members
 

@@ -42,7 +42,7 @@ final class StabilityCheck {
     /// A dial includes the messages that start each link: the handshake, the branches and the version vector.
     private static boolean isIdle(Message message) {
         return switch (message) {
-            case Message.Ping _, Message.Pong _, Message.Digest _ -> true;
+            case Message.Heartbeat _, Message.Ping _, Message.Pong _, Message.Digest _ -> true;
             case Message.Hello _, Message.Refusal _, Message.Attach _, Message.Vector _ -> true;
             case Message.StateSync sync -> sync.content().length <= MAX_CLOCK_BYTES;
             case Message.Entries entries ->
@@ -55,6 +55,7 @@ final class StabilityCheck {
                     Message.Fetch _,
                     Message.History _,
                     Message.Receipts _,
+                    Message.Reports _,
                     Message.Runs _,
                     Message.StatusAnswer _,
                     Message.StatusQuery _,

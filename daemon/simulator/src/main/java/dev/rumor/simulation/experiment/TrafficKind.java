@@ -27,6 +27,8 @@ public enum TrafficKind {
                     Message.DirectoryStatus _,
                     Message.Hello _,
                     Message.Refusal _,
+                    Message.Heartbeat _,
+                    Message.Reports _,
                     Message.Ping _,
                     Message.Pong _,
                     Message.Entries _ -> MEMBERS;

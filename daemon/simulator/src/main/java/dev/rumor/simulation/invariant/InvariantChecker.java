@@ -151,6 +151,8 @@ public final class InvariantChecker implements SimulationObserver {
                     Message.DirectoryStatus _,
                     Message.Hello _,
                     Message.Refusal _,
+                    Message.Heartbeat _,
+                    Message.Reports _,
                     Message.Ping _,
                     Message.Pong _,
                     Message.Runs _,

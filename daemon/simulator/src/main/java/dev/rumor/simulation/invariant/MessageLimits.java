@@ -33,6 +33,8 @@ final class MessageLimits {
     private static int listLength(Message message) {
         return switch (message) {
             case Message.Entries it -> it.entries().size();
+            case Message.Reports it ->
+                Math.max(it.reports().size(), it.countdowns().size());
             case Message.Runs it -> it.runs().size();
             case Message.Fetch it -> it.missing().size();
             case Message.Vector it -> it.stored().size();
@@ -45,6 +47,7 @@ final class MessageLimits {
                     Message.DirectoryStatus _,
                     Message.Hello _,
                     Message.Refusal _,
+                    Message.Heartbeat _,
                     Message.Ping _,
                     Message.Pong _,
                     Message.Unavailable _,

@@ -20,6 +20,7 @@ final class MessageVersions {
 
     private static ClusterVersion firstVersion(Message message) {
         return switch (message) {
+            case Message.Heartbeat _, Message.Reports _ -> ClusterVersion.V0_4;
             case Message.Attach _,
                     Message.Commits _,
                     Message.Digest _,

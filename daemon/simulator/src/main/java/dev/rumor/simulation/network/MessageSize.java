@@ -5,6 +5,7 @@ import dev.rumor.protocol.cluster.Branch;
 import dev.rumor.protocol.cluster.Entry;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.cluster.Removal;
+import dev.rumor.protocol.cluster.Report;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
@@ -61,6 +62,8 @@ public final class MessageSize {
                 2 * NESTED + it.text().length() + it.name().length() + 2;
             case Message.Ping _, Message.Pong _, Message.Attach _ -> 2;
             case Message.Entries it -> BOOL + entries(it.entries());
+            case Message.Heartbeat _ -> 3 * FIXED32 + 2 * BOOL + 3 + FIXED64;
+            case Message.Reports it -> reports(it);
             case Message.Runs it -> runs(it);
             case Message.Fetch it -> {
                 int sum = 0;
@@ -114,6 +117,23 @@ public final class MessageSize {
                         case Removal _ -> 2 + 2 * NUMBER + FIXED32;
                         case Branch _ -> 2 * POSITION;
                     };
+        }
+        return sum;
+    }
+
+    private static int reports(Message.Reports message) {
+        int sum = BOOL;
+        for (Report report : message.reports()) {
+            sum += NESTED
+                    + origin(report.origin())
+                    + NUMBER
+                    + report.signature().length();
+            for (Report.Contact each : report.contacts()) {
+                sum += NESTED + origin(each.member()) + 3 + (each.state() == Report.State.HEARD ? 0 : 2 * NUMBER);
+            }
+        }
+        for (Message.Countdown each : message.countdowns()) {
+            sum += NESTED + origin(each.member()) + 3;
         }
         return sum;
     }

@@ -1,5 +1,6 @@
 package dev.rumor.simulation.keys;
 
+import dev.rumor.protocol.message.Message;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.cluster.Member;
@@ -93,6 +94,10 @@ final class ReappearanceChecker implements SimulationObserver {
 
     @Override
     public void eventHandled(SimulatedHost host, Event event, List<Effect> effects) {
+        if (event instanceof Event.Received(long _, Message.Reports message)) {
+            // A peer passes on the reports of the members that it reaches.
+            message.reports().forEach(each -> heardOf(host, each.origin().name()));
+        }
         for (Effect effect : effects) {
             if (effect instanceof Effect.Accept accept) {
                 heardOf(host, accept.name());

@@ -1,0 +1,355 @@
+package dev.rumor.protocol.liveness;
+
+import dev.rumor.protocol.cluster.Member;
+import dev.rumor.protocol.cluster.Report;
+import dev.rumor.protocol.cluster.Report.Contact;
+import dev.rumor.protocol.liveness.Verdicts.Cause;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.message.Message;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+
+/// Turns heartbeats and reports into [Verdicts], for one origin of this node. The description of this package
+/// explains the steps.
+///
+/// The methods for events only note what has happened. [#run] does the work, after the event or at the [#alarm].
+public final class FailureDetector {
+
+    /// Reports are collected for this time, and for a time per member, before they are used and forwarded.
+    private static final long BATCH_NANOS = 20_000_000;
+
+    private static final long BATCH_NANOS_PER_MEMBER = 10_000;
+
+    /// A round trip that has fallen by less is not worth a report.
+    private static final int MIN_CORRECTION_MICROS = 2_000;
+
+    private final Origin self;
+    private final Clock clock;
+    private final Timing timing;
+    private final Roster roster;
+    private final Network network;
+    private final Verdicts verdicts;
+    private final Graph graph;
+    private final Watches watches;
+    private final Probes probes;
+    private final ReportExchange reports;
+    private final FailedContacts failures;
+    private final Challenges challenges;
+
+    /// The peers whose watches have gone up since the last [#run].
+    private final List<Peer> newNeighbours = new ArrayList<>();
+
+    private Report.Phase phase = Report.Phase.RUNNING;
+    private boolean isReportDue;
+    private List<List<Origin>> candidates = List.of();
+    private int listVersion = -1;
+    private int verdictsVersion = -1;
+    private int sweptVersion = -1;
+
+    private long due;
+    private long nextBeat;
+    private long nextReport;
+    private long nextUpdate;
+    private long nextCandidates;
+    private long nextSweep;
+
+    public FailureDetector(
+            Origin self,
+            Clock clock,
+            Timing timing,
+            Roster roster,
+            Network network,
+            Verdicts verdicts,
+            RandomGenerator random) {
+        this.self = self;
+        this.clock = clock;
+        this.timing = timing;
+        this.roster = roster;
+        this.network = network;
+        this.verdicts = verdicts;
+        this.graph = new Graph(self, clock);
+        this.failures = new FailedContacts(clock, timing, graph, roster);
+        this.watches = new Watches(clock, timing, network, graph, new WatchListener());
+        this.probes = new Probes(clock, timing, network, graph, watches);
+        this.reports = new ReportExchange(self, clock, network, graph, random);
+        this.challenges = new Challenges(clock, timing, graph);
+        due = nextBeat = nextReport = nextUpdate = nextCandidates = clock.now();
+        nextSweep = clock.now() + timing.timeout();
+        probes.start();
+    }
+
+    private final class WatchListener implements Watches.Listener {
+
+        @Override
+        public void wentUp(Watch watch, Peer peer) {
+            graph.setNeighbour(watch.member, true);
+            failures.heard(watch.member);
+            newNeighbours.add(peer);
+            isReportDue = true;
+        }
+
+        @Override
+        public void wentDown(Watch watch, boolean isLost) {
+            graph.setNeighbour(watch.member, false);
+            if (isLost) {
+                failures.lost(watch);
+            }
+            isReportDue = true;
+        }
+    }
+
+    // --- events
+
+    /// Call this before each event.
+    public void checkClock() {
+        long late = clock.now() - due;
+        if (late > timing.step()) {
+            watches.wasLate(late);
+            verdicts.wasLate(late);
+            challenges.wasLate(late);
+            due = clock.now();
+        }
+    }
+
+    private void wake() {
+        due = Math.min(due, clock.now());
+    }
+
+    public void linked(Peer peer) {
+        watches.linked(peer);
+        verdicts.linked(peer.origin());
+        probes.start();
+        wake();
+    }
+
+    public void unlinked(Peer peer) {
+        watches.unlinked(peer);
+        newNeighbours.remove(peer);
+        wake();
+    }
+
+    public void membersChanged() {
+        reports.verifyEarlyReports();
+        wake();
+    }
+
+    public void received(Peer peer, Message.Heartbeat heartbeat) {
+        if (watches.received(peer, heartbeat)) {
+            wake();
+        }
+    }
+
+    public void received(Peer peer, Message.Reports message) {
+        isReportDue |= reports.received(peer, message.reports());
+        if (message.isAnswerRequired() || !message.countdowns().isEmpty()) {
+            updateGraph();
+        }
+        if (message.isAnswerRequired()) {
+            reports.answer(peer, message.reports(), verdicts.countdowns());
+        }
+        takeView(message.countdowns());
+        if (graph.needsUpdate() && !isReportDue) {
+            due = Math.min(due, Math.max(clock.now(), nextUpdate));
+        } else if (isReportDue
+                || message.isAnswerRequired()
+                || !message.countdowns().isEmpty()) {
+            wake();
+        }
+    }
+
+    /// A process that has just started has no evidence, and uses that of its peer. A peer that misses most members
+    /// is probably cut off itself, so other peers get the time to correct it.
+    private void takeView(List<Message.Countdown> countdowns) {
+        long minimum = countdowns.size() > graph.reachable() ? timing.suspicionInDoubt() : 0;
+        for (Message.Countdown each : countdowns) {
+            if (!graph.isReachable(each.member())
+                    && network.peer(each.member()) == null
+                    && !each.member().name().equals(self.name())) {
+                verdicts.shorten(each.member(), Math.max(minimum, each.millis() * 1_000_000L));
+            }
+        }
+    }
+
+    /// The process stops. Its last report leaves at once, because the links close next.
+    public void stop(Report.Phase last) {
+        phase = last;
+        publish();
+        wake();
+    }
+
+    // --- work
+
+    public long alarm() {
+        return due;
+    }
+
+    public void run() {
+        long now = clock.now();
+        watches.checkSilence();
+        chooseNeighbours();
+        if (now >= nextBeat) {
+            nextBeat = now + timing.beat() - Math.floorMod(now, timing.beat());
+            beat();
+        }
+        watches.endUnwanted();
+        List<Peer> strangers = newNeighbours.stream()
+                .filter(each -> !graph.isReachable(each.origin()))
+                .toList();
+        if (isReportDue && now >= nextReport) {
+            publish();
+        } else if (now >= nextUpdate || now >= verdicts.alarm()) {
+            updateGraph();
+        }
+        greetNewNeighbours(strangers);
+        probes.run();
+        verdicts.expire();
+        due = Math.min(Math.min(nextBeat, watches.alarm()), Math.min(probes.alarm(), verdicts.alarm()));
+        due = Math.min(due, isReportDue ? nextReport : Timing.NEVER);
+        due = Math.min(due, graph.needsUpdate() ? nextUpdate : Timing.NEVER);
+        due = Math.min(due, areCandidatesOutdated() ? Math.max(now, nextCandidates) : Timing.NEVER);
+    }
+
+    private boolean areCandidatesOutdated() {
+        return listVersion != roster.listVersion() || verdictsVersion != verdicts.version();
+    }
+
+    private void chooseNeighbours() {
+        if (areCandidatesOutdated() && clock.now() >= nextCandidates) {
+            nextCandidates = clock.now() + timing.step();
+            listVersion = roster.listVersion();
+            verdictsVersion = verdicts.version();
+            candidates = Rings.candidates(self, roster.others(), verdicts::isAbsent);
+        }
+        watches.chooseNeighbours(candidates);
+    }
+
+    private void greetNewNeighbours(List<Peer> strangers) {
+        for (Peer peer : newNeighbours) {
+            if (strangers.contains(peer)) {
+                reports.compare(peer);
+            } else {
+                reports.sendSince(peer, clock.now() - timing.timeout());
+            }
+        }
+        newNeighbours.clear();
+    }
+
+    private void beat() {
+        watches.beatAll();
+        for (Watch watch : watches.all()) {
+            if (watch.isUp() && watch.peer != null && !watch.peer.isFull() && watch.hashes.compare(graph.hash())) {
+                reports.compare(watch.peer);
+            }
+            isReportDue |= hasOutdatedRoundTrip(watch);
+        }
+        isReportDue |= failures.update(failingMembers());
+        isReportDue |= network.hasSecurity() && challenges.check(self);
+        graph.expire(clock.now() - timing.timeout(), roster);
+        if (sweptVersion != roster.listVersion() && clock.now() >= nextSweep) {
+            sweep();
+        }
+    }
+
+    /// The first round trip of a watch is often measured while a process starts. Later changes cause no report, so
+    /// that a constant network is idle.
+    private boolean hasOutdatedRoundTrip(Watch watch) {
+        return watch.isUp()
+                && watch.age() / timing.broken() == 1
+                && watch.roundTripMicros()
+                        < Math.min(watch.reportedMicros / 2, watch.reportedMicros - MIN_CORRECTION_MICROS);
+    }
+
+    private Set<Origin> failingMembers() {
+        Set<Origin> failing = new LinkedHashSet<>();
+        for (Watch watch : watches.all()) {
+            if (watch.isNeighbour && !watch.isUp()) {
+                failing.add(watch.member);
+            }
+        }
+        if (network.connectsToAll() && network.peers().size() < graph.reachable() - 1) {
+            roster.others().stream()
+                    .map(Member::origin)
+                    .filter(each -> network.peer(each) == null)
+                    .forEach(failing::add);
+        }
+        return failing;
+    }
+
+    /// Suspects the members that this process has never reached. A new member is usually reachable before this runs.
+    private void sweep() {
+        long nanos = timing.restart() - (sweptVersion < 0 ? timing.timeout() : 0);
+        sweptVersion = roster.listVersion();
+        nextSweep = clock.now() + timing.timeout();
+        graph.membersChanged(roster);
+        for (Member member : roster.others()) {
+            if (!graph.isReachable(member.origin())) {
+                verdicts.suspect(member.origin(), Cause.NEVER_REACHED, nanos);
+            }
+        }
+    }
+
+    private void publish() {
+        List<Contact> contacts = new ArrayList<>();
+        for (Watch watch : watches.all()) {
+            if (watch.isUp()) {
+                watch.reportedMicros = watch.roundTripMicros();
+                contacts.add(new Contact(watch.member, Report.State.HEARD, 0, 0, watch.roundTripMicros()));
+            }
+        }
+        contacts.addAll(failures.contacts());
+        reports.publish(phase, contacts);
+        isReportDue = false;
+        nextReport = clock.now() + timing.step();
+        updateGraph();
+    }
+
+    private void updateGraph() {
+        if (!graph.needsUpdate()) {
+            return;
+        }
+        nextUpdate = clock.now() + BATCH_NANOS + BATCH_NANOS_PER_MEMBER * graph.size();
+        Graph.Changes changes = graph.update();
+        reports.forward(changes.news(), watches.all());
+        changes.reached().forEach(verdicts::reached);
+        changes.lost().forEach(this::suspect);
+        if (!changes.lost().isEmpty()) {
+            verdicts.doubtIfOutnumbered(graph.reachable());
+            probes.start();
+        }
+    }
+
+    private void suspect(Origin member) {
+        if (member.name().equals(self.name())) {
+            return; // a former directory of this node
+        }
+        Report last = graph.newest(member);
+        switch (last == null ? Report.Phase.RUNNING : last.phase()) {
+            case RUNNING -> verdicts.suspect(member, Cause.LOST, timing.suspicion());
+            case RESTARTING -> verdicts.suspect(member, Cause.STOPPED, timing.restart());
+            case ENDING -> verdicts.suspect(member, Cause.STOPPED, 0);
+        }
+    }
+
+    // --- queries
+
+    public Origin self() {
+        return self;
+    }
+
+    /// Whether a path leads to this member at the moment.
+    public boolean isReachable(Origin member) {
+        return graph.isReachable(member);
+    }
+
+    /// Changes when [#isReachable] does.
+    public int version() {
+        return graph.version();
+    }
+
+    public Evidence evidence() {
+        return new Evidence(self, clock, graph, watches);
+    }
+}

@@ -1,0 +1,79 @@
+package dev.rumor.protocol.liveness;
+
+import dev.rumor.protocol.message.Message;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Tries the links to unreachable members that have no watch. Each path to such a member contains one of these links
+/// at some node, so the graph finds every path.
+///
+/// A link that answers becomes a bridge only one step later. The usual watches have often returned by then, and
+/// many bridges would cause many reports.
+final class Probes {
+
+    private static final int MAX_BRIDGES_PER_STEP = 4;
+
+    private static final class Probe {
+        private final long sentAt;
+        private boolean wasAnswered;
+
+        private Probe(long sentAt) {
+            this.sentAt = sentAt;
+        }
+    }
+
+    private final Clock clock;
+    private final Timing timing;
+    private final Network network;
+    private final Graph graph;
+    private final Watches watches;
+    private Map<Peer, Probe> probes = new LinkedHashMap<>();
+    private long nextStep = Timing.NEVER;
+
+    Probes(Clock clock, Timing timing, Network network, Graph graph, Watches watches) {
+        this.clock = clock;
+        this.timing = timing;
+        this.network = network;
+        this.graph = graph;
+        this.watches = watches;
+    }
+
+    /// A link is new, or a member has become unreachable.
+    void start() {
+        nextStep = Math.min(nextStep, clock.now());
+    }
+
+    void run() {
+        if (clock.now() < nextStep) {
+            return;
+        }
+        Map<Peer, Probe> before = probes;
+        probes = new LinkedHashMap<>();
+        List<Peer> untried = new ArrayList<>();
+        int bridges = 0;
+        for (Peer peer : network.peers()) {
+            Watch watch = watches.get(peer.origin());
+            if (graph.isReachable(peer.origin()) || watch != null && watch.isWanted()) {
+                continue;
+            }
+            Probe probe = before.get(peer);
+            if (probe == null) {
+                untried.add(peer);
+                probes.put(peer, new Probe(clock.now()));
+            } else if (probe.wasAnswered && bridges++ < MAX_BRIDGES_PER_STEP) {
+                watches.bridge(peer);
+            } else {
+                probe.wasAnswered = peer.receivedAt() >= probe.sentAt;
+                probes.put(peer, probe);
+            }
+        }
+        network.send(untried, new Message.Ping(0));
+        nextStep = probes.isEmpty() ? Timing.NEVER : clock.now() + timing.step() / 2;
+    }
+
+    long alarm() {
+        return nextStep;
+    }
+}

@@ -1,0 +1,308 @@
+package dev.rumor.protocol.liveness;
+
+import dev.rumor.protocol.liveness.Observations.Change;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.message.Message.Countdown;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// Answers for the whole node whether a member is absent. A suspicion changes no answer.
+///
+/// ```
+///              unreachable              deadline
+///   present ───────────────▶ suspected ─────────▶ absent ◀──────────┐
+///      ▲  ▲                      │                  │               │ unreachable
+///      │  └──────────────────────┘ reachable        │ reachable     │
+///      └─────────────────────────────────────────── held ───────────┘
+///                     end of the hold, usually at once
+/// ```
+public final class Verdicts {
+
+    private static final int MAX_CHANGES = 10;
+
+    /// Why a member is missing.
+    enum Cause {
+        LOST,
+        /// This node has lost most members at once, so the fault is probably its own.
+        LOST_IN_DOUBT,
+        STOPPED,
+        NEVER_REACHED
+    }
+
+    private enum State {
+        SUSPECTED,
+        ABSENT,
+        HELD
+    }
+
+    private static final class Missing {
+        private State state = State.SUSPECTED;
+        private Cause cause;
+        private long unreachableAt;
+        private long absentAt;
+
+        /// The end of the suspicion or of the hold.
+        private long deadline;
+
+        /// The version of the member's entry when it became absent. A restart changes it.
+        private long memberVersion;
+
+        private Missing(Cause cause, long unreachableAt, long deadline) {
+            this.cause = cause;
+            this.unreachableAt = unreachableAt;
+            this.deadline = deadline;
+        }
+    }
+
+    private static final class History {
+        private final ArrayDeque<Change> changes = new ArrayDeque<>(2);
+        private int absences;
+        private long lastAbsenceAt;
+    }
+
+    private final Clock clock;
+    private final Timing timing;
+    private final Roster roster;
+    private final Map<Origin, Missing> missing = new LinkedHashMap<>();
+    private final Map<Origin, History> histories = new LinkedHashMap<>();
+    private final Set<Origin> changed = new LinkedHashSet<>();
+    private int version;
+
+    public Verdicts(Clock clock, Timing timing, Roster roster) {
+        this.clock = clock;
+        this.timing = timing;
+        this.roster = roster;
+    }
+
+    // --- evidence
+
+    void suspect(Origin member, Cause cause, long nanos) {
+        Missing known = missing.get(member);
+        if (known == null && roster.isMember(member)) {
+            missing.put(member, new Missing(cause, clock.now(), clock.now() + nanos));
+            if (cause != Cause.NEVER_REACHED) {
+                note(member, cause == Cause.STOPPED ? Change.Kind.STOPPED : Change.Kind.UNREACHABLE);
+            }
+        } else if (known != null && known.state == State.HELD) {
+            known.state = State.ABSENT;
+            known.unreachableAt = clock.now();
+        }
+    }
+
+    /// Waits longer if the lost members are more than those that this node still reaches.
+    void doubtIfOutnumbered(int reachable) {
+        List<Missing> lost = missing.values().stream()
+                .filter(each -> each.state == State.SUSPECTED
+                        && (each.cause == Cause.LOST || each.cause == Cause.LOST_IN_DOUBT))
+                .toList();
+        if (lost.size() > reachable) {
+            for (Missing each : lost) {
+                each.cause = Cause.LOST_IN_DOUBT;
+                each.deadline = Math.max(each.deadline, each.unreachableAt + timing.suspicionInDoubt());
+            }
+        }
+    }
+
+    /// A peer misses a member for which this process has no evidence of its own.
+    void shorten(Origin member, long nanos) {
+        suspect(member, Cause.NEVER_REACHED, timing.restart());
+        Missing known = missing.get(member);
+        if (known != null && known.state == State.SUSPECTED && known.cause == Cause.NEVER_REACHED) {
+            known.deadline = Math.min(known.deadline, clock.now() + nanos);
+        }
+    }
+
+    void reached(Origin member) {
+        Missing known = missing.get(member);
+        if (known != null && known.state == State.ABSENT) {
+            known.state = State.HELD;
+            known.deadline = clock.now() + hold(member, known);
+        } else if (known != null && known.state == State.SUSPECTED) {
+            missing.remove(member);
+            if (known.cause != Cause.NEVER_REACHED) {
+                note(member, Change.Kind.REACHABLE);
+            }
+        }
+    }
+
+    /// The member has completed a handshake with this node, so its watches get the time to go up.
+    void linked(Origin member) {
+        Missing known = missing.get(member);
+        if (known != null && known.state == State.ABSENT && hold(member, known) == 0) {
+            returned(member);
+            missing.put(member, new Missing(Cause.NEVER_REACHED, clock.now(), clock.now() + timing.timeout()));
+        } else if (known != null && known.state == State.SUSPECTED) {
+            known.deadline = Math.max(known.deadline, clock.now() + timing.suspicion());
+        }
+    }
+
+    /// A restart can be the repair, so a new process is not held.
+    private long hold(Origin member, Missing known) {
+        return known.memberVersion == roster.versionOf(member) ? timing.hold(recentAbsences(member)) : 0;
+    }
+
+    /// Makes exactly these members absent, because a former process or an older release has found them so.
+    public void assume(Collection<Origin> absent) {
+        for (Origin member : List.copyOf(missing.keySet())) {
+            if (!absent.contains(member)) {
+                returned(member);
+            }
+        }
+        for (Origin member : absent) {
+            if (!missing.containsKey(member) && roster.isMember(member)) {
+                Missing known = new Missing(Cause.NEVER_REACHED, clock.now() - Timing.SILENCE_BEFORE_REMOVAL, 0);
+                missing.put(member, known);
+                declareAbsent(member, known);
+            }
+        }
+    }
+
+    // --- time
+
+    /// This node knows nothing about the time in which it has not run.
+    public void wasLate(long nanos) {
+        for (Missing each : missing.values()) {
+            each.unreachableAt = Math.min(clock.now(), each.unreachableAt + nanos);
+            each.deadline += each.state == State.SUSPECTED ? nanos : 0;
+        }
+    }
+
+    void expire() {
+        for (Map.Entry<Origin, Missing> each : List.copyOf(missing.entrySet())) {
+            Missing known = each.getValue();
+            boolean isDue = clock.now() >= known.deadline;
+            if (known.state == State.SUSPECTED && isDue) {
+                declareAbsent(each.getKey(), known);
+            } else if (known.state == State.HELD && (isDue || hold(each.getKey(), known) == 0)) {
+                returned(each.getKey());
+            }
+        }
+    }
+
+    private void declareAbsent(Origin member, Missing known) {
+        known.state = State.ABSENT;
+        known.absentAt = clock.now();
+        known.memberVersion = roster.versionOf(member);
+        History history = note(member, Change.Kind.ABSENT);
+        if (known.cause == Cause.LOST) {
+            history.absences = recentAbsences(member) + 1;
+            history.lastAbsenceAt = clock.now();
+        }
+        verdictChanged(member);
+    }
+
+    private void returned(Origin member) {
+        missing.remove(member);
+        note(member, Change.Kind.PRESENT);
+        verdictChanged(member);
+    }
+
+    private void verdictChanged(Origin member) {
+        changed.add(member);
+        version++;
+    }
+
+    private History note(Origin member, Change.Kind kind) {
+        History history = histories.computeIfAbsent(member, any -> new History());
+        history.changes.add(new Change(clock.wallMillis(), kind));
+        if (history.changes.size() > MAX_CHANGES) {
+            history.changes.remove();
+        }
+        return history;
+    }
+
+    long alarm() {
+        long first = Timing.NEVER;
+        for (Missing each : missing.values()) {
+            first = each.state == State.ABSENT ? first : Math.min(first, each.deadline);
+        }
+        return first;
+    }
+
+    public void forgetRemovedMembers() {
+        missing.keySet().stream().filter(each -> !roster.isMember(each)).forEach(changed::add);
+        missing.keySet().removeIf(each -> !roster.isMember(each));
+        histories.keySet().removeIf(each -> !roster.isMember(each));
+    }
+
+    // --- queries
+
+    public boolean isAbsent(Origin member) {
+        Missing known = missing.isEmpty() ? null : missing.get(member);
+        return known != null && known.state != State.SUSPECTED;
+    }
+
+    /// How long this node has known that the member is absent, or 0.
+    public long absentNanos(Origin member) {
+        Missing known = missing.get(member);
+        return known == null || known.state == State.SUSPECTED ? 0 : clock.now() - known.absentAt;
+    }
+
+    /// How long an absent member has been unreachable while this node was running, or 0.
+    public long silentNanos(Origin member) {
+        Missing known = missing.get(member);
+        return known == null || known.state != State.ABSENT ? 0 : clock.now() - known.unreachableAt;
+    }
+
+    /// The members that are suspected or absent.
+    public List<Origin> missing() {
+        return List.copyOf(missing.keySet());
+    }
+
+    /// The unreachable members, with the time until they are absent.
+    List<Countdown> countdowns() {
+        List<Countdown> countdowns = new ArrayList<>();
+        missing.forEach((member, known) -> {
+            if (known.state != State.HELD) {
+                long nanos = known.state == State.ABSENT ? 0 : Math.max(0, known.deadline - clock.now());
+                countdowns.add(new Countdown(member, (int) (nanos / 1_000_000)));
+            }
+        });
+        return countdowns;
+    }
+
+    /// How often this node has lost the member, with less than [Timing#flapMemory] in between and since.
+    int recentAbsences(Origin member) {
+        History history = histories.get(member);
+        return history == null || clock.now() - history.lastAbsenceAt > timing.flapMemory() ? 0 : history.absences;
+    }
+
+    /// The members that were absent several times recently.
+    public List<Origin> flapping() {
+        return histories.keySet().stream()
+                .filter(each -> timing.hold(recentAbsences(each)) > 0)
+                .toList();
+    }
+
+    public Observations.Verdict describe(Origin member) {
+        Missing known = missing.get(member);
+        History history = histories.get(member);
+        boolean isHeld = known != null && known.state == State.HELD;
+        return new Observations.Verdict(
+                known != null && known.state == State.SUSPECTED,
+                recentAbsences(member),
+                known != null && isHeld ? Math.max(0, known.deadline - clock.now()) : 0,
+                history == null ? List.of() : List.copyOf(history.changes));
+    }
+
+    /// Returns the members that have become absent, present or removed since the last call.
+    public List<Origin> takeChanged() {
+        if (changed.isEmpty()) {
+            return List.of();
+        }
+        List<Origin> taken = List.copyOf(changed);
+        changed.clear();
+        return taken;
+    }
+
+    /// Changes when a member becomes absent or present.
+    public int version() {
+        return version;
+    }
+}

@@ -1,0 +1,160 @@
+package dev.rumor.protocol.liveness;
+
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.message.Message.Hearing;
+import dev.rumor.protocol.message.Message.Heartbeat;
+import org.jspecify.annotations.Nullable;
+
+/// The heartbeats between this node and one member.
+///
+/// A watch goes up only with a round trip that has begun after it went down, because a paused process first reads
+/// old heartbeats. It stays up while any bytes arrive and the member still hears this node, so a heartbeat can wait
+/// behind data.
+final class Watch {
+
+    final Origin member;
+
+    /// Null while there is no link.
+    @Nullable
+    Peer peer;
+
+    /// Whether this node needs the watch because of [Rings].
+    boolean isNeighbour;
+
+    /// Whether this node keeps the watch because no shorter links may lead to the member.
+    boolean isBridge;
+
+    /// The version of the graph in which this bridge was last found necessary.
+    int necessaryIn = -1;
+
+    boolean isWantedByPeer;
+
+    /// The round trip in the last report of this node.
+    int reportedMicros;
+
+    final HashComparison hashes = new HashComparison();
+
+    private final Clock clock;
+    private final Timing timing;
+    private boolean isUp;
+    private boolean wasUp;
+
+    /// When the watch was created, or has gone up or down.
+    private long changedAt;
+
+    /// The silence before this time does not count, because this node was late itself.
+    private long excusedUntil = Long.MIN_VALUE;
+
+    /// The longer one of the times that both ends tolerate, because their settings can differ.
+    private long silence;
+
+    private long peerStamp;
+    private long peerStampAt;
+    private int roundTripMicros;
+
+    Watch(Origin member, Clock clock, Timing timing) {
+        this.member = member;
+        this.clock = clock;
+        this.timing = timing;
+        this.changedAt = clock.now();
+        this.silence = timing.silence();
+    }
+
+    /// The new link can lead to another process, whose stamps have another beginning.
+    void use(@Nullable Peer link) {
+        peer = link;
+        peerStamp = 0;
+        isWantedByPeer &= link != null;
+    }
+
+    /// @param start when the process has started
+    Heartbeat heartbeat(long start, long reportsHash) {
+        Hearing hearing = isUp ? Hearing.BOTH_WAYS : isSilent() ? Hearing.NOTHING : Hearing.ONE_WAY;
+        return new Heartbeat(
+                stamp(clock.now(), start),
+                peerStamp,
+                peerStamp == 0 ? 0 : (clock.now() - peerStampAt) / 1_000,
+                hearing,
+                isWanted(),
+                (int) (timing.timeout() / 1_000_000),
+                reportsHash);
+    }
+
+    private static long stamp(long time, long start) {
+        return (time - start) / 1_000 + 1;
+    }
+
+    /// Returns whether the heartbeat shows that the link works in both directions.
+    boolean received(Heartbeat heartbeat, long start) {
+        peerStamp = heartbeat.stamp();
+        peerStampAt = clock.now();
+        isWantedByPeer = heartbeat.isWanted();
+        long timeout = Math.min(heartbeat.timeoutMillis() * 1_000_000L, Timing.MAX_TIMEOUT.toNanos());
+        silence = Math.max(timing.silence(), new Timing(timeout).silence());
+        hashes.received(heartbeat.reports());
+        if (heartbeat.hearing() == Hearing.NOTHING) {
+            return false;
+        }
+        boolean isFresh = heartbeat.echo() >= stamp(changedAt, start);
+        if (isFresh) {
+            measured(stamp(clock.now(), start) - heartbeat.echo() - heartbeat.heldMicros());
+        }
+        return isUp || isFresh;
+    }
+
+    /// A busy process only adds to a sample, so a shorter one counts at once.
+    private void measured(long micros) {
+        int sample = Math.clamp(micros, 1, Integer.MAX_VALUE);
+        boolean isShorter = roundTripMicros == 0 || sample < roundTripMicros;
+        roundTripMicros = isShorter ? sample : roundTripMicros + (sample - roundTripMicros) / 8;
+    }
+
+    void setUp(boolean up) {
+        isUp = up;
+        wasUp |= up;
+        changedAt = clock.now();
+    }
+
+    void excuse(long nanos) {
+        excusedUntil = peer == null ? excusedUntil : Math.min(clock.now(), heardAt() + nanos);
+    }
+
+    private long heardAt() {
+        return peer == null ? changedAt : Math.max(peer.receivedAt(), excusedUntil);
+    }
+
+    long silentAt() {
+        return heardAt() + silence;
+    }
+
+    boolean isSilent() {
+        return peer == null || clock.now() >= silentAt();
+    }
+
+    /// When the last bytes have arrived, in milliseconds since 1970.
+    long heardMillis() {
+        return clock.wallMillis() - (peer == null ? 0 : (clock.now() - peer.receivedAt()) / 1_000_000);
+    }
+
+    boolean isUp() {
+        return isUp;
+    }
+
+    /// Whether the watch is down, and not just new.
+    boolean hasFailed() {
+        return !isUp && (wasUp || age() >= silence);
+    }
+
+    /// For how long the watch is up or down.
+    long age() {
+        return clock.now() - changedAt;
+    }
+
+    boolean isWanted() {
+        return isNeighbour || isBridge;
+    }
+
+    int roundTripMicros() {
+        return roundTripMicros;
+    }
+}

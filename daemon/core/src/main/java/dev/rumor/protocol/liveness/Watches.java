@@ -1,0 +1,225 @@
+package dev.rumor.protocol.liveness;
+
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.message.Message.Hearing;
+import dev.rumor.protocol.message.Message.Heartbeat;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Decides with which members this node exchanges heartbeats. A watch exists while one of its ends wants it.
+///
+/// A watch that the rings no longer need ends only when shorter links lead to the member. The shortest links that
+/// connect the cluster therefore always remain, however many nodes end watches at the same time.
+final class Watches {
+
+    interface Listener {
+
+        void wentUp(Watch watch, Peer peer);
+
+        /// @param isLost whether the watch has failed; otherwise, nobody needs it
+        void wentDown(Watch watch, boolean isLost);
+    }
+
+    private final Clock clock;
+    private final Timing timing;
+    private final Network network;
+    private final Graph graph;
+    private final Listener listener;
+    private final long start;
+    private final Map<Origin, Watch> watches = new LinkedHashMap<>();
+    private boolean hasChangedMembers;
+
+    /// The hash of the reports at the last regular heartbeat.
+    private long reportsHash;
+
+    Watches(Clock clock, Timing timing, Network network, Graph graph, Listener listener) {
+        this.clock = clock;
+        this.timing = timing;
+        this.network = network;
+        this.graph = graph;
+        this.listener = listener;
+        this.start = clock.now();
+    }
+
+    Collection<Watch> all() {
+        return watches.values();
+    }
+
+    @Nullable
+    Watch get(Origin member) {
+        return watches.get(member);
+    }
+
+    private Watch getOrCreate(Origin member) {
+        Watch watch = watches.get(member);
+        if (watch == null) {
+            watch = new Watch(member, clock, timing);
+            watch.use(network.peer(member));
+            watches.put(member, watch);
+            hasChangedMembers = true;
+        }
+        return watch;
+    }
+
+    // --- the choice
+
+    /// In each direction, watches the candidates up to the first one that has not failed.
+    void chooseNeighbours(List<List<Origin>> directions) {
+        Set<Origin> chosen = new LinkedHashSet<>();
+        for (List<Origin> candidates : directions) {
+            for (Origin candidate : candidates) {
+                chosen.add(candidate);
+                Watch watch = getOrCreate(candidate);
+                boolean isNew = !watch.isUp() && !watch.isWanted();
+                watch.isNeighbour = true;
+                if (isNew) {
+                    beat(watch);
+                }
+                if (!watch.hasFailed()) {
+                    break;
+                }
+            }
+        }
+        for (Watch watch : watches.values()) {
+            if (watch.isNeighbour && !chosen.contains(watch.member)) {
+                watch.isNeighbour = false;
+                watch.isBridge |= watch.isUp();
+            }
+        }
+    }
+
+    void bridge(Peer peer) {
+        Watch watch = getOrCreate(peer.origin());
+        watch.isBridge = true;
+        beat(watch);
+    }
+
+    private void releaseBridge(Watch watch) {
+        if (!watch.isBridge || watch.isNeighbour || watch.age() < timing.timeout()) {
+            return;
+        }
+        if (!watch.isUp()) {
+            watch.isBridge = !graph.isReachable(watch.member);
+        } else if (watch.necessaryIn != graph.version()) {
+            watch.necessaryIn = graph.version();
+            watch.isBridge = !graph.hasShorterLinksTo(watch.member);
+        }
+    }
+
+    // --- events
+
+    void linked(Peer peer) {
+        Watch watch = watches.get(peer.origin());
+        if (watch != null) {
+            watch.use(peer);
+            beat(watch);
+        }
+    }
+
+    /// The watch goes down with the next [#checkSilence], because a new link can replace this one in the same event.
+    void unlinked(Peer peer) {
+        Watch watch = watches.get(peer.origin());
+        if (watch != null && watch.peer == peer) {
+            watch.use(null);
+        }
+    }
+
+    /// Returns whether a watch has changed.
+    boolean received(Peer peer, Heartbeat heartbeat) {
+        if (!heartbeat.isWanted() && !watches.containsKey(peer.origin())) {
+            return false;
+        }
+        Watch watch = getOrCreate(peer.origin());
+        boolean works = watch.received(heartbeat, start);
+        if (!watch.isWanted() && !watch.isWantedByPeer) {
+            return true;
+        }
+        boolean hasChanged = works != watch.isUp();
+        if (hasChanged && !works) {
+            goDown(watch, true);
+        } else if (hasChanged) {
+            watch.setUp(true);
+        }
+        if (heartbeat.hearing() != Hearing.BOTH_WAYS || !works) {
+            beat(watch);
+        }
+        if (hasChanged && works) {
+            listener.wentUp(watch, peer);
+        }
+        return hasChanged || hasChangedMembers;
+    }
+
+    private void goDown(Watch watch, boolean isLost) {
+        if (watch.isUp()) {
+            watch.setUp(false);
+            listener.wentDown(watch, isLost);
+        }
+    }
+
+    // --- time
+
+    /// This node has not run for some time, so it cannot blame its peers for their silence. After a long pause, the
+    /// peers have given this node up, and all watches have to prove themselves again.
+    void wasLate(long nanos) {
+        for (Watch watch : watches.values()) {
+            watch.excuse(nanos);
+            if (nanos >= timing.silence() + timing.suspicion()) {
+                goDown(watch, true);
+            }
+        }
+    }
+
+    void checkSilence() {
+        for (Watch watch : watches.values()) {
+            if (watch.isSilent()) {
+                goDown(watch, true);
+                watch.isWantedByPeer = false;
+                watch.isBridge &= watch.peer != null;
+            }
+        }
+    }
+
+    /// Ends the watches that nobody wants, and lets the node connect to the members of the others.
+    void endUnwanted() {
+        for (Watch watch : List.copyOf(watches.values())) {
+            if (!watch.isWanted() && !watch.isWantedByPeer) {
+                beat(watch); // the peer may not know yet that this node does not want it either
+                watches.remove(watch.member);
+                hasChangedMembers = true;
+                goDown(watch, false);
+            }
+        }
+        if (hasChangedMembers) {
+            hasChangedMembers = false;
+            network.stayConnected(watches.keySet());
+        }
+    }
+
+    void beatAll() {
+        reportsHash = graph.hash();
+        for (Watch watch : watches.values()) {
+            releaseBridge(watch);
+            beat(watch);
+        }
+    }
+
+    private void beat(Watch watch) {
+        Peer peer = watch.peer;
+        if (peer != null) {
+            network.send(List.of(peer), watch.heartbeat(start, reportsHash));
+        }
+    }
+
+    long alarm() {
+        long first = Timing.NEVER;
+        for (Watch watch : watches.values()) {
+            first = watch.isUp() ? Math.min(first, watch.silentAt()) : first;
+        }
+        return first;
+    }
+}

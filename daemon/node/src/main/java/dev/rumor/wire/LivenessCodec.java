@@ -1,0 +1,116 @@
+package dev.rumor.wire;
+
+import static dev.rumor.wire.PeerDecoder.checkBase64;
+import static dev.rumor.wire.PeerDecoder.checkRange;
+import static dev.rumor.wire.PeerDecoder.decodeAll;
+import static dev.rumor.wire.PeerDecoder.unknown;
+
+import dev.rumor.proto.peer.v2.Contact;
+import dev.rumor.proto.peer.v2.Countdown;
+import dev.rumor.proto.peer.v2.Heartbeat;
+import dev.rumor.proto.peer.v2.Reports;
+import dev.rumor.protocol.cluster.Member;
+import dev.rumor.protocol.cluster.Report;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.message.Message;
+import java.util.function.ToIntFunction;
+import org.jspecify.annotations.NullMarked;
+
+/// Converts the messages of the failure detector. The enums of the schema number their values like those of the core.
+@NullMarked
+final class LivenessCodec {
+
+    private static final long MAX_TIME = 1L << 50;
+
+    private LivenessCodec() {}
+
+    static Heartbeat.Builder encode(Message.Heartbeat message) {
+        return Heartbeat.newBuilder()
+                .setStamp(message.stamp())
+                .setEcho(message.echo())
+                .setHeldUs(message.heldMicros())
+                .setHearingValue(message.hearing().ordinal())
+                .setWanted(message.isWanted())
+                .setTimeoutMs(message.timeoutMillis())
+                .setReports(message.reports());
+    }
+
+    static Reports.Builder encode(Message.Reports message, ToIntFunction<Origin> index) {
+        Reports.Builder reports = Reports.newBuilder().setAnswer(message.isAnswerRequired());
+        for (Report report : message.reports()) {
+            var encoded = reports.addReportsBuilder()
+                    .setOrigin(index.applyAsInt(report.origin()))
+                    .setVersion(report.version())
+                    .setPhaseValue(report.phase().ordinal())
+                    .setSignature(report.signature());
+            for (Report.Contact contact : report.contacts()) {
+                encoded.addContacts(Contact.newBuilder()
+                        .setMember(index.applyAsInt(contact.member()))
+                        .setStateValue(contact.state().ordinal())
+                        .setVersion(contact.version())
+                        .setHeardMs(contact.heardMillis())
+                        .setRoundTripUs(contact.roundTripMicros()));
+            }
+        }
+        for (Message.Countdown each : message.countdowns()) {
+            reports.addCountdowns(Countdown.newBuilder()
+                    .setMember(index.applyAsInt(each.member()))
+                    .setRemainingMs(each.millis()));
+        }
+        return reports;
+    }
+
+    static Message decode(Heartbeat message) throws MalformedException {
+        return new Message.Heartbeat(
+                checkTime(message.getStamp()),
+                checkTime(message.getEcho()),
+                checkTime(message.getHeldUs()),
+                constant("hearing", Message.Hearing.values(), message.getHearingValue()),
+                message.getWanted(),
+                checkDuration(message.getTimeoutMs()),
+                message.getReports());
+    }
+
+    static Message decode(Reports message, PeerDecoder frame) throws MalformedException {
+        return new Message.Reports(
+                decodeAll(message.getReportsList(), each -> report(each, frame)),
+                message.getAnswer(),
+                decodeAll(
+                        message.getCountdownsList(),
+                        each -> new Message.Countdown(
+                                frame.origin(each.getMember()), checkDuration(each.getRemainingMs()))));
+    }
+
+    private static Report report(dev.rumor.proto.peer.v2.Report message, PeerDecoder frame) throws MalformedException {
+        return new Report(
+                frame.origin(message.getOrigin()),
+                checkRange("a version", message.getVersion(), 1, Member.MAX_VERSION),
+                constant("phase", Report.Phase.values(), message.getPhaseValue()),
+                decodeAll(message.getContactsList(), each -> contact(each, frame)),
+                checkBase64("a signature", message.getSignature(), PeerDecoder.MAX_SIGNATURE_CHARACTERS));
+    }
+
+    private static Report.Contact contact(Contact message, PeerDecoder frame) throws MalformedException {
+        return new Report.Contact(
+                frame.origin(message.getMember()),
+                constant("state", Report.State.values(), message.getStateValue()),
+                checkRange("a version", message.getVersion(), 0, Member.MAX_VERSION),
+                checkTime(message.getHeardMs()),
+                checkDuration(message.getRoundTripUs()));
+    }
+
+    private static <E> E constant(String subject, E[] values, int number) throws MalformedException {
+        if (number < 0 || number >= values.length) {
+            throw unknown(subject, number);
+        }
+        return values[number];
+    }
+
+    private static long checkTime(long time) throws MalformedException {
+        return checkRange("a time", time, 0, MAX_TIME);
+    }
+
+    private static int checkDuration(int duration) throws MalformedException {
+        return (int) checkRange("a duration", Integer.toUnsignedLong(duration), 0, Integer.MAX_VALUE);
+    }
+}
