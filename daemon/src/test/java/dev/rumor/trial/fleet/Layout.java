@@ -34,11 +34,7 @@ enum Layout {
             join(places.subList(0, OLDER_THAN_SECOND_SEED));
             startAll(cluster.daemons().subList(1, Cluster.DAEMONS));
             join(places.subList(OLDER_THAN_SECOND_SEED, places.size()));
-            for (Rack rack : cluster.racks()) {
-                for (String member : rack.members()) {
-                    rack.serve(member);
-                }
-            }
+            registerInTurn(cluster);
         }
     };
 
@@ -81,6 +77,20 @@ enum Layout {
             }
         }
         return places;
+    }
+
+    /// Each registration causes work at every member, so the next one waits until all observers have listed it.
+    private static void registerInTurn(Cluster cluster) throws IOException, InterruptedException {
+        List<String> observers = new ArrayList<>(Host.membersOf(cluster.daemons()));
+        for (Rack rack : cluster.racks()) {
+            for (String member : rack.members()) {
+                rack.serve(member);
+                observers.add(member);
+                if (!Timing.await(() -> cluster.views.allList(observers, member))) {
+                    throw new IOException("not all members list the new instance of " + member);
+                }
+            }
+        }
     }
 
     private static void join(List<Rack> places) throws IOException, InterruptedException {

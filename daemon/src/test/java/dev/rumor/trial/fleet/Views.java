@@ -56,6 +56,10 @@ final class Views {
         return views;
     }
 
+    synchronized boolean allList(List<String> observers, String member) {
+        return observers.stream().allMatch(each -> current(each).listsAny(Set.of(member)));
+    }
+
     /// Whether these members list exactly each other.
     synchronized boolean agree(Set<String> members) {
         return members.stream().allMatch(each -> members.equals(current(each).healthy()));
