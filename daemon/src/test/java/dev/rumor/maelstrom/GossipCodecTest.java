@@ -58,7 +58,9 @@ class GossipCodecTest {
             Message.DirectoryStatus.class,
             Message.Hello.class,
             Message.Refusal.class,
-            Message.Attach.class, Message.Heartbeat.class, Message.Reports.class,
+            Message.Attach.class,
+            Message.Heartbeat.class,
+            Message.Reports.class,
             Message.StateSync.class);
 
     private static Run run(Operation... operations) {

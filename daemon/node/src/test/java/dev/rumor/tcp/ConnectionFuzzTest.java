@@ -160,6 +160,9 @@ class ConnectionFuzzTest implements PeerHandler.Events {
     }
 
     @Override
+    public void receiving(PeerConnection connection) {}
+
+    @Override
     public void writabilityChanged(PeerConnection connection, boolean writable) {}
 
     @Override

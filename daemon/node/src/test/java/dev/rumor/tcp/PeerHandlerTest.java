@@ -78,6 +78,9 @@ class PeerHandlerTest {
         }
 
         @Override
+        public void receiving(PeerConnection connection) {}
+
+        @Override
         public void writabilityChanged(PeerConnection to, boolean writable) {
             events.add(writable ? "writable" : "not writable");
         }
