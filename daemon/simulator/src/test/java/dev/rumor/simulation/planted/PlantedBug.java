@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 record PlantedBug(String description, long seed, String file, String original, String replacement) {
 
     static List<PlantedBug> all() {
-        return Stream.concat(GENERAL.stream(), RolloutBugs.ALL.stream()).toList();
+        return Stream.of(GENERAL, DetectorBugs.ALL, RolloutBugs.ALL).flatMap(List::stream).toList();
     }
 
     boolean needsRollouts() {

@@ -1,0 +1,35 @@
+package dev.rumor.simulation.planted;
+
+import java.util.List;
+
+/// Bugs in the failure detector, for each of its properties.
+final class DetectorBugs {
+
+    static final List<PlantedBug> ALL = List.of(
+            new PlantedBug(
+                    "detector: a node does not try its other links to an unreachable member",
+                    121,
+                    "protocol/liveness/Probes.java",
+                    "watches.bridge(peer);",
+                    "probes.put(peer, probe);"),
+            new PlantedBug(
+                    "detector: a node suspects a member when its own link fails",
+                    2,
+                    "protocol/liveness/FailureDetector.java",
+                    "failures.lost(watch);",
+                    "suspect(watch.member);"),
+            new PlantedBug(
+                    "detector: a node never suspects a member that it has never reached",
+                    6,
+                    "protocol/liveness/FailureDetector.java",
+                    "verdicts.suspect(member.origin(), Cause.NEVER_REACHED, nanos);",
+                    "graph.isReachable(member.origin());"),
+            new PlantedBug(
+                    "detector: a node repeats its report with each heartbeat",
+                    2,
+                    "protocol/liveness/FailureDetector.java",
+                    "isReportDue |= hasOutdatedRoundTrip(watch);",
+                    "isReportDue = true;"));
+
+    private DetectorBugs() {}
+}
