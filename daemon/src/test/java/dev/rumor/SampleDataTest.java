@@ -244,6 +244,48 @@ class SampleDataTest {
                 expected("history-late-conflict.jsonl"));
     }
 
+    // --- release 0.3
+
+    @Test
+    void format3HasTheSameRecordsKeysHistoryRolloutsAndServices() throws Exception {
+        sample = SampleData.unpack("format-3", temporary);
+        // With this key, the health check of the sample would connect to a fixed port. ServiceLifetimeTest tests the
+        // key.
+        Files.delete(sample.resolve("n1/checks.key"));
+        useCredentials(sample);
+        settings.putAll(Map.of("forget-after", "3650d", "retain-bytes", "256KiB", "retain-hard", "8MiB"));
+        for (String name : NAMES) {
+            settings.put("tag", "zone=z" + NAMES.indexOf(name));
+            Rumor node = start(name);
+            assertSameFields(print(node, "read", "--json", "--topic=kept"), expected("read.jsonl"));
+            if (!name.equals("n3")) {
+                assertThat(node.versions().cluster())
+                        .as("n3 is still a member of 0.3")
+                        .isEqualTo("0.3");
+            }
+        }
+        await().until(() -> nodes.all().stream()
+                .allMatch(node -> TestNodes.seesCompleteCluster(node, 3)
+                        && node.versions().cluster().equals("0.4")));
+        for (Rumor node : nodes.all()) {
+            await().untilAsserted(() -> assertSameFields(print(node, "export"), notExpired(expected("export.jsonl"))));
+            await().untilAsserted(() -> assertSameFields(
+                    withoutCheckOutput(print(node, "service", "list", "--json")),
+                    withoutCheckOutput(expected("services.jsonl"))));
+            assertSameFields(print(node, "rollout", "list", "--json"), expected("rollouts.jsonl"));
+        }
+        for (String prefix : List.of("early", "late")) {
+            assertSameFields(
+                    print(node("n1"), "history", "--json", "--prefix", prefix + "/"),
+                    expected("history-" + prefix + ".jsonl"));
+        }
+    }
+
+    private static List<JsonNode> withoutCheckOutput(List<JsonNode> lines) {
+        lines.forEach(line -> line.findParents("output").forEach(check -> ((ObjectNode) check).remove("output")));
+        return lines;
+    }
+
     private static List<JsonNode> notExpired(List<JsonNode> keys) {
         return keys.stream()
                 .filter(key -> !key.has("expires")
@@ -255,10 +297,19 @@ class SampleDataTest {
     private static void assertSameFields(List<JsonNode> actual, List<JsonNode> expected) {
         assertThat(actual).hasSameSizeAs(expected);
         for (int k = 0; k < expected.size(); k++) {
-            List<String> fields = new ArrayList<>();
-            expected.get(k).fieldNames().forEachRemaining(fields::add);
-            JsonNode known = ((ObjectNode) actual.get(k)).retain(fields);
-            assertThat(known).isEqualTo(expected.get(k));
+            removeNewFields(actual.get(k), expected.get(k));
+            assertThat(actual.get(k)).isEqualTo(expected.get(k));
+        }
+    }
+
+    private static void removeNewFields(JsonNode actual, JsonNode expected) {
+        if (actual instanceof ObjectNode object) {
+            object.retain(expected.properties().stream().map(Map.Entry::getKey).toList());
+            object.properties().forEach(field -> removeNewFields(field.getValue(), expected.get(field.getKey())));
+        } else if (actual.isArray()) {
+            for (int k = 0; k < actual.size(); k++) {
+                removeNewFields(actual.get(k), expected.path(k));
+            }
         }
     }
 

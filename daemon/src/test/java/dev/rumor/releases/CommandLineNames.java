@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 final class CommandLineNames {
 
     private static final Pattern COMMAND = Pattern.compile("(?m)^  ([a-z][a-z-]*) ");
+    private static final Pattern SUBCOMMANDS = Pattern.compile("(?m)^Commands:\n((?: .*\n)+)");
     private static final Pattern OPTION = Pattern.compile("(?m)(?:^ {2}|^ {6}|(?<=^ {2}-\\w), )(--?[a-z][a-z-]*)");
     private static final Pattern VARIABLE = Pattern.compile("\\b([A-Z]+(?:_[A-Z]+)+)\\b");
 
@@ -60,24 +61,35 @@ final class CommandLineNames {
         return names;
     }
 
+    /// @param command one word, or two for a subcommand such as `rollout start`
     private Stream<String> namesOfCommand(String command) {
-        String help = String.join("\n", release.run(directory, command, "--help"));
+        String help = String.join("\n", release.run(directory, words(command, "--help")));
         Set<String> options = find(OPTION, help).collect(Collectors.toCollection(TreeSet::new));
         for (String option : withPrefix(candidates, "option " + command + " ")) {
-            if (!options.contains(option) && acceptsOption(command, option)) {
+            // The prefix also matches the options of subcommands.
+            if (option.startsWith("-") && !options.contains(option) && acceptsOption(command, option)) {
                 options.add(option);
             }
         }
         List<String> names = new ArrayList<>(List.of("command " + command));
         options.forEach(option -> names.add("option " + command + " " + option));
         find(VARIABLE, help).forEach(variable -> names.add("variable " + command + " " + variable));
+        find(SUBCOMMANDS, help)
+                .flatMap(list -> find(COMMAND, list))
+                .flatMap(subcommand -> namesOfCommand(command + " " + subcommand))
+                .forEach(names::add);
         return names.stream();
+    }
+
+    private static String[] words(String command, String... arguments) {
+        return Stream.concat(Stream.of(command.split(" ")), Stream.of(arguments))
+                .toArray(String[]::new);
     }
 
     /// The error names the first unknown option. The second option prevents the command from running.
     private boolean acceptsOption(String command, String option) {
         return Stream.of(option + "=1", option)
-                .map(argument -> usageError(Map.of(), command, argument, "--" + UNKNOWN))
+                .map(argument -> usageError(Map.of(), words(command, argument, "--" + UNKNOWN)))
                 .anyMatch(error -> error.contains("has no option --" + UNKNOWN));
     }
 

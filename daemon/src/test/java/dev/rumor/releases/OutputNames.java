@@ -61,6 +61,13 @@ final class OutputNames {
                 useKeys();
                 useKeysOverHttp();
             }
+            // Release 0.3 has added these features.
+            if (n1.get("/v1/rollouts").statusCode() != 404) {
+                useHistory();
+                useImport();
+                useServices();
+                useRollouts();
+            }
             useStatus();
             removeMembers();
         }
@@ -142,6 +149,63 @@ final class OutputNames {
         request("DELETE /v1/keys/KEY", "");
         request("GET /v1/keys/KEY", "");
         request("GET /v1/keys/KEY", "?history");
+    }
+
+    private void useHistory() {
+        await("a cluster version with messages").until(() -> !clusterVersion(n1).equals("0.2"));
+        command(n1, "set", "edited", "--file=binary", "--ttl=1h");
+        command(n1, "delete", "edited");
+        command(n1, "set", "edited", "1", "--message=first");
+        command(n1, "set", "edited", "2");
+        command(n1, "revert --dry-run", "edited");
+        command(n1, "revert", "edited");
+        command(n1, "revert --wait=all", "--within=" + TestTimeout.OPTION, "edited");
+        command(n1, "history", "edited");
+        command(n1, "history --purge", "edited", "--yes");
+        run("history of a missing key", "history", "missing", "--node=" + n1.address());
+    }
+
+    private static String clusterVersion(Host host) {
+        return parse(host.get("/v1/status").body()).get("cluster_version").asString();
+    }
+
+    private void useImport() throws IOException {
+        Files.writeString(directory.resolve("keys.env"), "imported=1\n");
+        command(n1, "import --dry-run", "keys.env");
+        command(n1, "import", "keys.env");
+    }
+
+    private void useServices() {
+        command(n1, "service add", "web", "--port=80", "--tag=a", "--check-ttl=1h");
+        command(n1, "service report", "web", "--output=fine");
+        command(n1, "service add", "removed", "--port=81");
+        command(n1, "service maintenance", "removed", "--reason=repair");
+        command(n1, "service list");
+        command(n1, "service remove", "removed");
+    }
+
+    /// The output of a rollout that advances depends on timing. These rollouts stay in one stage until they end.
+    private void useRollouts() {
+        for (String end : List.of("rollout abort", "rollout promote")) {
+            List<String> start = List.of(
+                    "rollout", "start", "staged", "1", "--stages=all", "--soak=1h", "--json", "--node=" + n1.address());
+            try (Program rollout = release.start(directory, Map.of(), start)) {
+                await("the first state of a rollout").until(() -> hasLine(rollout, "\"id\""));
+                String id = parse(rollout.outputLines().getFirst()).get("id").asString();
+                await("three members with the staged value").until(() -> soakingMembers(id) == 3);
+                command(n1, "rollout status ID", id);
+                command(n1, end + " ID", id);
+                names.add("exit " + rollout.exitCode() + " rollout start after " + end);
+                addFields("json rollout start ", parse(rollout.outputLines().getLast()));
+            }
+        }
+        command(n1, "rollout list");
+    }
+
+    private int soakingMembers(String rollout) {
+        return parse(n1.get("/v1/rollouts/" + rollout).body())
+                .at("/stages/0/soaking")
+                .asInt();
     }
 
     private void useStatus() {

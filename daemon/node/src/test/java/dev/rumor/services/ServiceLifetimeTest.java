@@ -22,6 +22,8 @@ import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
 import dev.rumor.state.StateMap;
 import dev.rumor.state.SystemKeys;
+import dev.rumor.storage.SampleData;
+import dev.rumor.wire.RegistrationCodec;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -32,6 +34,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -106,6 +109,33 @@ class ServiceLifetimeTest {
         assertThatThrownBy(() -> startOnDisk(Map.of())).hasMessageContaining("checks.key is damaged");
         Files.delete(directory.resolve("checks.key"));
         awaitStatuses(startOnDisk(Map.of()), "web", CRITICAL);
+    }
+
+    @Test
+    void theKeyOfRelease03DecryptsItsHealthCheck() throws Exception {
+        Path sample = SampleData.unpack("format-3", directory);
+        CheckCipher cipher = new CheckCipher(Optional.of(sample.resolve("n1")));
+        // This member has a copy of the entry. Unlike n1, it does not run the check, which connects to a fixed port.
+        Path copy = sample.resolve("n2");
+        SampleData.removeAddresses(copy);
+        Map<String, String> settings = Map.of(
+                "ephemeral",
+                "false",
+                "data-dir",
+                copy.toString(),
+                "secret-file",
+                sample.resolve("cluster.secret").toString(),
+                "forget-after",
+                "3650d");
+        StateMap map =
+                nodes.start("n2", settings).ready().join().host().api().keys().map();
+
+        assertThat(map.listSystem(SystemKeys.OWNED))
+                .filteredOn(entry -> new String(entry.value(), StandardCharsets.ISO_8859_1).contains("service:web"))
+                .flatMap(entry ->
+                        RegistrationCodec.decode(entry.value(), cipher::decrypt).checks())
+                .singleElement()
+                .satisfies(check -> assertThat(check.definition().target()).startsWith("http://"));
     }
 
     @Test

@@ -47,7 +47,8 @@ public final class SampleData {
                             old.isEphemeral(),
                             List.of(),
                             old.software(),
-                            old.proof()));
+                            old.proof(),
+                            old.details()));
                 }
             }
         }
