@@ -1,6 +1,7 @@
 package dev.rumor.releases;
 
 import static dev.rumor.releases.Release.CURRENT;
+import static dev.rumor.releases.Release.CURRENT_CLUSTER_VERSION;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -20,14 +21,21 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/// Daemons of 0.2 meet current daemons, before and after the cluster version has risen.
+/// Daemons of each earlier release meet current daemons, before and after the cluster version has risen.
 @Tag(Release.NEEDS_EARLIER)
+@ParameterizedClass
+@MethodSource("dev.rumor.releases.Release#earlier")
 class OldDaemonIT {
 
-    private static final String REFUSAL = "the cluster version is 0.4";
+    private static final String REFUSAL = "the cluster version is " + CURRENT_CLUSTER_VERSION;
 
-    private final Release old = Release.of("0.2");
+    @Parameter
+    private Release old;
+
     private SecuredCluster cluster;
 
     @BeforeEach
@@ -79,9 +87,14 @@ class OldDaemonIT {
                     .isEqualTo(keys);
         }
         cluster.awaitMembers(members);
-        cluster.awaitVersion(members, "0.4", List.of());
+        cluster.awaitVersion(members, CURRENT_CLUSTER_VERSION, List.of());
         String before = "before the rise";
         awaitKeys(List.of(evicted.awaitReady()), Map.of("kept", before, "changed", before, "deleted", before));
+        if (!old.version().equals("0.2")) {
+            // Later releases serve no keys before they have reached one of their seeds.
+            withKeys.awaitReady().daemon().stop();
+            withKeys.start(old, "--first");
+        }
         awaitKeys(List.of(withKeys.awaitReady()), Map.of("own", "old daemon", "changed", "old daemon"));
 
         assertOldDaemonRefusesDirectoryOf(members.getLast());
@@ -102,9 +115,9 @@ class OldDaemonIT {
         awaitKeys(all, keys);
 
         oldMember.daemon().stop();
-        cluster.awaitVersion(others, "0.2", List.of(oldMember));
+        cluster.awaitVersion(others, old.version(), List.of(oldMember));
         cluster.run(CURRENT, others.getFirst(), "evict", oldMember.name(), "--yes");
-        cluster.awaitVersion(others, "0.4", List.of());
+        cluster.awaitVersion(others, CURRENT_CLUSTER_VERSION, List.of());
     }
 
     private void assertOldDaemonRefusesDirectoryOf(Host host) throws Exception {
@@ -153,11 +166,14 @@ class OldDaemonIT {
         lone.start(CURRENT, "--seeds", n1.address()).awaitReady();
 
         cluster.awaitMembers(all);
-        cluster.awaitVersion(List.of(lone), "0.2", List.of(n1, n2));
-        for (Host host : List.of(lone, n1)) {
-            Program rollout = cluster.startCommand(CURRENT, List.of(host), "rollout", "start", "cluster", "9");
-            assertThat(rollout.exitCode()).isOne();
-            assertThat(String.join("\n", rollout.errorLines())).contains("upgrade", "0.3");
+        cluster.awaitVersion(List.of(lone), old.version(), List.of(n1, n2));
+        if (old.version().equals("0.2")) {
+            assertRolloutIsRefused(lone, "needs the cluster version 0.3");
+            assertRolloutIsRefused(n1, "without rollouts");
+        } else {
+            cluster.run(CURRENT, lone, "rollout", "start", "cluster", "9", "--stages=1,all", "--soak=100ms");
+            awaitKeys(all, Map.of("lone", "1", "cluster", "9"));
+            cluster.use(old, n1, client -> client.set("cluster", "2"));
         }
         cluster.use(CURRENT, lone, client -> client.set("joined", "3"));
         awaitKeys(all, Map.of("lone", "1", "cluster", "2", "joined", "3"));
@@ -166,6 +182,12 @@ class OldDaemonIT {
                     .untilAsserted(() -> assertThat(cluster.query(old, host, JavaClient::records))
                             .containsExactlyInAnyOrderElementsOf(records));
         }
+    }
+
+    private void assertRolloutIsRefused(Host host, String reason) {
+        Program rollout = cluster.startCommand(CURRENT, List.of(host), "rollout", "start", "cluster", "9");
+        assertThat(rollout.exitCode()).isOne();
+        assertThat(String.join("\n", rollout.errorLines())).contains(reason, "upgrade");
     }
 
     private void awaitKeys(List<Host> hosts, Map<String, String> keys) {

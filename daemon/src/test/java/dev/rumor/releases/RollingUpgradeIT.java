@@ -20,34 +20,35 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Upgrades five daemons of 0.2 one at a time, while clients of 0.2 and of this version use all of them.
+/// Upgrades five daemons of an earlier release one at a time, while clients of that release and of this version use
+/// all of them.
 @Tag(Release.NEEDS_EARLIER)
 class RollingUpgradeIT {
-
-    private static final String HOLD = "--max-cluster-version=0.2";
 
     /// How long a current daemon remembers a deleted key. A daemon of 0.2 may forget it at once.
     private static final Duration REMEMBERS_DELETIONS = Duration.ofMinutes(1);
 
-    private final Release old = Release.of("0.2");
     private final Map<Host, List<Writer>> writers = new HashMap<>();
     private final List<Watcher> watchers = new ArrayList<>();
-    private final Set<Host> oldHosts = new HashSet<>();
+    private final Set<Host> hostsOf02 = new HashSet<>();
+    private final Set<Host> hostsWithService = new HashSet<>();
     private final List<Program> tails = new ArrayList<>();
+    private Release old;
     private SecuredCluster cluster;
     private List<Host> hosts;
 
-    @BeforeEach
-    void startOldCluster(@TempDir Path directory) throws IOException {
+    @TempDir
+    private Path directory;
+
+    private void startCluster(String version) throws IOException {
+        old = Release.of(version);
         cluster = new SecuredCluster(directory, old);
         hosts = Stream.of("n1", "n2", "n3", "n4", "n5").map(cluster::addHost).toList();
         hosts.forEach(host -> host.start(old, "--seeds", Host.addresses(hosts)));
-        oldHosts.addAll(hosts);
         hosts.forEach(Host::awaitReady);
         cluster.awaitMembers(hosts);
     }
@@ -59,26 +60,47 @@ class RollingUpgradeIT {
     }
 
     @Test
-    void anUpgradeAndADowngradeLoseNothingAndRefuseNoWrite() {
+    void aSecuredClusterOf02IsUpgradedOneHostAtATimeUnderLoadAndNoWriteIsLost() throws IOException {
+        startCluster("0.2");
+        hostsOf02.addAll(hosts);
+
+        upgradeWithOneDowngrade();
+    }
+
+    @Test
+    void aSecuredClusterOf03IsUpgradedOneHostAtATimeUnderLoadAndNoWriteIsLost() throws IOException {
+        startCluster("0.3");
+        cluster.awaitVersion(hosts, "0.3", List.of());
+        for (Host host : hosts) {
+            cluster.run(old, host, "service", "add", "web", "--port=8080");
+            hostsWithService.add(host);
+        }
+        awaitServices(hosts);
+
+        upgradeWithOneDowngrade();
+    }
+
+    private void upgradeWithOneDowngrade() {
         startClients();
 
-        hosts.forEach(host -> restart(host, CURRENT, HOLD));
-        cluster.awaitVersion(hosts, "0.2", hosts);
+        hosts.forEach(host -> restart(host, CURRENT, "--max-cluster-version=" + old.version()));
+        cluster.awaitVersion(hosts, old.version(), hosts);
 
         Host downgraded = hosts.get(1);
         restart(downgraded, old);
         for (Host host : without(downgraded)) {
             restart(host, CURRENT);
         }
-        cluster.awaitVersion(without(downgraded), "0.2", List.of(downgraded));
+        cluster.awaitVersion(without(downgraded), old.version(), List.of(downgraded));
         Set<String> recordsSoFar = acknowledgedRecords();
         await("all records on the downgraded host")
                 .until(() ->
                         new HashSet<>(cluster.query(old, downgraded, JavaClient::records)).containsAll(recordsSoFar));
 
         restart(downgraded, CURRENT);
-        cluster.awaitVersion(hosts, "0.4", List.of());
+        cluster.awaitVersion(hosts, Release.CURRENT_CLUSTER_VERSION, List.of());
         awaitWrites(hosts);
+        awaitServices(hosts);
 
         allWriters().forEach(Writer::close);
         allWriters().forEach(Writer::assertNoFailure);
@@ -122,12 +144,13 @@ class RollingUpgradeIT {
     private void restart(Host host, Release release, String... options) {
         long start = System.nanoTime();
         awaitWatchers(); // they now lack only deletions that were requested after the start
-        if (release == old) {
-            oldHosts.add(host);
+        boolean is02 = release.version().equals("0.2");
+        if (is02) {
+            hostsOf02.add(host);
         }
         // Two members of 0.2 can confirm a copy that lacks a deleted key.
         Map<Watcher, Long> resets = watchers.stream()
-                .filter(watcher -> oldHosts.size() < 2 && Collections.disjoint(watcher.nodes(), oldHosts))
+                .filter(watcher -> hostsOf02.size() < 2 && Collections.disjoint(watcher.nodes(), hostsOf02))
                 .collect(Collectors.toMap(watcher -> watcher, Watcher::resets));
 
         replaceDaemon(host, release, options);
@@ -138,8 +161,8 @@ class RollingUpgradeIT {
                     .as("resets of the watcher of %s after the restart of %s", watcher.nodes(), host)
                     .isEqualTo(before));
         }
-        if (release != old) {
-            oldHosts.remove(host);
+        if (!is02) {
+            hostsOf02.remove(host);
         }
     }
 
@@ -160,6 +183,7 @@ class RollingUpgradeIT {
         writers.get(host).forEach(Writer::daemonStops);
         host.daemon().stop();
         awaitWrites(without(host));
+        awaitServices(without(host));
 
         Stream<String> seeds = Stream.of("--seeds", Host.addresses(hosts));
         host.start(release, Stream.concat(seeds, Stream.of(options)).toArray(String[]::new));
@@ -167,6 +191,27 @@ class RollingUpgradeIT {
         writers.get(host).forEach(Writer::daemonIsReady);
         cluster.awaitMembers(hosts);
         await("readiness of " + host).until(() -> host.get("/ready").statusCode() == 200);
+        awaitServices(hosts);
+    }
+
+    /// Waits until each of these hosts lists the services of all of them as healthy.
+    private void awaitServices(List<Host> running) {
+        List<Host> providers =
+                running.stream().filter(hostsWithService::contains).toList();
+        List<String> names = providers.stream().map(Host::name).toList();
+        for (Host host : providers) {
+            await("the services at " + host)
+                    .failFast(this::assertClientsWork)
+                    .untilAsserted(() -> assertThat(healthyProviders(host)).containsAll(names));
+        }
+    }
+
+    private List<String> healthyProviders(Host host) {
+        return cluster.getJson(host, "/v1/services/web")
+                .valueStream()
+                .filter(instance -> instance.get("status").asString().equals("passing"))
+                .map(instance -> instance.get("member").asString())
+                .toList();
     }
 
     /// Waits until each writer of these hosts has begun and completed a round.

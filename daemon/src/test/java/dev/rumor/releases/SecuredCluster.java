@@ -120,7 +120,7 @@ final class SecuredCluster implements AutoCloseable {
         }
     }
 
-    /// @param members must run the current version
+    /// @param members must run release 0.3 or newer
     void awaitVersion(List<Host> members, String version, List<Host> heldBackBy) {
         for (Host host : members) {
             await("cluster version at " + host).untilAsserted(() -> {
