@@ -3,6 +3,7 @@ package dev.rumor.client;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.rumor.client.protocol.CatalogBatch;
+import dev.rumor.client.protocol.DiagnosisMapper;
 import dev.rumor.client.protocol.HealthMapper;
 import dev.rumor.client.protocol.HistoryMapper;
 import dev.rumor.client.protocol.ProtobufMapper;
@@ -17,6 +18,7 @@ import dev.rumor.proto.client.v2.CatalogRequest;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientReply.AnsweredCase;
 import dev.rumor.proto.client.v2.ClientRequest;
+import dev.rumor.proto.client.v2.DiagnosisRequest;
 import dev.rumor.proto.client.v2.EvictReply;
 import dev.rumor.proto.client.v2.EvictRequest;
 import dev.rumor.proto.client.v2.GetReply;
@@ -662,6 +664,19 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
         ClientRequest.Builder request = ClientRequest.newBuilder().setMembers(MembersRequest.getDefaultInstance());
         return ProtobufMapper.fromProtobuf(
                 request(request, Duration.ZERO, AnsweredCase.MEMBERS).getMembers());
+    }
+
+    /// Explains why the daemon considers a member present or absent.
+    ///
+    /// @throws RumorException with [ErrorCode#NOT_KNOWN] if no member has this name, and with
+    ///     [ErrorCode#NEEDS_UPGRADE] if the daemon runs a release before 0.4
+    public MemberDiagnosis diagnose(String member) {
+        Arguments.required(member, "member");
+        ClientRequest.Builder request = ClientRequest.newBuilder()
+                .setDiagnosis(DiagnosisRequest.newBuilder().setName(member));
+        ClientReply reply = VersionExchange.requiring(
+                "details of members", address, () -> request(request, Duration.ZERO, AnsweredCase.DIAGNOSIS));
+        return DiagnosisMapper.fromProtobuf(reply.getDiagnosis());
     }
 
     public Status status() {

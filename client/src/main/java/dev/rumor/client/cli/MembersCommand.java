@@ -1,16 +1,21 @@
 package dev.rumor.client.cli;
 
+import static dev.rumor.client.cli.CommandBuilder.positional;
+
 import dev.rumor.client.CatalogMember;
 import dev.rumor.client.Health;
 import dev.rumor.client.Member;
+import dev.rumor.client.MemberDiagnosis;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.Versions;
+import dev.rumor.client.text.DiagnosisJson;
 import dev.rumor.client.text.JsonFormat;
 import dev.rumor.client.text.Timestamps;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -26,10 +31,15 @@ public final class MembersCommand implements Callable<Integer> {
         "",
         "With --json, prints an array of objects with the keys name, state, reachability, ephemeral, joined, "
                 + "addresses, version, cluster_version and holds_back, and tags if the member has any.",
+        "",
+        "With NAME, explains why that member is present or absent: which members last heard it and when, the "
+                + "round-trip times, its recent changes, and the pairs of members that cannot connect. With --json, "
+                + "prints one object.",
         ""
     };
 
     private boolean json;
+    private Optional<String> memberName = Optional.empty();
     private final NodeOptions node = new NodeOptions();
     private final Stdio stdio;
 
@@ -38,13 +48,35 @@ public final class MembersCommand implements Callable<Integer> {
     }
 
     CommandSpec spec() {
-        CommandBuilder command =
-                new CommandBuilder("members", this, DESCRIPTION).flag("--json", "Print JSON.", value -> json = value);
+        CommandBuilder command = new CommandBuilder("members", this, DESCRIPTION)
+                .parameter(
+                        positional(0, "NAME", false, "Explain the state of this member."),
+                        text -> text,
+                        text -> memberName = Optional.ofNullable(text))
+                .flag("--json", "Print JSON.", value -> json = value);
         return node.addTo(command);
     }
 
     @Override
     public Integer call() {
+        memberName.ifPresentOrElse(this::printDiagnosis, this::printList);
+        stdio.out().flush();
+        return ExitCode.DONE.number();
+    }
+
+    private void printDiagnosis(String name) {
+        MemberDiagnosis diagnosis;
+        try (RumorClient client = node.connect()) {
+            diagnosis = client.diagnose(name);
+        }
+        if (json) {
+            stdio.out().println(DiagnosisJson.format(diagnosis));
+        } else {
+            DiagnosisPrinter.print(diagnosis, stdio.out());
+        }
+    }
+
+    private void printList() {
         List<Member> members;
         Versions versions;
         List<CatalogMember> catalog;
@@ -58,8 +90,6 @@ public final class MembersCommand implements Callable<Integer> {
         } else {
             table(members, versions, catalog).print(stdio.out());
         }
-        stdio.out().flush();
-        return ExitCode.DONE.number();
     }
 
     /// The list of members must also work on a node that has no catalogue.

@@ -7,6 +7,7 @@ import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.Member;
+import dev.rumor.client.MemberDiagnosis;
 import dev.rumor.client.ReadOptions;
 import dev.rumor.client.Receipts;
 import dev.rumor.client.ReceivedRecord;
@@ -136,6 +137,9 @@ public interface Session {
 
     /// Needs no right.
     CompletableFuture<Overview> overview();
+
+    /// Needs no right. Fails with [dev.rumor.client.ErrorCode#NOT_KNOWN] if no member has this name.
+    CompletableFuture<MemberDiagnosis> diagnose(String member);
 
     /// Needs no right, and is cheaper than [#overview].
     CompletableFuture<Versions> versions();

@@ -107,7 +107,7 @@ public final class ApiMapper {
         return state.status().members().stream().map(ApiMapper::member).toList();
     }
 
-    private static Member member(Status.MemberStatus status) {
+    static Member member(Status.MemberStatus status) {
         return new Member(
                 status.member().name(),
                 status.member().isActive() ? "active" : "joining",

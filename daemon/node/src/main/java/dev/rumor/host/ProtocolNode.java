@@ -7,6 +7,9 @@ import dev.rumor.protocol.Node;
 import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.Signatures;
 import dev.rumor.protocol.Status;
+import dev.rumor.protocol.liveness.Connectivity;
+import dev.rumor.protocol.liveness.Observations;
+import dev.rumor.protocol.log.Origin;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -24,6 +27,16 @@ public interface ProtocolNode {
     /// Empty for a script, which has no member list.
     default Optional<KnownMembers> knownMembers() {
         return Optional.empty();
+    }
+
+    /// See [Node#observations]. A script has none.
+    default Observations observations(Origin member) {
+        return new Observations(List.of(), new Observations.Verdict(false, 0, 0, List.of()));
+    }
+
+    /// A script knows no faults.
+    default Connectivity connectivity() {
+        return new Connectivity(List.of(), List.of(), List.of());
     }
 
     /// See [Node#membersVersion].
@@ -69,6 +82,16 @@ public interface ProtocolNode {
             @Override
             public Optional<KnownMembers> knownMembers() {
                 return Optional.of(node.knownMembers());
+            }
+
+            @Override
+            public Observations observations(Origin member) {
+                return node.observations(member);
+            }
+
+            @Override
+            public Connectivity connectivity() {
+                return node.connectivity();
             }
 
             @Override

@@ -20,6 +20,7 @@ import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.Member;
+import dev.rumor.client.MemberDiagnosis;
 import dev.rumor.client.ReadEvent;
 import dev.rumor.client.ReadOptions;
 import dev.rumor.client.Receipts;
@@ -456,6 +457,13 @@ public final class Rumor implements AutoCloseable {
     /// @throws RumorException if the node has stopped
     public List<Member> members() {
         return await(session.overview()).members();
+    }
+
+    /// Explains why this node considers a member present or absent.
+    ///
+    /// @throws RumorException if no member has this name, or if the node has stopped
+    public MemberDiagnosis diagnose(String member) {
+        return await(session.diagnose(requireNonNull(member, "member")));
     }
 
     /// @throws RumorException if the node has stopped

@@ -14,6 +14,7 @@ import dev.rumor.client.AttributedValue;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
+import dev.rumor.client.MemberDiagnosis;
 import dev.rumor.client.ReadOptions;
 import dev.rumor.client.Receipts;
 import dev.rumor.client.ReceivedRecord;
@@ -192,6 +193,12 @@ sealed class ClientSession implements Session permits ApplicationSession {
                                 member -> member.name(),
                                 member -> member.details().get(Details.HTTP),
                                 (first, second) -> second))));
+    }
+
+    @Override
+    public CompletableFuture<MemberDiagnosis> diagnose(String member) {
+        return query(
+                answer -> answer.runOnLoop(() -> answer.succeeded(parts.node().diagnoseNow(member))), maxWait);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.rumor.requests;
 
+import dev.rumor.client.MemberDiagnosis;
 import dev.rumor.client.Versions;
 import dev.rumor.host.NodeState;
 import java.util.concurrent.CompletableFuture;
@@ -24,6 +25,9 @@ public interface NodeLoop {
 
     /// Call this method on the event loop.
     NodeState stateNow();
+
+    /// Call this method on the event loop. Throws a `NodeException` if no member has this name.
+    MemberDiagnosis diagnoseNow(String member);
 
     /// Any thread can call this method.
     Versions versions();

@@ -218,6 +218,8 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
             }
             case Request.Gate report -> rollouts.report(report);
             case Request.Members _ -> overview(id, result -> new Reply.Members(id, result.members()));
+            case Request.Diagnosis diagnosis ->
+                answerLarge(id, session.diagnose(diagnosis.member()), result -> new Reply.Diagnosis(id, result));
             case Request.Status _ ->
                 overview(id, result -> new Reply.Status(id, result.status(), Optional.of(result.health())));
             case Request.Receipts receipts ->

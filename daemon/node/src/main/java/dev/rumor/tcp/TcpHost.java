@@ -3,6 +3,7 @@ package dev.rumor.tcp;
 import dev.rumor.api.NodeException;
 import dev.rumor.client.Address;
 import dev.rumor.client.ErrorCode;
+import dev.rumor.client.MemberDiagnosis;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.Versions;
 import dev.rumor.host.ApiMapper;
@@ -11,6 +12,7 @@ import dev.rumor.host.CommitLag;
 import dev.rumor.host.DropCounter;
 import dev.rumor.host.DropReason;
 import dev.rumor.host.KeyValues;
+import dev.rumor.host.MemberDiagnoses;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.host.NodeState;
 import dev.rumor.host.PeriodicChecks;
@@ -672,6 +674,11 @@ public final class TcpHost implements NodeLoop {
                 store.recordCount(),
                 node.laggingMembers(),
                 Optional.of(ApiMapper.health(status, keys, options.name())));
+    }
+
+    @Override
+    public MemberDiagnosis diagnoseNow(String member) {
+        return MemberDiagnoses.of(node, member);
     }
 
     /// The names are the values of the label `queue`. Dashboards use them, so they must not change.

@@ -11,6 +11,7 @@ import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.Wait;
 import dev.rumor.client.protocol.CatalogMapper;
+import dev.rumor.client.protocol.DiagnosisMapper;
 import dev.rumor.client.protocol.HealthMapper;
 import dev.rumor.client.protocol.HistoryMapper;
 import dev.rumor.client.protocol.ProtobufMapper;
@@ -83,6 +84,7 @@ public final class ClientCodec {
                         request.getVersions().getClient(),
                         request.getVersions().getUser());
             case MEMBERS -> new Request.Members(id);
+            case DIAGNOSIS -> new Request.Diagnosis(id, request.getDiagnosis().getName());
             case STATUS -> new Request.Status(id);
             case RECEIPTS -> receipts(id, request.getReceipts());
             case LEAVE -> leave(id, request.getLeave());
@@ -108,8 +110,8 @@ public final class ClientCodec {
                         id,
                         Reply.Failed.Code.UNSUPPORTED,
                         "unknown request: this node supports broadcast, read, members, status, receipts, leave, evict,"
-                                + " write, get, watch, history, revert, purge, rollout, gate, versions, service"
-                                + " and catalog",
+                                + " write, get, watch, history, revert, purge, rollout, gate, versions, service,"
+                                + " catalog and diagnosis",
                         0));
         };
     }
@@ -300,6 +302,7 @@ public final class ClientCodec {
             case Reply.Records records -> message.setRead(ProtobufMapper.toProtobuf(records.batch()));
             case Reply.Versions versions -> message.setVersions(ProtobufMapper.toProtobuf(versions.versions()));
             case Reply.Members members -> message.setMembers(ProtobufMapper.membersToProtobuf(members.members()));
+            case Reply.Diagnosis reply -> message.setDiagnosis(DiagnosisMapper.toProtobuf(reply.diagnosis()));
             case Reply.Status status -> {
                 StatusReply.Builder content = ProtobufMapper.toProtobuf(status.status()).toBuilder();
                 status.health().map(HealthMapper::toProtobuf).ifPresent(content::setHealth);

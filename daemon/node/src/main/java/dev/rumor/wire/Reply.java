@@ -6,6 +6,7 @@ import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Health;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.Member;
+import dev.rumor.client.MemberDiagnosis;
 import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.Wait;
 import dev.rumor.client.protocol.CatalogBatch;
@@ -121,6 +122,8 @@ public sealed interface Reply {
     record Versions(long id, dev.rumor.client.Versions versions) implements Reply {}
 
     record Members(long id, List<Member> members) implements Reply {}
+
+    record Diagnosis(long id, MemberDiagnosis diagnosis) implements Reply {}
 
     record Status(long id, dev.rumor.client.Status status, Optional<Health> health) implements Reply {
 

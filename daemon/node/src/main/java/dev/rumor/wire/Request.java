@@ -119,6 +119,8 @@ public sealed interface Request {
 
     record Members(long id) implements Request {}
 
+    record Diagnosis(long id, String member) implements Request {}
+
     record Status(long id) implements Request {}
 
     /// Leave the cluster permanently.

@@ -222,8 +222,8 @@ class ClientCodecTest {
                         ID,
                         Reply.Failed.Code.UNSUPPORTED,
                         "unknown request: this node supports broadcast, read, members, status, receipts, leave, evict,"
-                                + " write, get, watch, history, revert, purge, rollout, gate, versions, service"
-                                + " and catalog",
+                                + " write, get, watch, history, revert, purge, rollout, gate, versions, service,"
+                                + " catalog and diagnosis",
                         0)));
     }
 

@@ -3,6 +3,7 @@ package dev.rumor.http.api;
 import dev.rumor.api.Catalog;
 import dev.rumor.client.CatalogMember;
 import dev.rumor.client.RecordId;
+import dev.rumor.client.text.DiagnosisJson;
 import dev.rumor.client.text.JsonFormat;
 import dev.rumor.http.ApiRequest;
 import dev.rumor.http.ApiResponse;
@@ -36,6 +37,14 @@ final class StatusEndpoint {
                 node -> ApiResponse.encoding(
                         (long) node.members().size() * BatchStream.EVENT_BYTES,
                         () -> ApiResponse.json(JsonFormat.members(node.members(), node.versions(), catalog))));
+    }
+
+    ApiResponse diagnosis(ApiRequest request) {
+        return ApiResponse.after(sessions.of(request).diagnose(request.pathParameters().getFirst()), diagnosis -> {
+            long rows = diagnosis.observers().size() + diagnosis.brokenLinks().size();
+            return ApiResponse.encoding(
+                    rows * BatchStream.EVENT_BYTES, () -> ApiResponse.json(DiagnosisJson.format(diagnosis)));
+        });
     }
 
     ApiResponse receipts(ApiRequest request) {

@@ -593,6 +593,27 @@ paths:
         "403": { $ref: "#/components/responses/Problem" }
         "421": { $ref: "#/components/responses/Problem" }
         "503": { $ref: "#/components/responses/Problem" }
+  /v1/members/{name}:
+    get:
+      operationId: member
+      tags: [cluster]
+      summary: Explain why this node considers a member present or absent.
+      parameters:
+        - name: name
+          in: path
+          required: true
+          schema: { $ref: "#/components/schemas/Name" }
+      responses:
+        "200":
+          description: The evidence about the member, and the faults of the network that this node knows.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/MemberDiagnosis" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "404": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
   /v1/services:
     get:
       operationId: services
@@ -1630,6 +1651,67 @@ components:
         holds_back:
           description: Whether this member keeps the cluster version from rising.
           type: boolean
+      additionalProperties: false
+    MemberDiagnosis:
+      type: object
+      required: [name, state, reachability, ephemeral, joined, addresses, version, suspected, flapping, recent_absences,
+        held_absent_ms, observers, changes, broken_links, flapping_members]
+      properties:
+        name: { $ref: "#/components/schemas/Name" }
+        state: { $ref: "#/components/schemas/MemberState" }
+        reachability: { $ref: "#/components/schemas/Reachability" }
+        ephemeral: { type: boolean }
+        joined: { $ref: "#/components/schemas/Time" }
+        addresses:
+          type: array
+          items: { type: string }
+        version: { type: string }
+        suspected:
+          description: Whether the member is unreachable, but not absent yet.
+          type: boolean
+        flapping:
+          description: Whether the member was absent several times recently.
+          type: boolean
+        recent_absences: { type: integer, minimum: 0 }
+        held_absent_ms:
+          description: How long a flapping member that is reachable again remains absent, or 0.
+          type: integer
+        observers:
+          description: Ordered by name. Empty below the cluster version 0.4.
+          type: array
+          items:
+            type: object
+            required: [name, state]
+            properties:
+              name: { $ref: "#/components/schemas/Name" }
+              state:
+                description: "`broken` means that the observer cannot connect to the member, but other members can."
+                enum: [heard, lost, broken]
+              last_heard: { description: Missing if never., $ref: "#/components/schemas/Time" }
+              round_trip_us: { description: In microseconds. Missing if it is unknown., type: integer }
+            additionalProperties: false
+        changes:
+          description: The last changes that this node has seen since its start, the oldest one first.
+          type: array
+          items:
+            type: object
+            required: [time, kind]
+            properties:
+              time: { $ref: "#/components/schemas/Time" }
+              kind: { enum: [unreachable, stopped, reachable, absent, present] }
+            additionalProperties: false
+        broken_links:
+          description: All pairs of reachable members that cannot connect to each other, as far as this node knows.
+          type: array
+          items:
+            type: array
+            minItems: 2
+            maxItems: 2
+            items: { $ref: "#/components/schemas/Name" }
+        flapping_members:
+          description: All members that were absent several times recently.
+          type: array
+          items: { $ref: "#/components/schemas/Name" }
       additionalProperties: false
     Pairs: { type: object, additionalProperties: { type: string } }
     CheckStatus: { enum: [passing, warning, critical] }

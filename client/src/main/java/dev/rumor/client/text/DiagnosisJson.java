@@ -1,0 +1,55 @@
+package dev.rumor.client.text;
+
+import dev.rumor.client.Member;
+import dev.rumor.client.MemberDiagnosis;
+import dev.rumor.client.MemberDiagnosis.BrokenLink;
+import dev.rumor.client.MemberDiagnosis.Change;
+import dev.rumor.client.MemberDiagnosis.Observer;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/// The JSON of `rumor members NAME` and of `GET /v1/members/NAME`.
+@NullMarked
+public final class DiagnosisJson {
+
+    private DiagnosisJson() {}
+
+    public static String format(MemberDiagnosis diagnosis) {
+        Member member = diagnosis.member();
+        List<Observer> observers = diagnosis.observers();
+        List<BrokenLink> links = diagnosis.brokenLinks();
+        return new JsonObject()
+                .put("name", member.name())
+                .put("state", member.state())
+                .put("reachability", member.reachability())
+                .put("ephemeral", member.ephemeral())
+                .put("joined", Timestamps.format(member.joined()))
+                .put("addresses", member.addresses())
+                .put("version", member.version())
+                .put("suspected", diagnosis.suspected())
+                .put("flapping", diagnosis.flapping())
+                .put("recent_absences", diagnosis.recentAbsences())
+                .put("held_absent_ms", diagnosis.heldAbsent().toMillis())
+                .put("observers", observers.stream().map(DiagnosisJson::observer).toList())
+                .put("changes", diagnosis.changes().stream().map(DiagnosisJson::change).toList())
+                .put("broken_links", links.stream().map(DiagnosisJson::link).toList())
+                .put("flapping_members", diagnosis.flappingMembers())
+                .toString();
+    }
+
+    private static JsonObject observer(Observer observer) {
+        JsonObject json = new JsonObject().put("name", observer.name()).put("state", observer.state());
+        observer.lastHeard().ifPresent(time -> json.put("last_heard", Timestamps.format(time)));
+        observer.roundTrip().map(Duration::toNanos).ifPresent(nanos -> json.put("round_trip_us", nanos / 1_000));
+        return json;
+    }
+
+    private static JsonObject change(Change change) {
+        return new JsonObject().put("time", Timestamps.format(change.time())).put("kind", change.kind());
+    }
+
+    private static List<String> link(BrokenLink link) {
+        return List.of(link.one(), link.other());
+    }
+}

@@ -1,0 +1,68 @@
+package dev.rumor.host;
+
+import dev.rumor.api.NodeException;
+import dev.rumor.client.ErrorCode;
+import dev.rumor.client.MemberDiagnosis;
+import dev.rumor.client.protocol.DiagnosisMapper;
+import dev.rumor.protocol.Status.MemberStatus;
+import dev.rumor.protocol.liveness.Connectivity;
+import dev.rumor.protocol.liveness.Observations;
+import dev.rumor.protocol.log.Origin;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Locale;
+import org.jspecify.annotations.NullMarked;
+
+/// Converts the evidence of the failure detector to the types of the API.
+@NullMarked
+public final class MemberDiagnoses {
+
+    private MemberDiagnoses() {}
+
+    /// Call this method on the event loop.
+    ///
+    /// @throws NodeException if no member has this name
+    public static MemberDiagnosis of(ProtocolNode node, String name) {
+        MemberStatus status = node.status().members().stream()
+                .filter(each -> each.member().name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> unknown(name));
+        Observations observations = node.observations(status.member().origin());
+        Observations.Verdict verdict = observations.verdict();
+        Connectivity connectivity = node.connectivity();
+        return new MemberDiagnosis(
+                ApiMapper.member(status),
+                verdict.isSuspected(),
+                verdict.recentAbsences(),
+                Duration.ofMillis(Math.ceilDiv(verdict.heldNanos(), 1_000_000)),
+                observations.observers().stream().map(MemberDiagnoses::observer).toList(),
+                verdict.changes().stream().map(MemberDiagnoses::change).toList(),
+                connectivity.brokenLinks().stream().map(MemberDiagnoses::link).toList(),
+                connectivity.flapping().stream().map(Origin::name).toList());
+    }
+
+    /// An invalid name can have any length, so the message does not repeat it.
+    private static NodeException unknown(String name) {
+        String problem = Origin.isName(name)
+                ? "no member has the name '" + name + "'"
+                : "no member has this name: a name has 1 to 64 characters of A-Z a-z 0-9 . _ -";
+        return new NodeException(ErrorCode.NOT_KNOWN, problem + "; `rumor members` lists the members");
+    }
+
+    private static MemberDiagnosis.Observer observer(Observations.Observer observer) {
+        return DiagnosisMapper.observer(
+                observer.origin().name(), label(observer.state()), observer.heardMillis(), observer.roundTripMicros());
+    }
+
+    private static MemberDiagnosis.Change change(Observations.Change change) {
+        return new MemberDiagnosis.Change(Instant.ofEpochMilli(change.millis()), label(change.kind()));
+    }
+
+    private static MemberDiagnosis.BrokenLink link(Connectivity.BrokenLink link) {
+        return new MemberDiagnosis.BrokenLink(link.one().name(), link.other().name());
+    }
+
+    private static String label(Enum<?> value) {
+        return value.name().toLowerCase(Locale.ROOT);
+    }
+}
