@@ -35,6 +35,38 @@ groups:
           description: >-
             No member has reached them for two minutes. `rumor members` lists them.
 
+      # The members remain present, so no other alert reports this fault.
+      - alert: RumorLinkBroken
+        expr: |
+          max by (job, cluster) (
+              rumor_links_broken
+            * on (job, instance) group_left (cluster) rumor_node_info
+          ) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "broken links in {{ $labels.cluster }}: {{ $value }}"
+          description: >-
+            Some members cannot connect to each other, although other members reach them. `rumor members NAME` lists the
+            pairs. Check the firewalls and routes between them.
+
+      # Each absence can be too short for RumorMemberAbsent.
+      - alert: RumorMemberFlapping
+        expr: |
+          max by (job, cluster) (
+              rumor_members_flapping
+            * on (job, instance) group_left (cluster) rumor_node_info
+          ) > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "flapping members in {{ $labels.cluster }}: {{ $value }}"
+          description: >-
+            They were absent several times recently. `rumor members NAME` lists them, and shows the recent changes of
+            one member. Check their network and their load.
+
       # The logs can take days to fill, so this alert comes long before the first refused write.
       - alert: RumorNoMajority
         expr: |

@@ -365,3 +365,55 @@ tests:
               description: "Members can show different values. `rumor rollout status` names the reason."
       - eval_time: 25m
         alertname: RumorRolloutPaused
+
+  - name: broken links are reported once for the cluster
+    interval: 15s
+    input_series:
+      - series: rumor_node_info{job="rumor",instance="a:7500",node="n1",cluster="default"}
+        values: 1x40
+      - series: rumor_node_info{job="rumor",instance="b:7500",node="n2",cluster="default"}
+        values: 1x40
+      - series: rumor_links_broken{job="rumor",instance="a:7500"}
+        values: 2x28 0x11
+      - series: rumor_links_broken{job="rumor",instance="b:7500"}
+        values: 1x28 0x11
+    alert_rule_test:
+      - eval_time: 4m
+        alertname: RumorLinkBroken
+      - eval_time: 6m
+        alertname: RumorLinkBroken
+        exp_alerts:
+          - exp_labels: {severity: warning, job: rumor, cluster: default}
+            exp_annotations:
+              summary: "broken links in default: 2"
+              description: >-
+                Some members cannot connect to each other, although other members reach them. `rumor members NAME` lists
+                the pairs. Check the firewalls and routes between them.
+      - eval_time: 9m
+        alertname: RumorLinkBroken
+
+  - name: flapping members are reported once for the cluster
+    interval: 15s
+    input_series:
+      - series: rumor_node_info{job="rumor",instance="a:7500",node="n1",cluster="default"}
+        values: 1x40
+      - series: rumor_node_info{job="rumor",instance="b:7500",node="n2",cluster="default"}
+        values: 1x40
+      - series: rumor_members_flapping{job="rumor",instance="a:7500"}
+        values: 2x28 0x11
+      - series: rumor_members_flapping{job="rumor",instance="b:7500"}
+        values: 1x28 0x11
+    alert_rule_test:
+      - eval_time: 45s
+        alertname: RumorMemberFlapping
+      - eval_time: 6m
+        alertname: RumorMemberFlapping
+        exp_alerts:
+          - exp_labels: {severity: warning, job: rumor, cluster: default}
+            exp_annotations:
+              summary: "flapping members in default: 2"
+              description: >-
+                They were absent several times recently. `rumor members NAME` lists them, and shows the recent changes of
+                one member. Check their network and their load.
+      - eval_time: 9m
+        alertname: RumorMemberFlapping

@@ -4,6 +4,7 @@ import dev.rumor.client.Health;
 import dev.rumor.client.Health.Keys;
 import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.Status;
+import dev.rumor.protocol.liveness.Connectivity;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,12 +12,27 @@ import java.util.Optional;
 ///
 /// @param records number of stored records
 /// @param laggingMembers the active members that have not stored all records of this node
+/// @param connectivity present only for the periodic checks, because it needs a pass over all reports
 public record NodeState(
-        Settings settings, Status status, long records, List<String> laggingMembers, Optional<Health> health) {
+        Settings settings,
+        Status status,
+        long records,
+        List<String> laggingMembers,
+        Optional<Health> health,
+        Optional<Connectivity> connectivity) {
+
+    public NodeState(
+            Settings settings, Status status, long records, List<String> laggingMembers, Optional<Health> health) {
+        this(settings, status, records, laggingMembers, health, Optional.empty());
+    }
 
     /// A node without keys.
     public NodeState(Settings settings, Status status, long records, List<String> laggingMembers) {
         this(settings, status, records, laggingMembers, Optional.empty());
+    }
+
+    public NodeState with(Connectivity faults) {
+        return new NodeState(settings, status, records, laggingMembers, health, Optional.of(faults));
     }
 
     public Optional<Keys> keys() {

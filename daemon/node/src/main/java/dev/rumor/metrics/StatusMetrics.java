@@ -7,6 +7,7 @@ import dev.rumor.host.QueueLevel;
 import dev.rumor.host.QueueLevel.Unit;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.Status.Reachability;
+import dev.rumor.protocol.liveness.Connectivity;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.MultiGauge.Row;
 import io.micrometer.core.instrument.Tags;
@@ -51,6 +52,7 @@ final class StatusMetrics {
                 "committed.blocker",
                 "1 for a member that has lacked records of this node for some seconds; absent if there is none.");
         addMemberGauges();
+        addFaultGauges();
         addRecordGauges();
         addContactGauges();
         addQueue(
@@ -82,6 +84,19 @@ final class StatusMetrics {
                     "state",
                     isActive ? "active" : "joining");
         }
+    }
+
+    private void addFaultGauges() {
+        addFaultGauge(
+                "links.broken",
+                "Pairs of reachable members that cannot connect to each other, as far as this node knows.",
+                Connectivity::brokenLinks);
+        addFaultGauge("members.suspected", "Members that are unreachable, but not absent yet.", Connectivity::suspected);
+        addFaultGauge("members.flapping", "Members that were absent several times recently.", Connectivity::flapping);
+    }
+
+    private void addFaultGauge(String name, String description, Function<Connectivity, List<?>> faults) {
+        addGauge(name, "", description, s -> s.connectivity().map(faults).map(List::size).orElse(0));
     }
 
     private static long count(NodeState state, Predicate<Status.MemberStatus> filter) {

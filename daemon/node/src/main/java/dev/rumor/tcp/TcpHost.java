@@ -350,7 +350,7 @@ public final class TcpHost implements NodeLoop {
     }
 
     public CompletableFuture<NodeState> state() {
-        return onLoop(this::stateNow);
+        return onLoop(() -> stateNow().with(node.connectivity()));
     }
 
     public CompletableFuture<List<QueueLevel>> queues() {
