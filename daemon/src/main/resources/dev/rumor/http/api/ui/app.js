@@ -8,7 +8,7 @@ import { Folder } from "./folder.js";
 import { FolderHistory } from "./folder-history.js";
 import { useEvent, usePoll } from "./hooks.js";
 import { Key, NewKey } from "./key.js";
-import { Members } from "./members.js";
+import { Member, Members } from "./members.js";
 import { Overview } from "./overview.js";
 import { Rollout, Rollouts } from "./rollouts.js";
 import { Service, Services } from "./services.js";
@@ -23,7 +23,7 @@ const TABS = Object.entries({
   Keys: { keys: Folder, key: Key, new: NewKey, history: FolderHistory },
   Rollouts: { rollouts: Rollouts, rollout: Rollout },
   Services: { services: Services, service: Service },
-  Members: { members: Members },
+  Members: { members: Members, member: Member },
 });
 
 function Header({ tab, subject, access }) {

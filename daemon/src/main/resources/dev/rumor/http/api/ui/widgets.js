@@ -9,10 +9,10 @@ import { useAction, useFocus } from "./hooks.js";
 const PAGE_ROWS = 100;
 
 const TONES = {
-  passing: "good", healthy: "good", completed: "good", connected: "good", "this node": "good",
+  passing: "good", healthy: "good", completed: "good", connected: "good", "this node": "good", heard: "good",
   running: "new", soaking: "new", staged: "new", joining: "new",
-  warning: "warm", paused: "warm", silent: "warm", "catching up": "warm",
-  critical: "bad", failed: "bad", absent: "bad", deleted: "bad",
+  warning: "warm", paused: "warm", silent: "warm", "catching up": "warm", suspected: "warm", broken: "warm",
+  critical: "bad", failed: "bad", absent: "bad", deleted: "bad", lost: "bad",
 };
 const SYMBOLS = { good: "✓", new: "◐", warm: "?", bad: "✕", soft: "○" };
 
