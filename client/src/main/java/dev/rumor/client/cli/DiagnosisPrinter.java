@@ -51,7 +51,7 @@ final class DiagnosisPrinter {
                 .row("addresses", String.join(",", member.addresses()))
                 .row("version", member.version())
                 .row("recent absences", diagnosis.recentAbsences() + (diagnosis.flapping() ? ", flapping" : ""));
-        if (diagnosis.heldAbsent().isPositive()) {
+        if (!diagnosis.heldAbsent().isZero()) {
             table.row("remains absent for", Quantity.format(diagnosis.heldAbsent()));
         }
         if (diagnosis.observers().isEmpty()) {

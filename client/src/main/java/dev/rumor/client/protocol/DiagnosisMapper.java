@@ -48,7 +48,7 @@ public final class DiagnosisMapper {
         MembersReply members =
                 MembersReply.newBuilder().addMembers(reply.getMember()).build();
         return new MemberDiagnosis(
-                ProtobufMapper.fromProtobuf(members).getFirst(),
+                ProtobufMapper.fromProtobuf(members).get(0),
                 reply.getSuspected(),
                 reply.getRecentAbsences(),
                 Duration.ofMillis(reply.getHeldAbsentMs()),
