@@ -302,7 +302,7 @@ public final class ClientCodec {
             case Reply.Records records -> message.setRead(ProtobufMapper.toProtobuf(records.batch()));
             case Reply.Versions versions -> message.setVersions(ProtobufMapper.toProtobuf(versions.versions()));
             case Reply.Members members -> message.setMembers(ProtobufMapper.membersToProtobuf(members.members()));
-            case Reply.Diagnosis reply -> message.setDiagnosis(DiagnosisMapper.toProtobuf(reply.diagnosis()));
+            case Reply.Diagnosis result -> message.setDiagnosis(DiagnosisMapper.toProtobuf(result.diagnosis()));
             case Reply.Status status -> {
                 StatusReply.Builder content = ProtobufMapper.toProtobuf(status.status()).toBuilder();
                 status.health().map(HealthMapper::toProtobuf).ifPresent(content::setHealth);
