@@ -64,6 +64,17 @@ class VersionExchangeTest {
     }
 
     @Test
+    void aDiagnosisNeedsADaemonOfRelease04() {
+        refuse(AskedCase.DIAGNOSIS, ANSWER_OF_0_2);
+
+        try (RumorClient client = connect()) {
+            assertThatThrownBy(() -> client.diagnose("n1"))
+                    .hasMessageEndingWith("without details of members; upgrade it to 0.4")
+                    .hasFieldOrPropertyWithValue("code", ErrorCode.NEEDS_UPGRADE);
+        }
+    }
+
+    @Test
     void rolloutsNeedANewerDaemonThanRelease02() {
         refuse(AskedCase.ROLLOUT, ANSWER_OF_0_2);
 

@@ -15,6 +15,7 @@ import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.Member;
+import dev.rumor.client.MemberDiagnosis;
 import dev.rumor.client.Receipts;
 import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
@@ -30,6 +31,7 @@ import dev.rumor.client.Status;
 import dev.rumor.client.Versions;
 import dev.rumor.client.Wait;
 import dev.rumor.client.protocol.CatalogBatch;
+import dev.rumor.client.protocol.DiagnosisMapper;
 import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.client.protocol.RecordBatch;
 import dev.rumor.client.protocol.RolloutMapper;
@@ -103,12 +105,34 @@ class ReplyTest {
                 new Reply.Left(7, "web-1"),
                 new Reply.Evicted(8, "db", "", false),
                 new Reply.Service(13, true),
-                new Reply.Catalog(14, catalog()));
+                new Reply.Catalog(14, catalog()),
+                new Reply.Diagnosis(17, diagnosis(member)));
         assertThat(replies).extracting(reply -> (Object) reply.getClass()).containsExactlyInAnyOrder((Object[])
                 Reply.class.getPermittedSubclasses());
         Map<String, byte[]> frames = new LinkedHashMap<>();
         replies.forEach(reply -> frames.put(reply.getClass().getSimpleName(), ClientCodec.encode(reply)));
         Golden.check("client-replies.txt", frames);
+    }
+
+    @Test
+    void aDiagnosisSurvivesTheClientProtocol() {
+        MemberDiagnosis diagnosis = diagnosis(new Member("n2", "active", "absent", false, TIME, List.of(), "0.4.0"));
+        assertThat(DiagnosisMapper.fromProtobuf(DiagnosisMapper.toProtobuf(diagnosis)))
+                .isEqualTo(diagnosis);
+    }
+
+    private static MemberDiagnosis diagnosis(Member member) {
+        return new MemberDiagnosis(
+                member,
+                true,
+                2,
+                Duration.ofSeconds(3),
+                List.of(
+                        DiagnosisMapper.observer("n3", "lost", TIME.toEpochMilli(), 250),
+                        DiagnosisMapper.observer("n4", "broken", 0, 0)),
+                List.of(new MemberDiagnosis.Change(TIME, "unreachable")),
+                List.of(new MemberDiagnosis.BrokenLink("n3", "n4")),
+                List.of(member.name()));
     }
 
     private static HistoryPage historyPage(KeyValue value) {

@@ -115,6 +115,7 @@ class HttpSecurityIT {
         }
         expect(401, Token.generate("billing", billing.trust()), "GET /v1/status");
         expect(200, billing, "GET /v1/status", "GET /v1/members");
+        expect(404, billing, "GET /v1/members/unknown");
         expect(403, billing, "GET /v1/records", "GET /v1/stream", "GET /v1/keys");
         assertThat(send(billing, "GET /metrics").body())
                 .containsPattern("http_authentication_failed\"} [1-9]")

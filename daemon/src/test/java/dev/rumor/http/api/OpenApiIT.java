@@ -194,6 +194,8 @@ class OpenApiIT {
         for (String each : List.of("/v1/status", "/v1/members", "/live", "/ready", "/metrics", "/openapi.yaml", "/")) {
             get(node, each, each, 200);
         }
+        get(node, "/v1/members/{name}", "/v1/members/n1", 200);
+        get(node, "/v1/members/{name}", "/v1/members/n9", 404);
         get(node, "/v1/access", "/v1/access", 200);
         for (String file : List.of("app.js", "base.css", "preact.js", "preact-hooks.js", "htm.js", "diff.js")) {
             get(node, "/ui/{file}", "/ui/" + file, 200);
