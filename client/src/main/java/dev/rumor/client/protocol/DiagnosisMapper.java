@@ -53,7 +53,8 @@ public final class DiagnosisMapper {
                 reply.getRecentAbsences(),
                 Duration.ofMillis(reply.getHeldAbsentMs()),
                 reply.getObserversList().stream()
-                        .map(each -> observer(each.getName(), each.getState(), each.getHeardMs(), each.getRoundTripUs()))
+                        .map(each ->
+                                observer(each.getName(), each.getState(), each.getHeardMs(), each.getRoundTripUs()))
                         .toList(),
                 reply.getChangesList().stream()
                         .map(each -> new Change(Instant.ofEpochMilli(each.getTimeMs()), each.getKind()))

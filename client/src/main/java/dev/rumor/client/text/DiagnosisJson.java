@@ -31,8 +31,12 @@ public final class DiagnosisJson {
                 .put("flapping", diagnosis.flapping())
                 .put("recent_absences", diagnosis.recentAbsences())
                 .put("held_absent_ms", diagnosis.heldAbsent().toMillis())
-                .put("observers", observers.stream().map(DiagnosisJson::observer).toList())
-                .put("changes", diagnosis.changes().stream().map(DiagnosisJson::change).toList())
+                .put(
+                        "observers",
+                        observers.stream().map(DiagnosisJson::observer).toList())
+                .put(
+                        "changes",
+                        diagnosis.changes().stream().map(DiagnosisJson::change).toList())
                 .put("broken_links", links.stream().map(DiagnosisJson::link).toList())
                 .put("flapping_members", diagnosis.flappingMembers())
                 .toString();

@@ -11,7 +11,9 @@ import java.util.stream.Stream;
 record PlantedBug(String description, long seed, String file, String original, String replacement) {
 
     static List<PlantedBug> all() {
-        return Stream.of(GENERAL, DetectorBugs.ALL, RolloutBugs.ALL).flatMap(List::stream).toList();
+        return Stream.of(GENERAL, DetectorBugs.ALL, RolloutBugs.ALL)
+                .flatMap(List::stream)
+                .toList();
     }
 
     boolean needsRollouts() {
