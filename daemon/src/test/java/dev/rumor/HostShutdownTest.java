@@ -14,6 +14,7 @@ class HostShutdownTest {
 
     @Test
     void aMissingProgramIsARestartOfTheDaemon() {
-        assertThat(HostShutdown.printsStopping(List.of("/nonexistent/systemctl"))).isFalse();
+        assertThat(HostShutdown.printsStopping(List.of("/nonexistent/systemctl")))
+                .isFalse();
     }
 }

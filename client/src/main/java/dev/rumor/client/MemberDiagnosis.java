@@ -34,9 +34,8 @@ public record MemberDiagnosis(
 
     /// @param state `heard`, `lost` (the heartbeats have ended), or `broken` (the observer cannot connect to the
     ///     member, but other members can)
-    /// @param lastHeard empty if never. Another node reports only changes, so this is the current time while it
-    hears
-    ///     the member
+    /// @param lastHeard empty if never. Another node reports only changes, so this is the current time
+    ///     while it hears the member
     /// @param roundTrip empty if it is unknown. The value of another node is that of its last report
     public record Observer(String name, String state, Optional<Instant> lastHeard, Optional<Duration> roundTrip) {}
 

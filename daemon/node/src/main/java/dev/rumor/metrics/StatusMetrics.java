@@ -91,12 +91,17 @@ final class StatusMetrics {
                 "links.broken",
                 "Pairs of reachable members that cannot connect to each other, as far as this node knows.",
                 Connectivity::brokenLinks);
-        addFaultGauge("members.suspected", "Members that are unreachable, but not absent yet.", Connectivity::suspected);
+        addFaultGauge(
+                "members.suspected", "Members that are unreachable, but not absent yet.", Connectivity::suspected);
         addFaultGauge("members.flapping", "Members that were absent several times recently.", Connectivity::flapping);
     }
 
     private void addFaultGauge(String name, String description, Function<Connectivity, List<?>> faults) {
-        addGauge(name, "", description, s -> s.connectivity().map(faults).map(List::size).orElse(0));
+        addGauge(
+                name,
+                "",
+                description,
+                s -> s.connectivity().map(faults).map(List::size).orElse(0));
     }
 
     private static long count(NodeState state, Predicate<Status.MemberStatus> filter) {

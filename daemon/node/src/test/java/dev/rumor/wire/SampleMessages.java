@@ -1,11 +1,11 @@
 package dev.rumor.wire;
 
-import dev.rumor.protocol.cluster.Report;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.cluster.Absence;
 import dev.rumor.protocol.cluster.Branch;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.cluster.Removal;
+import dev.rumor.protocol.cluster.Report;
 import dev.rumor.protocol.log.Gap;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;

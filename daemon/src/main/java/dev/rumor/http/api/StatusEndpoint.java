@@ -40,11 +40,13 @@ final class StatusEndpoint {
     }
 
     ApiResponse diagnosis(ApiRequest request) {
-        return ApiResponse.after(sessions.of(request).diagnose(request.pathParameters().getFirst()), diagnosis -> {
-            long rows = diagnosis.observers().size() + diagnosis.brokenLinks().size();
-            return ApiResponse.encoding(
-                    rows * BatchStream.EVENT_BYTES, () -> ApiResponse.json(DiagnosisJson.format(diagnosis)));
-        });
+        return ApiResponse.after(
+                sessions.of(request).diagnose(request.pathParameters().getFirst()), diagnosis -> {
+                    long rows = diagnosis.observers().size()
+                            + diagnosis.brokenLinks().size();
+                    return ApiResponse.encoding(
+                            rows * BatchStream.EVENT_BYTES, () -> ApiResponse.json(DiagnosisJson.format(diagnosis)));
+                });
     }
 
     ApiResponse receipts(ApiRequest request) {

@@ -52,7 +52,8 @@ class MemberDiagnosisIT {
             await().untilAsserted(() -> {
                 MemberDiagnosis stopped = client.diagnose("n3");
                 assertThat(stopped.observers()).extracting(Observer::state).containsExactly("lost", "lost");
-                assertThat(stopped.observers()).allMatch(each -> each.lastHeard().isPresent());
+                assertThat(stopped.observers())
+                        .allMatch(each -> each.lastHeard().isPresent());
                 assertThat(stopped.changes()).extracting(Change::kind).contains("stopped");
             });
         }
