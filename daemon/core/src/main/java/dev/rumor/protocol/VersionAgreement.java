@@ -51,7 +51,7 @@ final class VersionAgreement {
         current = saved;
         boolean wasInOlderCluster =
                 !membership.others().isEmpty() && !membersBefore(allowed).isEmpty();
-        knowsCluster = !settings.hasSeeds() || wasInOlderCluster || ClusterVersion.V0_2.isBefore(saved);
+        knowsCluster = !settings.hasSeeds() || wasInOlderCluster || !saved.isBefore(allowed);
         if (allowed.isBefore(current)) {
             context.warn("the cluster version is already " + current + " and never falls; remove"
                     + " --max-cluster-version " + allowed);
