@@ -1,6 +1,5 @@
 package dev.rumor.client.text;
 
-import dev.rumor.client.Member;
 import dev.rumor.client.MemberDiagnosis;
 import dev.rumor.client.MemberDiagnosis.BrokenLink;
 import dev.rumor.client.MemberDiagnosis.Change;
@@ -16,17 +15,9 @@ public final class DiagnosisJson {
     private DiagnosisJson() {}
 
     public static String format(MemberDiagnosis diagnosis) {
-        Member member = diagnosis.member();
         List<Observer> observers = diagnosis.observers();
         List<BrokenLink> links = diagnosis.brokenLinks();
-        return new JsonObject()
-                .put("name", member.name())
-                .put("state", member.state())
-                .put("reachability", member.reachability())
-                .put("ephemeral", member.ephemeral())
-                .put("joined", Timestamps.format(member.joined()))
-                .put("addresses", member.addresses())
-                .put("version", member.version())
+        return JsonFormat.commonFields(diagnosis.member())
                 .put("suspected", diagnosis.suspected())
                 .put("flapping", diagnosis.flapping())
                 .put("recent_absences", diagnosis.recentAbsences())

@@ -107,15 +107,20 @@ public final class JsonFormat {
         return tags.isEmpty() ? member : member.put("tags", ServiceJson.pairs(tags));
     }
 
-    private static JsonObject member(Member member, Versions versions) {
-        JsonObject json = new JsonObject()
+    /// The fields that the member list and the diagnosis of a member share.
+    static JsonObject commonFields(Member member) {
+        return new JsonObject()
                 .put("name", member.name())
                 .put("state", member.state())
                 .put("reachability", member.reachability())
                 .put("ephemeral", member.ephemeral())
                 .put("joined", Timestamps.format(member.joined()))
                 .put("addresses", member.addresses())
-                .put("version", member.version())
+                .put("version", member.version());
+    }
+
+    private static JsonObject member(Member member, Versions versions) {
+        JsonObject json = commonFields(member)
                 .put("cluster_version", versions.cluster())
                 .put("holds_back", versions.heldBackBy().contains(member.name()));
         return Release01Client.addFields(json, member);
