@@ -40,6 +40,9 @@ final class Tree implements Routing {
     /// A parent that does not react for this time is replaced.
     private static final long SILENT_NANOS = Duration.ofSeconds(1).toNanos();
 
+    /// A member without a parent waits this long for its candidates. Then any link to an older member will do.
+    private static final long LAST_RESORT_NANOS = Duration.ofSeconds(5).toNanos();
+
     /// The number of members with the lowest ranks that can be the parent if no candidate is reachable.
     private static final int MAX_SUBSTITUTES = 8;
 
@@ -115,6 +118,7 @@ final class Tree implements Routing {
 
     void start() {
         nextCheck = context.now();
+        parentSince = context.now();
         for (Link link : links.all()) {
             use(link, TreeLink.NONE);
             if (link.isDialler) {
@@ -235,6 +239,9 @@ final class Tree implements Routing {
     /// @param connected the links to the best candidates
     private void chooseParent(List<Link> connected) {
         Link current = parent == null ? backup : parent;
+        if (current == null && context.now() >= parentSince + LAST_RESORT_NANOS) {
+            current = linkToOlderMember();
+        }
         boolean isStable = parent != null && context.now() >= parentSince + STABLE_NANOS;
         boolean isChosen = !connected.isEmpty() && (current == null || isStable);
         Link newParent = isChosen ? connected.getFirst() : current;
@@ -242,6 +249,17 @@ final class Tree implements Routing {
         assign(
                 newParent,
                 connected.stream().filter(link -> link != newParent).findFirst().orElse(oldBackup));
+    }
+
+    /// In an incomplete network, the failure detector can have links where no candidate is reachable.
+    private Link linkToOlderMember() {
+        return ranked.stream()
+                .limit(rank(settings.name()))
+                .filter(member -> !membership.isAbsent(member) && !failed.containsKey(member.name()))
+                .map(member -> links.to(member.name()))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
     }
 
     private void assign(Link newParent, Link newBackup) {

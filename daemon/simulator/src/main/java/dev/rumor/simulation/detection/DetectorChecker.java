@@ -1,5 +1,6 @@
 package dev.rumor.simulation.detection;
 
+import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.cluster.Removal;
@@ -76,6 +77,11 @@ public final class DetectorChecker implements SimulationObserver {
     /// Whether the checks apply at the moment.
     public boolean isActive() {
         return includesOlderReleases || simulation.now() >= activeFrom;
+    }
+
+    /// False while a node has an earlier cluster version. A new directory has one until it reaches a seed.
+    public boolean isUpgraded() {
+        return includesOlderReleases || activeFrom != NEVER;
     }
 
     /// Whether stability and cost have been checked for this time without interruption.
@@ -188,6 +194,8 @@ public final class DetectorChecker implements SimulationObserver {
             processesChanged();
         } else if (effect instanceof Effect.SaveEntry(Removal removal) && removal.reason() == Removal.Reason.ABSENT) {
             steadyState.removed(process.host, removal.origin().name());
+        } else if (effect instanceof Effect.SaveEntry(Member member) && process.isNewRank(member)) {
+            steadyState.becameYoungest(process.host);
         } else if (effect instanceof Effect.Accept accept) {
             SimulatedHost peer = process.host.peer(accept.link());
             if (peer != null) {

@@ -1,5 +1,6 @@
 package dev.rumor.simulation.detection;
 
+import dev.rumor.protocol.message.Message.Commit;
 import dev.rumor.protocol.cluster.Branch;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.simulation.SimulatedHost;
@@ -9,9 +10,6 @@ import org.jspecify.annotations.Nullable;
 /// Checks that no verdict and no member entry changes in a [SteadyState], and that the nodes send only the messages
 /// of an idle cluster.
 final class StabilityCheck {
-
-    /// Idle maps exchange their clocks in messages of at most this size.
-    private static final int MAX_CLOCK_BYTES = 32;
 
     private final Consumer<String> violations;
 
@@ -39,18 +37,17 @@ final class StabilityCheck {
                 change + ", although the cluster has been constant for " + SteadyState.SETTLE.toSeconds() + " s");
     }
 
-    /// A dial includes the messages that start each link: the handshake, the branches and the version vector.
+    /// Dials and comparisons never end. A comparison is larger while two members differ, for example in the
+    /// tombstones that they have removed. [IdleCostCheck] limits the bytes of all these messages.
     private static boolean isIdle(Message message) {
         return switch (message) {
             case Message.Heartbeat _, Message.Ping _, Message.Pong _, Message.Digest _ -> true;
             case Message.Hello _, Message.Refusal _, Message.Attach _, Message.Vector _ -> true;
-            case Message.StateSync sync -> sync.content().length <= MAX_CLOCK_BYTES;
+            case Message.StateSync _ -> true;
             case Message.Entries entries ->
-                !entries.isComplete()
-                        && !entries.entries().isEmpty()
-                        && entries.entries().getFirst() instanceof Branch;
-            case Message.Commits _,
-                    Message.DirectoryQuery _,
+                entries.isComplete() || entries.entries().stream().anyMatch(Branch.class::isInstance);
+            case Message.Commits commits -> commits.commits().stream().noneMatch(Commit::isComplete);
+            case Message.DirectoryQuery _,
                     Message.DirectoryStatus _,
                     Message.Fetch _,
                     Message.History _,

@@ -46,9 +46,7 @@ class MembershipScenarioTest {
             }
         });
         cluster.run(600);
-        assertThat(changes)
-                .as("about one announcement and one answer every 15 s")
-                .hasSizeBetween(40, 600);
+        assertThat(changes).as("a broken link changes no entry").isEmpty();
         cluster.host(0).broadcast(1, 100);
         cluster.run(20);
         cluster.assertAllHave(1);

@@ -48,10 +48,12 @@ final class OutagePhase {
             simulation.host(random.nextInt(simulation.hosts().size())).broadcast(1, 100);
             simulation.run(Duration.ofMillis(random.nextInt(MAX_STEP_MILLIS)));
         }
-        if (random.nextBoolean()) {
-            simulation.run(UNSTEADY);
-        } else {
+        boolean isConstant = random.nextBoolean();
+        if (isConstant) {
             outages.makeConstant();
+        }
+        simulation.run(UNSTEADY);
+        if (isConstant && checker.isUpgraded()) {
             await(() -> checker.hasCheckedIdleCluster(IDLE), MAX_SETTLE, "a steady state");
         }
     }
