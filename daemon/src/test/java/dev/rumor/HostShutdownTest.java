@@ -8,6 +8,11 @@ import org.junit.jupiter.api.Test;
 class HostShutdownTest {
 
     @Test
+    void theStateStoppingIsAShutdown() {
+        assertThat(HostShutdown.printsStopping(List.of("echo", "stopping"))).isTrue();
+    }
+
+    @Test
     void anotherStateIsARestartOfTheDaemon() {
         assertThat(HostShutdown.printsStopping(List.of("echo", "degraded"))).isFalse();
     }

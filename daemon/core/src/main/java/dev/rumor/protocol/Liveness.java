@@ -172,6 +172,10 @@ final class Liveness {
         return detector != null && detector.isReachable(member.origin());
     }
 
+    boolean isKnown() {
+        return detector == null ? !usesDetector : detector.isInformed();
+    }
+
     /// The members with which this node cannot exchange messages, neither directly nor through others. They need
     /// not be absent yet.
     List<Member> unreachable() {

@@ -523,6 +523,11 @@ public final class Node implements Links.Listener, Routing.Listener {
                 versions.heldBackBy());
     }
 
+    /// False while a process that has just started does not know which members have failed in the meantime.
+    public boolean isLivenessKnown() {
+        return liveness.isKnown();
+    }
+
     /// Explains why this node considers a member present or absent.
     public Observations observations(Origin member) {
         return liveness.observations(member);

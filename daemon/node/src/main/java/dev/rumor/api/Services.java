@@ -69,7 +69,8 @@ public interface Services {
     /// @param service empty to require the right for any service
     CompletableFuture<Catalog> discover(String service);
 
-    /// The catalogue without waiting; empty if the node is not ready.
+    /// The catalogue without waiting; empty if the node is not ready, or has just started and does not know the
+    /// absent members yet.
     Optional<Catalog> current();
 
     /// Completes with a newer catalogue, at once if there is one. It has no deadline and needs no thread: cancel or

@@ -83,6 +83,8 @@ public final class KeyValues {
 
         Status status();
 
+        boolean isLivenessKnown();
+
         RolloutAccess.Local rollouts();
 
         /// Monotonic nanoseconds.
@@ -104,7 +106,11 @@ public final class KeyValues {
     private final KeyWatchers watchers;
     private final OwnedEntries owned;
     private final RolloutAccess rollouts;
+
+    /// The rollout of a staged value can have ended meanwhile. Showing the stable value instead would make
+    /// applications switch twice.
     private final StartDelay startDelay;
+
     private final Options options;
 
     /// Empty unless this node is too small.
@@ -150,7 +156,7 @@ public final class KeyValues {
                 map::retiredOrigins,
                 () -> replica.isReady() && replica.contact().outOfContactSince() == 0);
         watchers.oldSnapshots().start(replica.memory(), options.limits().maxMemory());
-        this.owned = new OwnedEntries(this, replica, node::status, loop);
+        this.owned = new OwnedEntries(this, replica, node::status, node::isLivenessKnown, loop);
         this.rollouts = new RolloutAccess(this, replica.rollouts(), node::nanos);
         this.startDelay = new StartDelay(this::mayShowEndedRollout, loop, this::update);
         this.storage = new MapStorage(replica, store, logs, history, watchers.oldSnapshots(), loop, node::nanos);

@@ -1,5 +1,6 @@
 package dev.rumor.host;
 
+import java.util.function.BooleanSupplier;
 import dev.rumor.api.NodeException;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.ErrorCode;
@@ -38,7 +39,9 @@ public final class OwnedEntries {
     public interface Observer {
 
         /// Precedes the first entries, and follows changes of the members, their absence, or the cluster version.
-        void membersChanged(Status status);
+        ///
+        /// @param isCurrent false shortly after the start, while the node does not know which members have failed
+        void membersChanged(Status status, boolean isCurrent);
 
         /// @param isComplete whether these entries replace all earlier ones
         void entriesChanged(List<Value> entries, boolean isComplete);
@@ -57,16 +60,19 @@ public final class OwnedEntries {
     private final Supplier<Status> status;
     private final ScheduledExecutorService loop;
     private final List<Subscriber> subscribers = new ArrayList<>();
+    private final StartDelay startDelay;
+
     private boolean hasStarted;
     private boolean isReportScheduled;
     private long membersVersion;
     private int memberCount;
 
-    OwnedEntries(KeyValues keys, Replica replica, Supplier<Status> status, ScheduledExecutorService loop) {
+    OwnedEntries(KeyValues keys, Replica replica, Supplier<Status> status, BooleanSupplier isLivenessKnown, ScheduledExecutorService loop) {
         this.keys = keys;
         this.replica = replica;
         this.status = status;
         this.loop = loop;
+        this.startDelay = new StartDelay(() -> !isLivenessKnown.getAsBoolean(), loop, this::reportMembers);
     }
 
     // --- observers
@@ -134,7 +140,7 @@ public final class OwnedEntries {
         isReportScheduled = false;
         Status current = status.get();
         memberCount = current.members().size();
-        subscribers.forEach(each -> each.observer().membersChanged(current));
+        subscribers.forEach(each -> each.observer().membersChanged(current, startDelay.pass()));
     }
 
     // --- writes

@@ -34,6 +34,11 @@ public interface ProtocolNode {
         return new Observations(List.of(), new Observations.Verdict(false, 0, 0, List.of()));
     }
 
+    /// See [Node#isLivenessKnown].
+    default boolean isLivenessKnown() {
+        return true;
+    }
+
     /// A script knows no faults.
     default Connectivity connectivity() {
         return new Connectivity(List.of(), List.of(), List.of());
@@ -87,6 +92,11 @@ public interface ProtocolNode {
             @Override
             public Observations observations(Origin member) {
                 return node.observations(member);
+            }
+
+            @Override
+            public boolean isLivenessKnown() {
+                return node.isLivenessKnown();
             }
 
             @Override

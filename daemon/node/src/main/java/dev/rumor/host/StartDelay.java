@@ -6,12 +6,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
 
-/// Delays the first read of a node that starts with staged values, because their rollout may have ended meanwhile.
-/// Showing the stable values instead would make applications switch twice. It belongs to the event loop.
+/// Delays the first answers of a node while what it has saved may be outdated. It belongs to the event loop.
 @NullMarked
 final class StartDelay {
 
-    /// A node that reaches no other member must still serve its keys.
+    /// A node that reaches no other member must still answer.
     private static final long MAX_NANOS = Duration.ofSeconds(3).toNanos();
 
     private static final long POLL_MILLIS = 20;

@@ -168,7 +168,7 @@ public final class LocalRollouts implements RolloutAccess.Local {
     }
 
     private Optional<Catalog> catalog() {
-        return parts().catalog().current(Rights.ALL);
+        return parts().catalog().newest();
     }
 
     // --- the state of this member

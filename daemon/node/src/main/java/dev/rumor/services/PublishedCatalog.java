@@ -23,14 +23,22 @@ public final class PublishedCatalog {
 
     private final Map<Optional<String>, Map<CompletableFuture<Catalog>, Principal>> waiters = new HashMap<>();
     private volatile @Nullable CatalogView current;
+    private volatile boolean isOpen;
     private @Nullable NodeException stop;
 
     PublishedCatalog() {}
 
-    /// Empty until the node has been ready.
+    /// Empty until the node has been ready, and knows which members are absent. An earlier catalogue would list a host
+    /// that has failed while this node was stopped.
     public Optional<Catalog> current(Rights rights) {
         CatalogView view = current;
-        return view == null ? Optional.empty() : Optional.of(view.restrictedTo(rights));
+        return view == null || !isOpen ? Optional.empty() : Optional.of(view.restrictedTo(rights));
+    }
+
+    /// For the tags and checks of the members, which do not depend on their absence. Empty until the node has been
+    /// ready.
+    public Optional<Catalog> newest() {
+        return Optional.ofNullable(current);
     }
 
     public CompletableFuture<Catalog> awaitFirst(Principal client) {
@@ -76,9 +84,19 @@ public final class PublishedCatalog {
         synchronized (this) {
             current = catalog;
             Stream.concat(update.services().stream().map(Optional::of), Stream.of(ANY))
+                    .filter(key -> isOpen)
                     .forEach(key -> Optional.ofNullable(waiters.remove(key)).ifPresent(due::add));
         }
         due.forEach(group -> group.forEach((waiter, client) -> waiter.complete(catalog.restrictedTo(client.rights()))));
+    }
+
+    /// Lets the clients see the newest catalogue, and all later ones.
+    void open() {
+        CatalogView catalog = current;
+        if (!isOpen && catalog != null) {
+            isOpen = true;
+            publish(new CatalogBuilder.Update(catalog, List.of()));
+        }
     }
 
     void close(NodeException reason) {

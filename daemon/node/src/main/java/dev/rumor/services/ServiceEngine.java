@@ -52,6 +52,7 @@ public final class ServiceEngine {
 
     private @Nullable Status status;
     private boolean hasEntries;
+    private boolean knowsAbsences;
 
     /// Create this object before the node starts.
     ///
@@ -87,9 +88,10 @@ public final class ServiceEngine {
     private final class Changes implements OwnedEntries.Observer {
 
         @Override
-        public void membersChanged(Status current) {
+        public void membersChanged(Status current, boolean isCurrent) {
             post(() -> {
                 status = current;
+                knowsAbsences = isCurrent;
                 builder.setMembers(current.members());
             });
         }
@@ -118,6 +120,9 @@ public final class ServiceEngine {
         Status current = status;
         if (hasEntries && current != null) {
             builder.build().ifPresent(catalog::publish);
+            if (knowsAbsences) {
+                catalog.open();
+            }
             local.update(current);
         }
     }

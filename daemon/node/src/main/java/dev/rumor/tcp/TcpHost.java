@@ -284,6 +284,11 @@ public final class TcpHost implements NodeLoop {
             }
 
             @Override
+            public boolean isLivenessKnown() {
+                return node.isLivenessKnown();
+            }
+
+            @Override
             public long nanos() {
                 return now();
             }

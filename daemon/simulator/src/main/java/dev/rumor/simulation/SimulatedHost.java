@@ -139,7 +139,15 @@ public final class SimulatedHost implements Endpoint {
         if (process != null && isTransient && !runsRelease02()) {
             process.leaveAndStop(simulation.nextRequest());
         } else if (process != null) {
-            process.stop();
+            process.stop(false);
+        }
+    }
+
+    /// Stops the process because the whole host stops.
+    public void shutDown() {
+        reportFault("shut down " + this);
+        if (process != null) {
+            process.stop(true);
         }
     }
 

@@ -321,9 +321,9 @@ final class SimulatedProcess implements SimulatedStore.Listener {
     }
 
     /// Stops after the core has sent its pending records.
-    void stop() {
+    void stop(boolean isHostStopping) {
         isStopping = true;
-        handle(new Event.StopRequested());
+        handle(new Event.StopRequested(isHostStopping));
         endWhenIdle(0);
     }
 
@@ -331,7 +331,7 @@ final class SimulatedProcess implements SimulatedStore.Listener {
     void leaveAndStop(long request) {
         isStopping = true;
         handle(new Event.LeaveRequested(request, LEAVE_TIMEOUT, true));
-        queue.scheduleAfter(2 * LEAVE_TIMEOUT.toNanos(), this::stop);
+        queue.scheduleAfter(2 * LEAVE_TIMEOUT.toNanos(), () -> stop(false));
     }
 
     private void endWhenIdle(int checks) {

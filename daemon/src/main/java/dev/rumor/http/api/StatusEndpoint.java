@@ -1,5 +1,7 @@
 package dev.rumor.http.api;
 
+import dev.rumor.api.Session;
+import java.util.concurrent.CompletableFuture;
 import dev.rumor.api.Catalog;
 import dev.rumor.client.CatalogMember;
 import dev.rumor.client.RecordId;
@@ -30,13 +32,18 @@ final class StatusEndpoint {
     }
 
     ApiResponse members(ApiRequest request) {
-        List<CatalogMember> catalog =
-                sessions.of(request).services().current().map(Catalog::members).orElse(List.of());
+        Session session = sessions.of(request);
+        // Operators list the members to learn why a node is not ready.
+        CompletableFuture<List<CatalogMember>> tagged = session.isReady()
+                ? session.services().catalog().thenApply(Catalog::members).exceptionally(unready -> List.of())
+                : CompletableFuture.completedFuture(List.of());
         return ApiResponse.after(
-                sessions.of(request).overview(),
-                node -> ApiResponse.encoding(
-                        (long) node.members().size() * BatchStream.EVENT_BYTES,
-                        () -> ApiResponse.json(JsonFormat.members(node.members(), node.versions(), catalog))));
+                tagged,
+                catalog -> ApiResponse.after(
+                        session.overview(),
+                        node -> ApiResponse.encoding(
+                                (long) node.members().size() * BatchStream.EVENT_BYTES,
+                                () -> ApiResponse.json(JsonFormat.members(node.members(), node.versions(), catalog)))));
     }
 
     ApiResponse diagnosis(ApiRequest request) {

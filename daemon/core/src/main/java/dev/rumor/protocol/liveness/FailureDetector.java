@@ -44,6 +44,7 @@ public final class FailureDetector {
 
     private Report.Phase phase = Report.Phase.RUNNING;
     private boolean isReportDue;
+    private boolean hasViewOfPeer;
     private List<List<Origin>> candidates = List.of();
     private int listVersion = -1;
     private int verdictsVersion = -1;
@@ -163,6 +164,7 @@ public final class FailureDetector {
     /// A process that has just started has no evidence, and uses that of its peer. A peer that misses most members
     /// is probably cut off itself, so other peers get the time to correct it.
     private void takeView(List<Message.Countdown> countdowns) {
+        hasViewOfPeer |= !countdowns.isEmpty();
         long minimum = countdowns.size() > graph.reachable() ? timing.suspicionInDoubt() : 0;
         for (Message.Countdown each : countdowns) {
             if (!graph.isReachable(each.member())
@@ -342,6 +344,13 @@ public final class FailureDetector {
     /// Whether a path leads to this member at the moment.
     public boolean isReachable(Origin member) {
         return graph.isReachable(member);
+    }
+
+    /// False after the start, until a peer has named the members that it misses, or no member is in question.
+    public boolean isInformed() {
+        return hasViewOfPeer
+                || roster.others().stream()
+                        .allMatch(each -> graph.isReachable(each.origin()) || verdicts.isAbsent(each.origin()));
     }
 
     /// Changes when [#isReachable] does.

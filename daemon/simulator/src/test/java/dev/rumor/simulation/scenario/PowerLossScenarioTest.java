@@ -87,8 +87,9 @@ class PowerLossScenarioTest {
         cluster.powerOff(List.of(dead));
 
         restarted.start();
-        cluster.run(1);
+        Duration time = cluster.timeUntil(() -> restarted.node().isLivenessKnown());
 
+        assertThat(time).isLessThan(Duration.ofSeconds(1));
         assertThat(WatchedCluster.absentAt(restarted)).containsExactly(dead.name());
     }
 }

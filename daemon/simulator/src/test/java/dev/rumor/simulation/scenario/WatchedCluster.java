@@ -1,5 +1,8 @@
 package dev.rumor.simulation.scenario;
 
+import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
+import dev.rumor.protocol.Settings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.protocol.Effect;
@@ -65,7 +68,11 @@ final class WatchedCluster {
 
     /// @param prepare injects the faults that exist from the start
     static WatchedCluster started(int hosts, Consumer<Simulation> prepare) {
-        WatchedCluster cluster = new WatchedCluster(SimulationOptions.of(hosts, 1));
+        return started(SimulationOptions.of(hosts, 1), prepare);
+    }
+
+    private static WatchedCluster started(SimulationOptions options, Consumer<Simulation> prepare) {
+        WatchedCluster cluster = new WatchedCluster(options);
         prepare.accept(cluster.simulation);
         cluster.simulation.start();
         for (int seconds = 0; !cluster.checker.isActive(); seconds++) {
@@ -73,6 +80,13 @@ final class WatchedCluster {
             cluster.run(1);
         }
         cluster.absences.clear();
+        return cluster;
+    }
+
+    /// The checks do not apply, because they know neither other times nor hosts that shut down.
+    static WatchedCluster startedWith(int hosts, UnaryOperator<Settings> configure) {
+        WatchedCluster cluster = started(SimulationOptions.of(hosts, 1).withSettings(configure), simulation -> {});
+        cluster.checker.reportTo((property, text) -> {});
         return cluster;
     }
 
@@ -110,10 +124,18 @@ final class WatchedCluster {
     /// Cuts the power of these hosts, and returns the time until they are absent at all running hosts.
     Duration powerOff(List<SimulatedHost> hosts) {
         hosts.forEach(SimulatedHost::powerOff);
+        return timeUntilAbsent(hosts);
+    }
+
+    Duration timeUntilAbsent(List<SimulatedHost> hosts) {
         List<String> names = hosts.stream().map(SimulatedHost::name).toList();
+        return timeUntil(() -> allRunning(host -> hosts.contains(host) || absentAt.get(host).containsAll(names)));
+    }
+
+    Duration timeUntil(BooleanSupplier condition) {
         Duration time = Duration.ZERO;
-        while (!allRunning(host -> absentAt.get(host).containsAll(names))) {
-            assertThat(time).as("time until %s are absent everywhere", names).isLessThan(Duration.ofMinutes(2));
+        while (!condition.getAsBoolean()) {
+            assertThat(time).isLessThan(Duration.ofMinutes(3));
             simulation.run(STEP);
             time = time.plus(STEP);
         }

@@ -1,0 +1,144 @@
+package dev.rumor.protocol.liveness;
+
+import dev.rumor.protocol.cluster.Member;
+import dev.rumor.protocol.cluster.Report;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.message.Message;
+import dev.rumor.protocol.message.Message.Heartbeat;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+
+/// One failure detector with a link to [#NEIGHBOUR], which answers its heartbeats. The test sends all reports.
+final class ScriptedCluster implements Clock, Roster, Network, Peer {
+
+    static final Origin SELF = new Origin("self", 1);
+    static final Origin NEIGHBOUR = new Origin("neighbour", 1);
+    static final Origin WITNESS = new Origin("witness", 1);
+    static final Origin DISTANT = new Origin("distant", 1);
+    static final String GENUINE = "genuine";
+
+    private static final long STEP_NANOS = Duration.ofMillis(10).toNanos();
+
+    final Verdicts verdicts;
+    final FailureDetector detector;
+    final List<Report> sentReports = new ArrayList<>();
+    private final boolean hasSecurity;
+    private final List<Heartbeat> unanswered = new ArrayList<>();
+    private long now;
+
+    ScriptedCluster(boolean hasSecurity) {
+        this.hasSecurity = hasSecurity;
+        Timing timing = new Timing(Timing.DEFAULT_TIMEOUT.toNanos());
+        verdicts = new Verdicts(this, timing, this);
+        detector = new FailureDetector(SELF, this, timing, this, this, verdicts, new SplittableRandom(1));
+        run(Duration.ofSeconds(1));
+    }
+
+    void receive(Report... reports) {
+        detector.received(this, new Message.Reports(List.of(reports), false, List.of()));
+    }
+
+    void run(Duration time) {
+        for (long end = now + time.toNanos(); now < end; now += STEP_NANOS) {
+            detector.checkClock();
+            List<Heartbeat> heartbeats = List.copyOf(unanswered);
+            unanswered.clear();
+            heartbeats.forEach(each -> detector.received(
+                    this, new Heartbeat(1, each.stamp(), 0, Message.Hearing.BOTH_WAYS, true, 4_000, each.reports())));
+            if (now >= detector.alarm()) {
+                detector.run();
+            }
+        }
+    }
+
+    @Override
+    public long now() {
+        return now;
+    }
+
+    @Override
+    public long wallMillis() {
+        return 1_000 + now / 1_000_000;
+    }
+
+    @Override
+    public List<Member> others() {
+        return Stream.of(NEIGHBOUR, WITNESS, DISTANT)
+                .map(each -> new Member(each, 1, true, 0, false, List.of("x:1"), "0.4.0"))
+                .toList();
+    }
+
+    @Override
+    public long versionOf(Origin origin) {
+        return List.of(SELF, NEIGHBOUR, WITNESS, DISTANT).contains(origin) ? 1 : 0;
+    }
+
+    @Override
+    public int listVersion() {
+        return 1;
+    }
+
+    @Override
+    public Collection<? extends Peer> peers() {
+        return List.of(this);
+    }
+
+    @Override
+    public Peer peer(Origin origin) {
+        return origin.equals(NEIGHBOUR) ? this : null;
+    }
+
+    @Override
+    public void send(List<Peer> peers, Message message) {
+        if (message instanceof Heartbeat heartbeat) {
+            unanswered.add(heartbeat);
+        } else if (message instanceof Message.Reports reports && !peers.isEmpty()) {
+            sentReports.addAll(reports.reports());
+        }
+    }
+
+    @Override
+    public void stayConnected(Collection<Origin> members) {}
+
+    @Override
+    public boolean connectsToAll() {
+        return false;
+    }
+
+    @Override
+    public boolean hasSecurity() {
+        return hasSecurity;
+    }
+
+    @Override
+    public Report sign(Report report) {
+        return report.withSignature(GENUINE);
+    }
+
+    @Override
+    public Authenticity verify(Report report, Peer sender) {
+        if (hasSecurity && !isMember(report.origin())) {
+            return Authenticity.UNKNOWN;
+        }
+        return !hasSecurity || report.signature().equals(GENUINE) ? Authenticity.AUTHENTIC : Authenticity.FORGED;
+    }
+
+    @Override
+    public Origin origin() {
+        return NEIGHBOUR;
+    }
+
+    @Override
+    public long receivedAt() {
+        return now;
+    }
+
+    @Override
+    public boolean isFull() {
+        return false;
+    }
+}
