@@ -44,6 +44,10 @@ public final class FailureDetector {
 
     private Report.Phase phase = Report.Phase.RUNNING;
     private boolean isReportDue;
+
+    /// Whether the report is outdated only in what operators read. Such a report waits for a quiet time.
+    private boolean hasNewDetails;
+
     private boolean hasViewOfPeer;
     private List<List<Origin>> candidates = List.of();
     private int listVersion = -1;
@@ -73,7 +77,7 @@ public final class FailureDetector {
         this.verdicts = verdicts;
         this.graph = new Graph(self, clock);
         this.failures = new FailedContacts(clock, timing, graph, roster);
-        this.watches = new Watches(clock, timing, network, graph, new WatchListener());
+        this.watches = new Watches(clock, timing, network, graph, roster, new WatchListener());
         this.probes = new Probes(clock, timing, network, graph, watches);
         this.reports = new ReportExchange(self, clock, network, graph, random);
         this.challenges = new Challenges(clock, timing, graph);
@@ -245,9 +249,10 @@ public final class FailureDetector {
             if (watch.isUp() && watch.peer != null && !watch.peer.isFull() && watch.hashes.compare(graph.hash())) {
                 reports.compare(watch.peer);
             }
-            isReportDue |= hasOutdatedRoundTrip(watch);
+            hasNewDetails |= hasOutdatedRoundTrip(watch);
         }
-        isReportDue |= failures.update(failingMembers());
+        hasNewDetails |= failures.update(failingMembers());
+        isReportDue |= hasNewDetails && clock.now() >= nextReport + timing.broken();
         isReportDue |= network.hasSecurity() && challenges.check(self);
         graph.expire(clock.now() - timing.timeout(), roster);
         if (sweptVersion != roster.listVersion() && clock.now() >= nextSweep) {
@@ -304,6 +309,7 @@ public final class FailureDetector {
         contacts.addAll(failures.contacts());
         reports.publish(phase, contacts);
         isReportDue = false;
+        hasNewDetails = false;
         nextReport = clock.now() + timing.step();
         updateGraph();
     }

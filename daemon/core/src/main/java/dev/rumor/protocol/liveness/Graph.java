@@ -3,7 +3,6 @@ package dev.rumor.protocol.liveness;
 import dev.rumor.protocol.cluster.Report;
 import dev.rumor.protocol.cluster.Report.Contact;
 import dev.rumor.protocol.log.Origin;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -11,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiPredicate;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The newest report of each member, and the members that this node reaches through them.
@@ -40,6 +38,9 @@ final class Graph {
         /// When the report has arrived, or the reachability has changed.
         private long changedAt;
 
+        /// The number of the last search that has found this vertex.
+        private int foundBy;
+
         private Vertex(Origin origin) {
             this.origin = origin;
         }
@@ -53,9 +54,10 @@ final class Graph {
             return current == null ? List.of() : current.contacts();
         }
 
-        private boolean hears(Origin other) {
+        /// Whether this vertex is the second end of an edge that the other one reports.
+        private boolean confirms(Vertex other) {
             Report current = current();
-            return current != null && current.hears(other);
+            return current != null && current.phase() != Report.Phase.ENDING && current.hears(other.origin);
         }
 
         private boolean hasEnded() {
@@ -78,6 +80,7 @@ final class Graph {
     /// New edges only extend the reachable part. Only a lost edge needs a search of the whole graph.
     private boolean hasLostEdge;
 
+    private int searches;
     private int reachable = 1;
     private int version;
     private int hashVersion = -1;
@@ -150,13 +153,13 @@ final class Graph {
         pending.stream().filter(each -> each.isReachable).forEach(news::add);
         Changes changes = new Changes(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         if (hasLostEdge) {
-            Set<Vertex> found = search(List.of(self), any -> true, (one, other) -> true);
+            search(List.of(self), (from, to) -> true);
             for (Vertex vertex : vertices.values()) {
-                setReachable(vertex, found.contains(vertex), changes, news);
+                setReachable(vertex, vertex.foundBy == searches, changes, news);
             }
         } else {
             List<Vertex> starts = pending.stream().filter(this::isAttached).toList();
-            for (Vertex vertex : search(starts, each -> !each.isReachable, (one, other) -> true)) {
+            for (Vertex vertex : search(starts, (from, to) -> !to.isReachable)) {
                 setReachable(vertex, true, changes, news);
             }
         }
@@ -191,47 +194,51 @@ final class Graph {
     }
 
     private boolean isAttached(Vertex vertex) {
-        return vertex.isReachable
-                || !vertex.hasEnded()
-                        && (neighbours.contains(vertex)
-                                || !adjacent(vertex, each -> each.isReachable && each != self)
-                                        .isEmpty());
+        if (vertex.isReachable || vertex.hasEnded()) {
+            return vertex.isReachable;
+        }
+        return neighbours.contains(vertex)
+                || vertex.contacts().stream()
+                        .map(this::heard)
+                        .anyMatch(each -> each != null && each.isReachable && each != self && each.confirms(vertex));
     }
 
-    /// The starts, and the vertices that are connected to them.
-    private Set<Vertex> search(List<Vertex> starts, Predicate<Vertex> mayEnter, BiPredicate<Origin, Origin> mayUse) {
-        Set<Vertex> found = new LinkedHashSet<>(starts);
-        ArrayDeque<Vertex> queue = new ArrayDeque<>(starts);
-        for (Vertex from = queue.poll(); from != null; from = queue.poll()) {
-            for (Vertex to : adjacent(from, each -> mayEnter.test(each) && !found.contains(each))) {
-                if (mayUse.test(from.origin, to.origin) && found.add(to)) {
-                    queue.add(to);
+    /// Returns the starts and the vertices that are connected to them, and marks them with the number of this search.
+    private List<Vertex> search(List<Vertex> starts, BiPredicate<Vertex, Vertex> mayUse) {
+        searches++;
+        List<Vertex> found = new ArrayList<>();
+        starts.forEach(each -> add(each, found));
+        for (int k = 0; k < found.size(); k++) {
+            Vertex from = found.get(k);
+            if (from == self) {
+                neighbours.stream()
+                        .filter(to -> to.foundBy != searches && !to.hasEnded() && mayUse.test(from, to))
+                        .forEach(to -> add(to, found));
+                continue;
+            }
+            for (Contact contact : from.contacts()) {
+                Vertex to = heard(contact);
+                if (to != null && to.foundBy != searches && to.confirms(from) && mayUse.test(from, to)) {
+                    add(to, found);
                 }
             }
         }
         return found;
     }
 
-    private List<Vertex> adjacent(Vertex from, Predicate<Vertex> condition) {
-        if (from == self) {
-            return neighbours.stream()
-                    .filter(each -> !each.hasEnded() && condition.test(each))
-                    .toList();
-        }
-        List<Vertex> adjacent = new ArrayList<>(4);
-        for (Contact contact : from.contacts()) {
-            Vertex to = contact.state() == Report.State.HEARD ? vertices.get(contact.member()) : null;
-            if (to != null && condition.test(to) && to.hears(from.origin) && !to.hasEnded()) {
-                adjacent.add(to);
-            }
-        }
-        return adjacent;
+    private void add(Vertex vertex, List<Vertex> found) {
+        vertex.foundBy = searches;
+        found.add(vertex);
+    }
+
+    private @Nullable Vertex heard(Contact contact) {
+        return contact.state() == Report.State.HEARD ? vertices.get(contact.member()) : null;
     }
 
     /// Whether a path leads to this member whose links are all shorter than the direct one.
     boolean hasShorterLinksTo(Origin member) {
         long direct = Rings.distance(self.origin, member);
-        return search(List.of(self), any -> true, (one, other) -> Rings.distance(one, other) < direct)
+        return search(List.of(self), (from, to) -> Rings.distance(from.origin, to.origin) < direct)
                 .contains(vertices.get(member));
     }
 

@@ -13,7 +13,8 @@ import java.util.Map;
 /// many bridges would cause many reports.
 final class Probes {
 
-    private static final int MAX_BRIDGES_PER_STEP = 4;
+    /// One bridge usually leads to all members. Slow answers must not cause more of them.
+    private static final int MAX_OPEN_BRIDGES = 2;
 
     private static final class Probe {
         private final long sentAt;
@@ -52,7 +53,7 @@ final class Probes {
         Map<Peer, Probe> before = probes;
         probes = new LinkedHashMap<>();
         List<Peer> untried = new ArrayList<>();
-        int bridges = 0;
+        long bridges = watches.openBridges();
         for (Peer peer : network.peers()) {
             Watch watch = watches.get(peer.origin());
             if (graph.isReachable(peer.origin()) || watch != null && watch.isWanted()) {
@@ -62,7 +63,7 @@ final class Probes {
             if (probe == null) {
                 untried.add(peer);
                 probes.put(peer, new Probe(clock.now()));
-            } else if (probe.wasAnswered && bridges++ < MAX_BRIDGES_PER_STEP) {
+            } else if (probe.wasAnswered && bridges++ < MAX_OPEN_BRIDGES) {
                 watches.bridge(peer);
             } else {
                 probe.wasAnswered = peer.receivedAt() >= probe.sentAt;

@@ -37,6 +37,10 @@ final class ReportExchange {
     private final Graph graph;
     private final RandomGenerator random;
     private final Set<Origin> unverified = new LinkedHashSet<>();
+
+    /// The versions that each peer has sent since the last [#forward].
+    private final Map<Peer, Map<Origin, Long>> knownByPeer = new LinkedHashMap<>();
+
     private long version;
 
     ReportExchange(Origin self, Clock clock, Network network, Graph graph, RandomGenerator random) {
@@ -57,13 +61,24 @@ final class ReportExchange {
 
     /// A peer whose link is full gets the reports later, when the hashes differ.
     void forward(List<Report> reports, Collection<Watch> watches) {
-        List<Peer> peers = new ArrayList<>();
+        List<Peer> lackingAll = new ArrayList<>();
         for (Watch watch : watches) {
-            if (watch.peer != null && !watch.peer.isFull()) {
-                peers.add(watch.peer);
+            Peer peer = watch.peer;
+            if (peer == null || peer.isFull()) {
+                continue;
+            }
+            Map<Origin, Long> known = knownByPeer.get(peer);
+            if (known == null) {
+                lackingAll.add(peer);
+            } else {
+                List<Report> lacking = reports.stream()
+                        .filter(each -> each.version() > known.getOrDefault(each.origin(), 0L))
+                        .toList();
+                send(List.of(peer), lacking, false, List.of());
             }
         }
-        send(peers, reports, false, List.of());
+        knownByPeer.clear();
+        send(lackingAll, reports, false, List.of());
     }
 
     /// Sends the reports that a new neighbour can have missed, because they have travelled on a link that has failed.
@@ -132,6 +147,12 @@ final class ReportExchange {
             } else if (known != null || graph.size() < MAX_REPORTS) {
                 accept(report, authenticity);
             }
+        }
+        if (graph.needsUpdate()) {
+            Map<Origin, Long> versions = knownByPeer.computeIfAbsent(peer, any -> new LinkedHashMap<>());
+            reports.stream()
+                    .filter(each -> graph.newest(each.origin()) != null)
+                    .forEach(each -> versions.put(each.origin(), each.version()));
         }
         return isOutdated;
     }

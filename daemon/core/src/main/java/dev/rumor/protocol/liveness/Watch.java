@@ -68,7 +68,8 @@ final class Watch {
     }
 
     /// @param start when the process has started
-    Heartbeat heartbeat(long start, long reportsHash) {
+    /// @param timeout the member waits half of this time for the next data
+    Heartbeat heartbeat(long start, long timeout, long reportsHash) {
         Hearing hearing = isUp ? Hearing.BOTH_WAYS : isSilent() ? Hearing.NOTHING : Hearing.ONE_WAY;
         return new Heartbeat(
                 stamp(clock.now(), start),
@@ -76,7 +77,7 @@ final class Watch {
                 peerStamp == 0 ? 0 : (clock.now() - peerStampAt) / 1_000,
                 hearing,
                 isWanted(),
-                (int) (timing.timeout() / 1_000_000),
+                (int) (timeout / 1_000_000),
                 reportsHash);
     }
 

@@ -29,21 +29,32 @@ final class Watches {
     private final Timing timing;
     private final Network network;
     private final Graph graph;
+    private final Roster roster;
     private final Listener listener;
     private final long start;
     private final Map<Origin, Watch> watches = new LinkedHashMap<>();
     private boolean hasChangedMembers;
 
+    /// See [#admits].
+    private long nextAdmission;
+
+    /// The longest recent delay of this node, and until when it counts.
+    private long lateNanos;
+
+    private long lateUntil = Long.MIN_VALUE;
+
     /// The hash of the reports at the last regular heartbeat.
     private long reportsHash;
 
-    Watches(Clock clock, Timing timing, Network network, Graph graph, Listener listener) {
+    Watches(Clock clock, Timing timing, Network network, Graph graph, Roster roster, Listener listener) {
         this.clock = clock;
         this.timing = timing;
         this.network = network;
         this.graph = graph;
+        this.roster = roster;
         this.listener = listener;
         this.start = clock.now();
+        this.nextAdmission = start;
     }
 
     Collection<Watch> all() {
@@ -99,16 +110,38 @@ final class Watches {
         beat(watch);
     }
 
+    /// The bridges that still wait for their first round trip.
+    long openBridges() {
+        return watches.values().stream()
+                .filter(each -> each.isBridge && !each.isUp() && each.age() < timing.suspicion() / 2)
+                .count();
+    }
+
     private void releaseBridge(Watch watch) {
-        if (!watch.isBridge || watch.isNeighbour || watch.age() < timing.timeout()) {
+        if (!watch.isBridge || watch.isNeighbour) {
             return;
         }
         if (!watch.isUp()) {
             watch.isBridge = !graph.isReachable(watch.member);
-        } else if (watch.necessaryIn != graph.version()) {
+        } else if (watch.age() >= timing.timeout() && watch.necessaryIn != graph.version()) {
             watch.necessaryIn = graph.version();
             watch.isBridge = !graph.hasShorterLinksTo(watch.member);
         }
+    }
+
+    /// Whether this node starts a watch that only the member wants. All members of a mesh ask a node that they miss
+    /// at the same time. One of them is enough, and each would cause two reports. The others ask again with their
+    /// next heartbeat.
+    private boolean admits(Origin member) {
+        boolean isInMajority = 2 * graph.reachable() > roster.others().size() + 1;
+        if (isInMajority && !graph.isReachable(member)) {
+            return true;
+        }
+        if (clock.now() < nextAdmission) {
+            return false;
+        }
+        nextAdmission = clock.now() + timing.step();
+        return true;
     }
 
     // --- events
@@ -131,7 +164,7 @@ final class Watches {
 
     /// Returns whether a watch has changed.
     boolean received(Peer peer, Heartbeat heartbeat) {
-        if (!heartbeat.isWanted() && !watches.containsKey(peer.origin())) {
+        if (!watches.containsKey(peer.origin()) && !(heartbeat.isWanted() && admits(peer.origin()))) {
             return false;
         }
         Watch watch = getOrCreate(peer.origin());
@@ -166,6 +199,8 @@ final class Watches {
     /// This node has not run for some time, so it cannot blame its peers for their silence. After a long pause, the
     /// peers have given this node up, and all watches have to prove themselves again.
     void wasLate(long nanos) {
+        lateNanos = clock.now() < lateUntil ? Math.max(lateNanos, nanos) : nanos;
+        lateUntil = clock.now() + timing.broken();
         for (Watch watch : watches.values()) {
             watch.excuse(nanos);
             if (nanos >= timing.silence() + timing.suspicion()) {
@@ -211,8 +246,14 @@ final class Watches {
     private void beat(Watch watch) {
         Peer peer = watch.peer;
         if (peer != null) {
-            network.send(List.of(peer), watch.heartbeat(start, reportsHash));
+            network.send(List.of(peer), watch.heartbeat(start, timeout(), reportsHash));
         }
+    }
+
+    /// A node that was late will probably be late again, so it asks its neighbours to wait longer for it. Otherwise,
+    /// the reports about lost watches would add to the load of an overloaded cluster.
+    private long timeout() {
+        return timing.timeout() + (clock.now() < lateUntil ? Math.min(4 * lateNanos, 2 * timing.timeout()) : 0);
     }
 
     long alarm() {

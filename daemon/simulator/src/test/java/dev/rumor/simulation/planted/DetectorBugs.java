@@ -28,7 +28,7 @@ final class DetectorBugs {
                     "detector: a node repeats its report with each heartbeat",
                     2,
                     "protocol/liveness/FailureDetector.java",
-                    "isReportDue |= hasOutdatedRoundTrip(watch);",
+                    "hasNewDetails |= hasOutdatedRoundTrip(watch);",
                     "isReportDue = true;"));
 
     private DetectorBugs() {}

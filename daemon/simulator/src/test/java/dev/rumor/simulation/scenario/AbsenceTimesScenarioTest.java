@@ -66,9 +66,11 @@ class AbsenceTimesScenarioTest {
         List<Long> holds = new ArrayList<>();
 
         for (int k = 0; k < 7; k++) {
-            flapping.pause(ofSeconds(6));
-            cluster.run(6);
-            holds.add(timeUntilAllArePresent(cluster).toSeconds());
+            cluster.simulation.setCutOff(flapping, true);
+            cluster.run(5);
+            cluster.simulation.setCutOff(flapping, false);
+            cluster.timeUntil(() -> cluster.host(0).status().members().getLast().isReached());
+            holds.add(Math.round(timeUntilAllArePresent(cluster).toMillis() / 1e3));
         }
 
         assertThat(holds).containsExactly(0L, 2L, 4L, 8L, 16L, 30L, 30L);
