@@ -18,6 +18,8 @@ final class Cluster {
     /// A cluster has recovered when no instance was missing for this time.
     private static final Duration STABLE = Duration.ofSeconds(2);
 
+    private static final Duration CPU_SAMPLE = Duration.ofMillis(200);
+
     final Network network;
     final Views views = new Views();
     private final Installation installation;
@@ -82,6 +84,27 @@ final class Cluster {
             throw new IOException("the members do not list each other after " + Timing.LIMIT.toSeconds() + " s: "
                     + lossesSince(System.nanoTime() - STABLE.toNanos(), hosts()).text());
         }
+    }
+
+    /// Waits until the hosts use less than two thirds of the machine.
+    void awaitFreeCores() throws IOException, InterruptedException {
+        long begin = System.nanoTime();
+        double usedCores;
+        do {
+            long start = System.nanoTime();
+            Duration before = cpuTime();
+            Thread.sleep(CPU_SAMPLE);
+            usedCores = (double) cpuTime().minus(before).toNanos() / (System.nanoTime() - start);
+        } while (3 * usedCores > 2 * Runtime.getRuntime().availableProcessors()
+                && System.nanoTime() - begin < Timing.LIMIT.toNanos());
+    }
+
+    private Duration cpuTime() throws IOException {
+        Duration sum = Duration.ZERO;
+        for (Host host : hosts()) {
+            sum = host.isRunning() ? sum.plus(host.cpuTime()) : sum;
+        }
+        return sum;
     }
 
     /// Checks that the members on these hosts have listed each other all the time.

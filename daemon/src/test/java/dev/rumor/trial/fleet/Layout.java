@@ -31,9 +31,9 @@ enum Layout {
             int rest = fleetSize - Cluster.DAEMONS - first - second;
             List<Rack> places = addRacks(cluster, first, second, rest / 2, rest - rest / 2);
             startAll(cluster.daemons().subList(0, 1));
-            join(places.subList(0, OLDER_THAN_SECOND_SEED));
+            join(cluster, places.subList(0, OLDER_THAN_SECOND_SEED));
             startAll(cluster.daemons().subList(1, Cluster.DAEMONS));
-            join(places.subList(OLDER_THAN_SECOND_SEED, places.size()));
+            join(cluster, places.subList(OLDER_THAN_SECOND_SEED, places.size()));
             registerInTurn(cluster);
         }
     };
@@ -93,7 +93,7 @@ enum Layout {
         }
     }
 
-    private static void join(List<Rack> places) throws IOException, InterruptedException {
+    private static void join(Cluster cluster, List<Rack> places) throws IOException, InterruptedException {
         for (List<Rack> racks :
                 places.stream().gather(Gatherers.windowFixed(CONCURRENT_JOINS)).toList()) {
             List<String> members = new ArrayList<>();
@@ -103,6 +103,7 @@ enum Layout {
             for (int k = 0; k < racks.size(); k++) {
                 racks.get(k).awaitActive(members.get(k));
             }
+            cluster.awaitFreeCores(); // an active member of a mesh has not completed its handshakes yet
         }
     }
 }
