@@ -18,6 +18,9 @@ final class PowerRows {
 
     private static final Duration AFTER_RESTART = Duration.ofSeconds(3);
 
+    /// The neighbours of a member wait longer for it if it was late in the last ten seconds.
+    private static final Duration AFTER_LOAD = Duration.ofSeconds(12);
+
     private PowerRows() {}
 
     /// The daemons take turns, from the youngest on, so that no member is treated as flapping.
@@ -41,6 +44,7 @@ final class PowerRows {
     }
 
     static Outcome rack(Cluster cluster, Effort effort) throws IOException, InterruptedException {
+        Thread.sleep(AFTER_LOAD);
         Rack rack = cluster.racks().getFirst();
         List<Host> others = cluster.except(List.of(rack));
         long start = System.nanoTime();

@@ -23,6 +23,9 @@ public final class FailureDetector {
 
     private static final long BATCH_NANOS_PER_MEMBER = 10_000;
 
+    /// While reports keep arriving, this time doubles up to this factor.
+    private static final int MAX_BATCH_FACTOR = 4;
+
     /// A round trip that has fallen by less is not worth a report.
     private static final int MIN_CORRECTION_MICROS = 2_000;
 
@@ -43,11 +46,6 @@ public final class FailureDetector {
     private final List<Peer> newNeighbours = new ArrayList<>();
 
     private Report.Phase phase = Report.Phase.RUNNING;
-    private boolean isReportDue;
-
-    /// Whether the report is outdated only in what operators read. Such a report waits for a quiet time.
-    private boolean hasNewDetails;
-
     private boolean hasViewOfPeer;
     private List<List<Origin>> candidates = List.of();
     private int listVersion = -1;
@@ -56,7 +54,9 @@ public final class FailureDetector {
 
     private long due;
     private long nextBeat;
-    private long nextReport;
+    private long lastReport = Long.MIN_VALUE;
+    private long nextReport = Timing.NEVER;
+    private long batchNanos;
     private long nextUpdate;
     private long nextCandidates;
     private long nextSweep;
@@ -81,7 +81,7 @@ public final class FailureDetector {
         this.probes = new Probes(clock, timing, network, graph, watches);
         this.reports = new ReportExchange(self, clock, network, graph, random);
         this.challenges = new Challenges(clock, timing, graph);
-        due = nextBeat = nextReport = nextUpdate = nextCandidates = clock.now();
+        due = nextBeat = nextUpdate = nextCandidates = clock.now();
         nextSweep = clock.now() + timing.timeout();
         probes.start();
     }
@@ -93,7 +93,7 @@ public final class FailureDetector {
             graph.setNeighbour(watch.member, true);
             failures.heard(watch.member);
             newNeighbours.add(peer);
-            isReportDue = true;
+            requestReport(watch.isNeighbour && graph.isReachable(watch.member) ? timing.spareLink() : timing.step());
         }
 
         @Override
@@ -102,8 +102,15 @@ public final class FailureDetector {
             if (isLost) {
                 failures.lost(watch);
             }
-            isReportDue = true;
+            requestReport(isLost ? timing.step() : timing.spareLink());
         }
+    }
+
+    /// Each report causes work at all members, so the less urgent changes share one.
+    ///
+    /// @param distance the shortest time since the last report
+    private void requestReport(long distance) {
+        nextReport = Math.min(nextReport, Math.max(clock.now(), lastReport + distance));
     }
 
     // --- events
@@ -148,7 +155,9 @@ public final class FailureDetector {
     }
 
     public void received(Peer peer, Message.Reports message) {
-        isReportDue |= reports.received(peer, message.reports());
+        if (reports.received(peer, message.reports())) {
+            requestReport(timing.step());
+        }
         if (message.isAnswerRequired() || !message.countdowns().isEmpty()) {
             updateGraph();
         }
@@ -156,11 +165,8 @@ public final class FailureDetector {
             reports.answer(peer, message.reports(), verdicts.countdowns());
         }
         takeView(message.countdowns());
-        if (graph.needsUpdate() && !isReportDue) {
-            due = Math.min(due, Math.max(clock.now(), nextUpdate));
-        } else if (isReportDue
-                || message.isAnswerRequired()
-                || !message.countdowns().isEmpty()) {
+        due = Math.min(due, Math.max(clock.now(), graph.needsUpdate() ? Math.min(nextUpdate, nextReport) : nextReport));
+        if (message.isAnswerRequired() || !message.countdowns().isEmpty()) {
             wake();
         }
     }
@@ -204,7 +210,7 @@ public final class FailureDetector {
         List<Peer> strangers = newNeighbours.stream()
                 .filter(each -> !graph.isReachable(each.origin()))
                 .toList();
-        if (isReportDue && now >= nextReport) {
+        if (now >= nextReport) {
             publish();
         } else if (now >= nextUpdate || now >= verdicts.alarm()) {
             updateGraph();
@@ -213,7 +219,7 @@ public final class FailureDetector {
         probes.run();
         verdicts.expire();
         due = Math.min(Math.min(nextBeat, watches.alarm()), Math.min(probes.alarm(), verdicts.alarm()));
-        due = Math.min(due, isReportDue ? nextReport : Timing.NEVER);
+        due = Math.min(due, nextReport);
         due = Math.min(due, graph.needsUpdate() ? nextUpdate : Timing.NEVER);
         due = Math.min(due, areCandidatesOutdated() ? Math.max(now, nextCandidates) : Timing.NEVER);
     }
@@ -249,11 +255,16 @@ public final class FailureDetector {
             if (watch.isUp() && watch.peer != null && !watch.peer.isFull() && watch.hashes.compare(graph.hash())) {
                 reports.compare(watch.peer);
             }
-            hasNewDetails |= hasOutdatedRoundTrip(watch);
+            if (hasOutdatedRoundTrip(watch)) {
+                requestReport(timing.broken());
+            }
         }
-        hasNewDetails |= failures.update(failingMembers());
-        isReportDue |= hasNewDetails && clock.now() >= nextReport + timing.broken();
-        isReportDue |= network.hasSecurity() && challenges.check(self);
+        if (failures.update(failingMembers())) {
+            requestReport(timing.broken());
+        }
+        if (network.hasSecurity() && challenges.check(self)) {
+            requestReport(timing.spareLink());
+        }
         graph.expire(clock.now() - timing.timeout(), roster);
         if (sweptVersion != roster.listVersion() && clock.now() >= nextSweep) {
             sweep();
@@ -308,9 +319,8 @@ public final class FailureDetector {
         }
         contacts.addAll(failures.contacts());
         reports.publish(phase, contacts);
-        isReportDue = false;
-        hasNewDetails = false;
-        nextReport = clock.now() + timing.step();
+        lastReport = clock.now();
+        nextReport = Timing.NEVER;
         updateGraph();
     }
 
@@ -318,7 +328,10 @@ public final class FailureDetector {
         if (!graph.needsUpdate()) {
             return;
         }
-        nextUpdate = clock.now() + BATCH_NANOS + BATCH_NANOS_PER_MEMBER * graph.size();
+        long shortest = BATCH_NANOS + BATCH_NANOS_PER_MEMBER * graph.size();
+        boolean isBusy = clock.now() < nextUpdate + timing.step();
+        batchNanos = isBusy ? Math.clamp(2 * batchNanos, shortest, MAX_BATCH_FACTOR * shortest) : shortest;
+        nextUpdate = clock.now() + batchNanos;
         Graph.Changes changes = graph.update();
         reports.forward(changes.news(), watches.all());
         changes.reached().forEach(verdicts::reached);

@@ -43,9 +43,14 @@ public record Timing(long timeout) {
         return Math.max(MIN_RESTART, timeout * 15 / 4);
     }
 
-    /// The shortest time between two own reports, and the delay that makes an alarm late: 0.25 s.
+    /// The delay that makes an alarm late, and the shortest time between two own reports: 0.25 s.
     long step() {
         return timeout / 16;
+    }
+
+    /// The same, if only a link has changed that no path needs at the moment: 1 s.
+    long spareLink() {
+        return timeout / 4;
     }
 
     /// A pair that cannot connect for this time is reported: 10 s.

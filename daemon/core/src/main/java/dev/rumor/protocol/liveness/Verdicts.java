@@ -26,6 +26,9 @@ public final class Verdicts {
 
     private static final int MAX_CHANGES = 10;
 
+    /// A typical number of links between two members.
+    private static final int HOPS = 4;
+
     /// Why a member is missing.
     enum Cause {
         LOST,
@@ -165,11 +168,15 @@ public final class Verdicts {
 
     // --- time
 
-    /// This node knows nothing about the time in which it has not run.
+    /// This node knows nothing about the time in which it has not run. Its peers may be as busy, and the report that
+    /// ends a suspicion has to pass several of them.
     public void wasLate(long nanos) {
         for (Missing each : missing.values()) {
             each.unreachableAt = Math.min(clock.now(), each.unreachableAt + nanos);
-            each.deadline += each.state == State.SUSPECTED ? nanos : 0;
+            if (each.state == State.SUSPECTED) {
+                long latest = each.unreachableAt + timing.suspicionInDoubt();
+                each.deadline = Math.max(each.deadline + nanos, Math.min(each.deadline + HOPS * nanos, latest));
+            }
         }
     }
 

@@ -25,11 +25,11 @@ final class DetectorBugs {
                     "verdicts.suspect(member.origin(), Cause.NEVER_REACHED, nanos);",
                     "graph.isReachable(member.origin());"),
             new PlantedBug(
-                    "detector: a node repeats its report with each heartbeat",
+                    "detector: a node repeats its report without a change",
                     2,
                     "protocol/liveness/FailureDetector.java",
-                    "hasNewDetails |= hasOutdatedRoundTrip(watch);",
-                    "isReportDue = true;"));
+                    "if (hasOutdatedRoundTrip(watch)) {",
+                    "if (watch.isUp()) {"));
 
     private DetectorBugs() {}
 }
