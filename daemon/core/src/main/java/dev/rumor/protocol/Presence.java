@@ -219,7 +219,9 @@ final class Presence {
             publish(published.isActive()); // new members may not trust the previous certificate
         }
         if (routes.isSecondRoot()) {
-            joinedMillis = context.wallMillis();
+            // The clock of this node can be behind those of the others.
+            long youngest = membership.ranked().getLast().joinedMillis();
+            joinedMillis = Math.max(context.wallMillis(), Math.min(youngest + 1, Member.MAX_VERSION));
             publish(published.isActive());
         }
         for (Origin origin : membership.verdicts().missing()) {

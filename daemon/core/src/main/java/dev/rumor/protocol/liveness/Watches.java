@@ -43,6 +43,9 @@ final class Watches {
 
     private long lateUntil = Long.MIN_VALUE;
 
+    /// The value of [#timeout] at the last regular heartbeat.
+    private long announcedTimeout;
+
     /// The hash of the reports at the last regular heartbeat.
     private long reportsHash;
 
@@ -55,6 +58,7 @@ final class Watches {
         this.listener = listener;
         this.start = clock.now();
         this.nextAdmission = start;
+        this.announcedTimeout = timing.timeout();
     }
 
     Collection<Watch> all() {
@@ -199,11 +203,12 @@ final class Watches {
     /// This node has not run for some time, so it cannot blame its peers for their silence. After a long pause, the
     /// peers have given this node up, and all watches have to prove themselves again.
     void wasLate(long nanos) {
-        lateNanos = clock.now() < lateUntil ? Math.max(lateNanos, nanos) : nanos;
+        long tolerated = new Timing(announcedTimeout).silence() + timing.suspicion();
+        lateNanos = clock.now() - nanos < lateUntil ? Math.max(lateNanos, nanos) : nanos;
         lateUntil = clock.now() + timing.broken();
         for (Watch watch : watches.values()) {
             watch.excuse(nanos);
-            if (nanos >= timing.silence() + timing.suspicion()) {
+            if (nanos >= tolerated) {
                 goDown(watch, true);
             }
         }
@@ -237,6 +242,7 @@ final class Watches {
 
     void beatAll() {
         reportsHash = graph.hash();
+        announcedTimeout = timeout();
         for (Watch watch : watches.values()) {
             releaseBridge(watch);
             beat(watch);
@@ -246,7 +252,7 @@ final class Watches {
     private void beat(Watch watch) {
         Peer peer = watch.peer;
         if (peer != null) {
-            network.send(List.of(peer), watch.heartbeat(start, timeout(), reportsHash));
+            network.send(List.of(peer), watch.heartbeat(start, announcedTimeout, reportsHash));
         }
     }
 

@@ -29,7 +29,13 @@ final class DetectorBugs {
                     2,
                     "protocol/liveness/FailureDetector.java",
                     "if (hasOutdatedRoundTrip(watch)) {",
-                    "if (watch.isUp()) {"));
+                    "if (watch.isUp()) {"),
+            new PlantedBug(
+                    "detector: a node sends too many heartbeats",
+                    2,
+                    "protocol/liveness/Timing.java",
+                    "return timeout / 6;",
+                    "return timeout / 200;"));
 
     private DetectorBugs() {}
 }

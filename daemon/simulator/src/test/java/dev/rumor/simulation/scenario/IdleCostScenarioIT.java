@@ -10,9 +10,11 @@ import dev.rumor.simulation.SimulationObserver;
 import dev.rumor.simulation.SimulationOptions;
 import java.time.Duration;
 import java.util.concurrent.atomic.LongAdder;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-class IdleCostScenarioTest {
+@Tag("slow")
+class IdleCostScenarioIT {
 
     /// The sampling noise: each measurement contains some thousand comparisons with random members.
     private static final double TOLERANCE = 1.02;
