@@ -444,12 +444,18 @@ final class Tree implements Routing {
             Link link = links.to(member.name());
             if (link != null) {
                 listener.comparisonDue(link);
-            } else if (!listener.isReached(member)) {
+            } else if (!listener.isReached(member) && (kept.isEmpty() || !isVisitPending())) {
                 visit(member);
             } else if (!peers.isEmpty()) {
                 listener.comparisonDue(peers.remove(random.nextInt(peers.size())));
             }
         }
+    }
+
+    /// The failure detector also dials, so one visit at a time is enough. More would overload the smaller side of a
+    /// partition when it heals.
+    private boolean isVisitPending() {
+        return visits.keySet().stream().anyMatch(name -> links.to(name) == null);
     }
 
     @Override
@@ -527,6 +533,11 @@ final class Tree implements Routing {
     public void expired() {
         if (context.now() < nextCheck) {
             return;
+        }
+        // A late node has slow handshakes. Further dials would make them slower.
+        long lateNanos = context.now() - nextCheck;
+        if (lateNanos > VECTOR_NANOS) {
+            candidates.replaceAll((name, until) -> Math.max(until, context.now() + CONNECT_NANOS));
         }
         nextCheck = context.now() + VECTOR_NANOS;
         endVisits();

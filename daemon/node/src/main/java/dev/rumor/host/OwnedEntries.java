@@ -1,6 +1,5 @@
 package dev.rumor.host;
 
-import java.util.function.BooleanSupplier;
 import dev.rumor.api.NodeException;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.ErrorCode;
@@ -23,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +40,8 @@ public final class OwnedEntries {
 
         /// Precedes the first entries, and follows changes of the members, their absence, or the cluster version.
         ///
-        /// @param isCurrent false shortly after the start, while the node does not know which members have failed
+        /// @param isCurrent false shortly after the start, while the node does not know which members have
+        failed
         void membersChanged(Status status, boolean isCurrent);
 
         /// @param isComplete whether these entries replace all earlier ones
@@ -67,7 +68,12 @@ public final class OwnedEntries {
     private long membersVersion;
     private int memberCount;
 
-    OwnedEntries(KeyValues keys, Replica replica, Supplier<Status> status, BooleanSupplier isLivenessKnown, ScheduledExecutorService loop) {
+    OwnedEntries(
+            KeyValues keys,
+            Replica replica,
+            Supplier<Status> status,
+            BooleanSupplier isLivenessKnown,
+            ScheduledExecutorService loop) {
         this.keys = keys;
         this.replica = replica;
         this.status = status;

@@ -6,7 +6,6 @@ import dev.rumor.api.Rollouts;
 import dev.rumor.client.CatalogMember;
 import dev.rumor.client.CheckState;
 import dev.rumor.client.CheckStatus;
-import dev.rumor.client.security.Rights;
 import dev.rumor.host.KeyValues;
 import dev.rumor.host.RolloutAccess;
 import dev.rumor.net.Loops;

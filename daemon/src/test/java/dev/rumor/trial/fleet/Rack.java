@@ -1,5 +1,6 @@
 package dev.rumor.trial.fleet;
 
+import java.nio.file.Files;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.net.URISyntaxException;
@@ -16,6 +17,13 @@ import java.util.concurrent.TimeUnit;
 final class Rack extends Host {
 
     private static final int FIRST_PORT = 7400;
+
+    /// The optimizing compiler gets only the cryptography, which is several times slower without it.
+    private static final String DIRECTIVES = """
+        [{match: ["sun/security/util/math/*.*", "sun/security/ec/*.*", "sun/security/provider/*.*",
+                  "com/sun/crypto/*.*", "org/bouncycastle/*.*"], c2: {Exclude: false}},
+         {match: "*.*", c2: {Exclude: true}}]
+        """;
 
     private final List<String> seeds;
     private final Views views;
@@ -44,7 +52,10 @@ final class Rack extends Host {
         replies.clear();
         isStopping = false;
         List<String> command = new ArrayList<>(List.of(Commands.JAVA, "-Xms192m", "-Xmx1200m"));
-        command.addAll(SMALL_JVM);
+        SMALL_JVM.stream().filter(each -> !each.startsWith("-XX:Tiered")).forEach(command::add);
+        Path directives = Files.writeString(installation.directory().resolve(name + "-compiler.json"), DIRECTIVES);
+        command.addAll(List.of(
+                "-XX:+UnlockDiagnosticVMOptions", "-XX:-DisplayVMOutput", "-XX:CompilerDirectivesFile=" + directives));
         command.addAll(List.of("-cp", classPath(), RackProcess.class.getName()));
         process = launch(command, Redirect.PIPE);
         reader = Thread.ofPlatform().daemon().start(this::read);

@@ -142,8 +142,10 @@ final class Watch {
     }
 
     /// Whether the watch is down, and not just new.
-    boolean hasFailed() {
-        return !isUp && (wasUp || age() >= silence);
+    ///
+    /// @param patience the additional time for a new watch
+    boolean hasFailed(long patience) {
+        return !isUp && (wasUp || age() >= silence + patience);
     }
 
     /// For how long the watch is up or down.

@@ -95,7 +95,7 @@ final class Watches {
                 if (isNew) {
                     beat(watch);
                 }
-                if (!watch.hasFailed()) {
+                if (!watch.hasFailed(announcedTimeout - timing.timeout())) {
                     break;
                 }
             }

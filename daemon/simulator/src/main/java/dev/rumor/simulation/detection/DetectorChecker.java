@@ -1,8 +1,8 @@
 package dev.rumor.simulation.detection;
 
-import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
+import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.simulation.SimulatedHost;

@@ -1,8 +1,8 @@
 package dev.rumor.simulation.detection;
 
-import dev.rumor.protocol.message.Message.Commit;
 import dev.rumor.protocol.cluster.Branch;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.protocol.message.Message.Commit;
 import dev.rumor.simulation.SimulatedHost;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

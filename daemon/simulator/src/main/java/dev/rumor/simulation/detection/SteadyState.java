@@ -1,12 +1,12 @@
 package dev.rumor.simulation.detection;
 
-import java.util.Map;
-import java.util.HashMap;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.network.SimulatedConnection;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 
 /// Determines whether the network, the processes and the clients have been constant for [#SETTLE].

@@ -1,12 +1,10 @@
 package dev.rumor.simulation.scenario;
 
-import java.util.function.BooleanSupplier;
-import java.util.function.UnaryOperator;
-import dev.rumor.protocol.Settings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
+import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.Status.Reachability;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
@@ -22,8 +20,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /// A simulated cluster that checks the properties of the failure detector, and records each absence, however short.
 final class WatchedCluster {
@@ -129,7 +129,8 @@ final class WatchedCluster {
 
     Duration timeUntilAbsent(List<SimulatedHost> hosts) {
         List<String> names = hosts.stream().map(SimulatedHost::name).toList();
-        return timeUntil(() -> allRunning(host -> hosts.contains(host) || absentAt.get(host).containsAll(names)));
+        return timeUntil(() ->
+                allRunning(host -> hosts.contains(host) || absentAt.get(host).containsAll(names)));
     }
 
     Duration timeUntil(BooleanSupplier condition) {
