@@ -40,8 +40,7 @@ public final class OwnedEntries {
 
         /// Precedes the first entries, and follows changes of the members, their absence, or the cluster version.
         ///
-        /// @param isCurrent false shortly after the start, while the node does not know which members have
-        failed
+        /// @param isCurrent false shortly after the start, until the node knows the absent members
         void membersChanged(Status status, boolean isCurrent);
 
         /// @param isComplete whether these entries replace all earlier ones

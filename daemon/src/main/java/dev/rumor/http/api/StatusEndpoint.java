@@ -1,8 +1,7 @@
 package dev.rumor.http.api;
 
-import dev.rumor.api.Session;
-import java.util.concurrent.CompletableFuture;
 import dev.rumor.api.Catalog;
+import dev.rumor.api.Session;
 import dev.rumor.client.CatalogMember;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.text.DiagnosisJson;
@@ -12,6 +11,7 @@ import dev.rumor.http.ApiResponse;
 import dev.rumor.http.HttpError;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /// The status of the node, its members, and the receipts of a record.
 final class StatusEndpoint {

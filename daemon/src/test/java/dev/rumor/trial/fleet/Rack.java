@@ -1,9 +1,9 @@
 package dev.rumor.trial.fleet;
 
-import java.nio.file.Files;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.net.URISyntaxException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
