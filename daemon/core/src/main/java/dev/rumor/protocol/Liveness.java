@@ -32,6 +32,7 @@ final class Liveness {
     private final DetectorNetwork network;
     private final AnnouncedAbsences announced;
     private final Set<Origin> saved = new LinkedHashSet<>();
+    private boolean hasStarted;
     private boolean usesDetector;
 
     /// Null while the directory has no origin, or the cluster version is too low.
@@ -58,6 +59,7 @@ final class Liveness {
 
     /// Call this after the member list was loaded.
     void start(List<Entry> entries) {
+        hasStarted = true;
         entries.stream().filter(Absence.class::isInstance).forEach(each -> saved.add(each.origin()));
         verdicts.assume(saved);
         List.copyOf(saved).forEach(this::save);
@@ -173,7 +175,7 @@ final class Liveness {
     }
 
     boolean isKnown() {
-        return detector == null ? !usesDetector : detector.isInformed();
+        return detector == null ? hasStarted && !usesDetector : detector.isInformed();
     }
 
     /// The members with which this node cannot exchange messages, neither directly nor through others. They need

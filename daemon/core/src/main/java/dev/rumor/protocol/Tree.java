@@ -537,7 +537,7 @@ final class Tree implements Routing {
         // A late node has slow handshakes. Further dials would make them slower.
         long lateNanos = context.now() - nextCheck;
         if (lateNanos > VECTOR_NANOS) {
-            candidates.replaceAll((name, until) -> Math.max(until, context.now() + CONNECT_NANOS));
+            candidates.replaceAll((name, until) -> until + lateNanos);
         }
         nextCheck = context.now() + VECTOR_NANOS;
         endVisits();

@@ -31,8 +31,8 @@ public final class PublishedCatalog {
     /// Empty until the node has been ready, and knows which members are absent. An earlier catalogue would list a host
     /// that has failed while this node was stopped.
     public Optional<Catalog> current(Rights rights) {
-        CatalogView view = current;
-        return view == null || !isOpen ? Optional.empty() : Optional.of(view.restrictedTo(rights));
+        CatalogView view = isOpen ? current : null;
+        return view == null ? Optional.empty() : Optional.of(view.restrictedTo(rights));
     }
 
     /// For the tags and checks of the members, which do not depend on their absence. Empty until the node has been
@@ -93,9 +93,16 @@ public final class PublishedCatalog {
     /// Lets the clients see the newest catalogue, and all later ones.
     void open() {
         CatalogView catalog = current;
-        if (!isOpen && catalog != null) {
+        if (isOpen || catalog == null) {
+            return;
+        }
+        Map<CompletableFuture<Catalog>, Principal> due;
+        synchronized (this) {
             isOpen = true;
-            publish(new CatalogBuilder.Update(catalog, List.of()));
+            due = waiters.remove(ANY);
+        }
+        if (due != null) {
+            due.forEach((waiter, client) -> waiter.complete(catalog.restrictedTo(client.rights())));
         }
     }
 

@@ -46,9 +46,10 @@ final class FailedContacts {
         failures.put(contact.member(), new Failure(contact, clock.now()));
     }
 
-    void heard(Origin member) {
-        failures.remove(member);
+    /// Returns whether the report has named this member as lost or broken.
+    boolean heard(Origin member) {
         failingSince.remove(member);
+        return failures.remove(member) != null;
     }
 
     /// Returns whether the contacts have changed.

@@ -91,9 +91,10 @@ public final class FailureDetector {
         @Override
         public void wentUp(Watch watch, Peer peer) {
             graph.setNeighbour(watch.member, true);
-            failures.heard(watch.member);
+            boolean wasLost = failures.heard(watch.member);
+            boolean isSpare = !wasLost && watch.isNeighbour && graph.isReachable(watch.member);
             newNeighbours.add(peer);
-            requestReport(watch.isNeighbour && graph.isReachable(watch.member) ? timing.spareLink() : timing.step());
+            requestReport(isSpare ? timing.spareLink() : timing.step());
         }
 
         @Override

@@ -90,7 +90,7 @@ final class Watch {
         peerStamp = heartbeat.stamp();
         peerStampAt = clock.now();
         isWantedByPeer = heartbeat.isWanted();
-        long timeout = Math.min(heartbeat.timeoutMillis() * 1_000_000L, Timing.MAX_TIMEOUT.toNanos());
+        long timeout = Math.min(heartbeat.timeoutMillis() * 1_000_000L, 3 * Timing.MAX_TIMEOUT.toNanos());
         silence = Math.max(timing.silence(), new Timing(timeout).silence());
         hashes.received(heartbeat.reports());
         if (heartbeat.hearing() == Hearing.NOTHING) {

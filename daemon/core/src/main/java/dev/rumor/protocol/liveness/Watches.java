@@ -126,7 +126,7 @@ final class Watches {
             return;
         }
         if (!watch.isUp()) {
-            watch.isBridge = !graph.isReachable(watch.member);
+            watch.isBridge = graph.needsUpdate() || !graph.isReachable(watch.member);
         } else if (watch.age() >= timing.timeout() && watch.necessaryIn != graph.version()) {
             watch.necessaryIn = graph.version();
             watch.isBridge = !graph.hasShorterLinksTo(watch.member);

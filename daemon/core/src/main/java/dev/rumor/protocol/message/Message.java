@@ -92,7 +92,7 @@ public sealed interface Message {
     /// @param echo the last stamp that the sender has received on this link, or 0
     /// @param heldMicros how long ago the sender has received that stamp
     /// @param isWanted whether the sender needs these heartbeats; they end when neither side does
-    /// @param timeoutMillis the failure timeout of the sender, which determines how often it sends heartbeats
+    /// @param timeoutMillis the receiver tolerates a silence of half this time. A late sender raises it
     /// @param reports hash of the sender's reports
     record Heartbeat(
             long stamp, long echo, long heldMicros, Hearing hearing, boolean isWanted, int timeoutMillis, long reports)
