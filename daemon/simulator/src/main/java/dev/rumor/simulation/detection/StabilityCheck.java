@@ -1,6 +1,5 @@
 package dev.rumor.simulation.detection;
 
-import dev.rumor.protocol.cluster.Branch;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.protocol.message.Message.Commit;
 import dev.rumor.simulation.SimulatedHost;
@@ -43,9 +42,7 @@ final class StabilityCheck {
         return switch (message) {
             case Message.Heartbeat _, Message.Ping _, Message.Pong _, Message.Digest _ -> true;
             case Message.Hello _, Message.Refusal _, Message.Attach _, Message.Vector _ -> true;
-            case Message.StateSync _ -> true;
-            case Message.Entries entries ->
-                entries.isComplete() || entries.entries().stream().anyMatch(Branch.class::isInstance);
+            case Message.StateSync _, Message.Entries _ -> true;
             case Message.Commits commits -> commits.commits().stream().noneMatch(Commit::isComplete);
             case Message.DirectoryQuery _,
                     Message.DirectoryStatus _,

@@ -35,6 +35,9 @@ public final class LivenessCheck {
     /// Before a node skips damaged records, it asks all members twice within this time.
     private static final Duration SKIP_TIME = Duration.ofSeconds(3);
 
+    /// Broadcasts that wait for room in a full log have not ended yet. Each needs a part of a round of commits.
+    private static final Duration WAITING_RECORD_TIME = Duration.ofMillis(50);
+
     /// Not a multiple of the intervals of the nodes. Otherwise, each check could find the same short write.
     private static final Duration INTERVAL = Duration.ofMillis(1_037);
 
@@ -68,7 +71,15 @@ public final class LivenessCheck {
             }
         }
         limit = LIMIT.plus(SKIP_TIME.multipliedBy(countLostRuns()))
+                .plus(WAITING_RECORD_TIME.multipliedBy(countWaitingRecords()))
                 .plus(simulation.hasSecurity() ? CONFIRMATION_TIME : Duration.ZERO);
+    }
+
+    private long countWaitingRecords() {
+        return simulation.hosts().stream()
+                .filter(SimulatedHost::isUp)
+                .mapToLong(host -> host.status().waiting())
+                .sum();
     }
 
     /// The number of damaged runs of which no host has an intact copy.
