@@ -26,13 +26,13 @@ final class DetectorBugs {
                     "graph.isReachable(member.origin());"),
             new PlantedBug(
                     "detector: a node repeats its report without a change",
-                    2,
+                    1,
                     "protocol/liveness/FailureDetector.java",
                     "if (hasOutdatedRoundTrip(watch)) {",
                     "if (watch.isUp()) {"),
             new PlantedBug(
                     "detector: a node sends too many heartbeats",
-                    2,
+                    4,
                     "protocol/liveness/Timing.java",
                     "return timeout / 6;",
                     "return timeout / 200;"));

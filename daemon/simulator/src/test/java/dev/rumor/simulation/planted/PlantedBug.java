@@ -42,13 +42,13 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "log.delivered = Math.min(log.delivered, upTo.number());"),
             new PlantedBug(
                     "a removed member returns to the member list",
-                    262,
+                    151,
                     "protocol/Membership.java",
                     "if (removals.containsKey(member.origin()) || index < 0",
                     "if (index < 0"),
             new PlantedBug(
                     "receipts for a replaced directory go to the new directory of the same node",
-                    3,
+                    10,
                     "protocol/Mesh.java",
                     "return link != null && link.isTo(origin) ? link : null;",
                     "return link;"),
@@ -72,7 +72,7 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "next++;"),
             new PlantedBug(
                     "a client gets the confirmation when the records before its own are stored",
-                    12,
+                    30,
                     "protocol/Publisher.java",
                     "next - 1, request.quorum()",
                     "next - count - 1, request.quorum()"),
@@ -108,7 +108,7 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "boolean isTrimmed = next.number() > 0;"),
             new PlantedBug(
                     "a node does not answer requests for records that follow the end of its log",
-                    6,
+                    10,
                     "protocol/Sender.java",
                     "missing.after().number() >= available(log).number()",
                     "missing.after().number() > available(log).number()"),
@@ -139,19 +139,19 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "if (next.previous().number() >= 0) {"),
             new PlantedBug(
                     "no member collects the receipts for the records of an absent member",
-                    3,
+                    10,
                     "protocol/Mesh.java",
                     "|| linkToOrigin(origin) == null && collectsForAbsent()",
                     "|| false"),
             new PlantedBug(
                     "a node never reports records as stored that follow lost ones",
-                    13,
+                    1,
                     "protocol/OriginLog.java",
                     "written = gap.after().equals(written) ? gap.upTo() : written;",
                     "written = gap.upTo().equals(written) ? gap.upTo() : written;"),
             new PlantedBug(
                     "a node replaces damaged records in any order, and forgets those that are still missing",
-                    1_147,
+                    22,
                     "protocol/OriginLog.java",
                     "run.previous().equals(repairs.getOrDefault(gap.after(), gap.after()))",
                     "run.previous().number() >= gap.after().number()"),
@@ -163,7 +163,7 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "if (removal != null && isLeaving) {"),
             new PlantedBug(
                     "a node acknowledges new records when it has repaired old ones",
-                    176,
+                    50,
                     "protocol/Publisher.java",
                     "|| event.upTo().number() < first",
                     "|| event.upTo().number() < 0"),
@@ -201,7 +201,7 @@ record PlantedBug(String description, long seed, String file, String original, S
             // The replicated map.
             new PlantedBug(
                     "a deleted key is forgotten before all members have sent their older writes",
-                    232,
+                    250,
                     "state/StateMap.java",
                     "long complete = lifetimes.completeTimestamp(this::timestamp);",
                     // The map also keeps no tombstone for watchers, as when it is near its limits.
@@ -258,13 +258,13 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "map.advance(progress);"),
             new PlantedBug(
                     "a node accepts peers of an older release after the cluster version has risen",
-                    197,
+                    77,
                     "protocol/VersionAgreement.java",
                     "return peer.clusterVersion().isBefore(current)",
                     "return current.isBefore(ClusterVersion.V0_2)"),
             new PlantedBug(
                     "a node does not announce on its open links that the cluster version has risen",
-                    57,
+                    77,
                     "protocol/Links.java",
                     "if (!link.isHelloSent || link.statedVersion.isBefore(versions.current())) {",
                     "if (!link.isHelloSent) {"));

@@ -20,7 +20,7 @@ final class RolloutBugs {
                     "&& !hosts(HostPhase.HEALTHY).isEmpty() && !isTooSilent()"),
             new PlantedBug(
                     "rollouts: a rollout tolerates one silent member too many",
-                    63,
+                    1,
                     "state/RolloutTally.java",
                     "> rollout.tolerated()",
                     "> rollout.tolerated() + 1"),
@@ -38,25 +38,25 @@ final class RolloutBugs {
                     ">= 0"),
             new PlantedBug(
                     "rollouts: a member returns to the staged values after a restart",
-                    7,
+                    6,
                     "state/RolloutNotes.java",
                     "notes.putAll(RolloutNote.decode(saved.bytes()));",
                     "RolloutNote.decode(saved.bytes());"),
             new PlantedBug(
                     "rollouts: a member trusts its saved notes after a crash",
-                    4664,
+                    157,
                     "state/RolloutNotes.java",
                     "afterRestart(note, saved.isComplete())",
                     "afterRestart(note, true)"),
             new PlantedBug(
                     "rollouts: a member shows the staged values before it has saved a note",
-                    223,
+                    88,
                     "state/RolloutParticipant.java",
                     "reservation == RolloutNotes.Reservation.DURABLE",
                     "true"),
             new PlantedBug(
                     "rollouts: a watcher keeps staged values at a member that lacks them",
-                    7,
+                    6,
                     "state/StagedValues.java",
                     "StagedMarks.in(cursor).equals(marks)",
                     "StagedMarks.in(cursor).containsAll(marks)"),
