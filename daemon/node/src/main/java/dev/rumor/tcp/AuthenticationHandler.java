@@ -17,6 +17,7 @@ import io.netty.util.AttributeKey;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.util.Arrays;
+import java.util.concurrent.Executor;
 import javax.net.ssl.SSLException;
 
 /// Runs the [Authentication] after the TLS handshake. Until it has succeeded, the following handlers receive no
@@ -45,9 +46,10 @@ final class AuthenticationHandler extends ChannelDuplexHandler {
     /// Adds TLS and this handler to a connection.
     ///
     /// @param isServer whether this node has accepted the connection
-    static void addTo(Channel channel, NodeSecurity security, boolean isServer) {
+    /// @param cryptography runs the expensive steps of the TLS handshake
+    static void addTo(Channel channel, NodeSecurity security, boolean isServer, Executor cryptography) {
         // The handler gets no host name, because TLS would send it without encryption.
-        SslHandler tls = security.tcpContext(isServer).newHandler(channel.alloc());
+        SslHandler tls = security.tcpContext(isServer).newHandler(channel.alloc(), cryptography);
         channel.pipeline().addLast(tls, new AuthenticationHandler(security, tls, isServer));
     }
 

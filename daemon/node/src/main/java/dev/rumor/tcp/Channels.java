@@ -96,6 +96,12 @@ final class Channels {
         return pendingAccepted.size();
     }
 
+    /// Whether a further connection would only make the current handshakes of this node slower. One handshake is
+    /// always allowed, so that the connections of others cannot stop this node's own.
+    boolean hasTooManyHandshakes() {
+        return HandshakeThread.isOverloaded() && pendingConnected.hasEstablished();
+    }
+
     /// Adds an accepted connection, and closes it if it does not complete its handshake in time.
     ///
     /// @return false after [#closeAll]; the caller must then close the connection
@@ -133,7 +139,7 @@ final class Channels {
                     configure(channel);
                     pendingConnected.add(channel);
                     if (security != null) {
-                        AuthenticationHandler.addTo(channel, security, false);
+                        AuthenticationHandler.addTo(channel, security, false, HandshakeThread.of(channel));
                     }
                 }));
         ChannelFuture connecting = bootstrap.connect(address);

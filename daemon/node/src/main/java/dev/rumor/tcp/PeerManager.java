@@ -366,6 +366,10 @@ final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
 
     @Override
     public void connect(InetSocketAddress address, String member) {
+        if (channels.hasTooManyHandshakes()) {
+            dialer.connectionClosed(address); // the dialer tries again
+            return;
+        }
         Origin expected = member.isEmpty() ? null : originOf(member);
         ChannelFuture connecting = channels.connect(address);
         connecting.addListener(done -> {

@@ -83,6 +83,11 @@ final class PendingConnections {
         channel.close();
     }
 
+    /// Whether the other host of a connection has answered.
+    boolean hasEstablished() {
+        return timeouts.keySet().stream().anyMatch(Channel::isActive);
+    }
+
     int size() {
         return timeouts.size();
     }

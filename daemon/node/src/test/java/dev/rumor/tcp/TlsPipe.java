@@ -37,7 +37,7 @@ public final class TlsPipe {
             each.freezeTime();
             // A pool would count as retained memory.
             each.config().setAllocator(new UnpooledByteBufAllocator(false));
-            AuthenticationHandler.addTo(each, security, each == receiver);
+            AuthenticationHandler.addTo(each, security, each == receiver, Runnable::run);
         }
         receiver.pipeline().addLast(new Framing.Decoder(Framing.MAX_FRAME_BYTES, Backpressure.unlimited()));
         while (!sender.outboundMessages().isEmpty()) {
