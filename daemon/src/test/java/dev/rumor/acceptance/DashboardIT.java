@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Tests the dashboard in a browser. The screenshots are in `target/page`.
 @Tag("slow")
+@Tag("browser")
 class DashboardIT {
 
     private static final Path SCREENSHOTS = Checkout.ROOT.resolve("daemon/target/page");

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Runs the programs and the nginx configuration of `docs/http.md`. Only the ports differ from the page.
 @Tag("slow")
+@Tag("browser")
 class ReverseProxyIT {
 
     private static final DocumentationPage PAGE = DocumentationPage.read("docs/http.md");
