@@ -86,7 +86,7 @@ final class Liveness {
             detector = new FailureDetector(self, context, settings.timing(), membership, network, verdicts, random);
             unreachableVersion = -1;
         }
-        if (detector != null && context.now() >= detector.alarm()) {
+        if (detector != null) {
             detector.run();
         }
         verdicts.takeChanged().forEach(this::save);
@@ -107,9 +107,9 @@ final class Liveness {
     // --- events
 
     /// Call this before each event.
-    void checkClock() {
+    void checkClock(boolean isAlarm) {
         if (detector != null) {
-            detector.checkClock();
+            detector.checkClock(isAlarm);
         }
     }
 

@@ -101,7 +101,7 @@ public final class Node implements Links.Listener, Routing.Listener {
     public List<Effect> handle(Event event, long now) {
         context.begin(now);
         if (!context.isStopped()) {
-            liveness.checkClock();
+            liveness.checkClock(event instanceof Event.AlarmExpired);
             dispatch(event);
         }
         if (!context.isStopped()) {

@@ -99,7 +99,7 @@ final class Channels {
     /// Whether a further connection would only make the current handshakes of this node slower. One handshake is
     /// always allowed, so that the connections of others cannot stop this node's own.
     boolean hasTooManyHandshakes() {
-        return HandshakeThread.isOverloaded() && pendingConnected.hasEstablished();
+        return HandshakeThread.isOverloaded() && pendingConnected.size() > 0;
     }
 
     /// Adds an accepted connection, and closes it if it does not complete its handshake in time.
@@ -137,7 +137,6 @@ final class Channels {
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
                 .handler(initializer(channel -> {
                     configure(channel);
-                    pendingConnected.add(channel);
                     if (security != null) {
                         AuthenticationHandler.addTo(channel, security, false, HandshakeThread.of(channel));
                     }
@@ -145,6 +144,7 @@ final class Channels {
         ChannelFuture connecting = bootstrap.connect(address);
         connecting.addListener(done -> {
             if (done.isSuccess()) {
+                pendingConnected.add(connecting.channel());
                 connecting.channel().write(Unpooled.copiedBuffer(Framing.PEER_PREFACE, StandardCharsets.US_ASCII));
             }
         });

@@ -83,11 +83,6 @@ final class PendingConnections {
         channel.close();
     }
 
-    /// Whether the other host of a connection has answered.
-    boolean hasEstablished() {
-        return timeouts.keySet().stream().anyMatch(Channel::isActive);
-    }
-
     int size() {
         return timeouts.size();
     }

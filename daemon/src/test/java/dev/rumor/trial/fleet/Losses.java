@@ -2,6 +2,8 @@ package dev.rumor.trial.fleet;
 
 import dev.rumor.trial.fleet.Views.View;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -40,15 +42,17 @@ record Losses(List<Gap> gaps, int members, long nanos) {
         if (gaps.isEmpty()) {
             return Outcome.correct("no loss");
         }
-        long longest = gaps.stream().mapToLong(Gap::nanos).max().orElseThrow();
+        Gap longest = Collections.max(gaps, Comparator.comparingLong(Gap::nanos));
         double total = gaps.stream().mapToLong(Gap::nanos).sum();
         long percent = Math.round(100 * total / nanos / distinct(gap -> List.of(gap.observer(), gap.missing())));
-        return Outcome.wrong("%d of %d missing at %d members, for up to %s and %d %% of the time"
+        return Outcome.wrong("%d of %d missing at %d members, for up to %s (%s at %s) and %d %% of the time"
                 .formatted(
                         distinct(Gap::missing),
                         members,
                         distinct(Gap::observer),
-                        Timing.text(Timing.seconds(longest)),
+                        Timing.text(Timing.seconds(longest.nanos())),
+                        longest.missing(),
+                        longest.observer(),
                         percent));
     }
 

@@ -21,7 +21,7 @@ class ViewsTest {
         views.add("a", 17 * SECOND, Set.of("a"));
 
         assertThat(Losses.among(BOTH, views, 10 * SECOND, 20 * SECOND).outcome())
-                .isEqualTo(Outcome.wrong("1 of 2 missing at 1 members, for up to 3.0 s and 50 % of the time"));
+                .isEqualTo(Outcome.wrong("1 of 2 missing at 1 members, for up to 3.0 s (b at a) and 50 % of the time"));
     }
 
     @Test

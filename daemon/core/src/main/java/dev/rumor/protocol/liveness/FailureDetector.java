@@ -15,7 +15,7 @@ import java.util.random.RandomGenerator;
 /// Turns heartbeats and reports into [Verdicts], for one origin of this node. The description of this package
 /// explains the steps.
 ///
-/// The methods for events only note what has happened. [#run] does the work, after the event or at the [#alarm].
+/// The methods for events only note what has happened. [#run] does the work. Call it after each event.
 public final class FailureDetector {
 
     /// Reports are collected for this time, and for a time per member, before they are used and forwarded.
@@ -52,6 +52,12 @@ public final class FailureDetector {
     private int verdictsVersion = -1;
     private int sweptVersion = -1;
 
+    /// When the host has to deliver an alarm, even if other events have done the work that was due.
+    private long nextRound;
+
+    /// The end of the last delay of this node.
+    private long lateUntil = Long.MIN_VALUE;
+
     private long due;
     private long nextBeat;
     private long lastReport = Long.MIN_VALUE;
@@ -82,6 +88,7 @@ public final class FailureDetector {
         this.reports = new ReportExchange(self, clock, network, graph, random);
         this.challenges = new Challenges(clock, timing, graph);
         due = nextBeat = nextUpdate = nextCandidates = clock.now();
+        nextRound = beatAfter(clock.now());
         nextSweep = clock.now() + timing.timeout();
         probes.start();
     }
@@ -116,15 +123,25 @@ public final class FailureDetector {
 
     // --- events
 
-    /// Call this before each event.
-    public void checkClock() {
-        long late = clock.now() - due;
-        if (late > timing.step()) {
-            watches.wasLate(late);
-            verdicts.wasLate(late);
-            challenges.wasLate(late);
-            due = clock.now();
+    /// Call this before each event. Only an alarm shows that the host has served all links: a busy host can deliver
+    /// other events on time, while it neither reads nor writes some links for seconds.
+    public void checkClock(boolean isAlarm) {
+        long now = clock.now();
+        long expected = alarm();
+        if (now - expected > timing.step()) {
+            long nanos = now - Math.max(expected, lateUntil);
+            lateUntil = now;
+            watches.wasLate(nanos, now - expected);
+            verdicts.wasLate(nanos);
+            challenges.wasLate(nanos);
         }
+        if (isAlarm && now >= nextRound) {
+            nextRound = beatAfter(now);
+        }
+    }
+
+    private long beatAfter(long time) {
+        return time + timing.beat() - Math.floorMod(time, timing.beat());
     }
 
     private void wake() {
@@ -196,15 +213,18 @@ public final class FailureDetector {
     // --- work
 
     public long alarm() {
-        return due;
+        return Math.min(due, nextRound);
     }
 
     public void run() {
         long now = clock.now();
+        if (now < due) {
+            return;
+        }
         watches.checkSilence();
         chooseNeighbours();
         if (now >= nextBeat) {
-            nextBeat = now + timing.beat() - Math.floorMod(now, timing.beat());
+            nextBeat = beatAfter(now);
             beat();
         }
         watches.endUnwanted();

@@ -26,8 +26,8 @@ public final class Verdicts {
 
     private static final int MAX_CHANGES = 10;
 
-    /// A typical number of links between two members.
-    private static final int HOPS = 4;
+    /// A delay of this node extends a suspicion by this multiple.
+    private static final int LATENESS_FACTOR = 2;
 
     /// Why a member is missing.
     enum Cause {
@@ -169,13 +169,13 @@ public final class Verdicts {
     // --- time
 
     /// This node knows nothing about the time in which it has not run. Its peers may be as busy, and the report that
-    /// ends a suspicion has to pass several of them.
+    /// ends a suspicion has to pass them.
     public void wasLate(long nanos) {
         for (Missing each : missing.values()) {
             each.unreachableAt = Math.min(clock.now(), each.unreachableAt + nanos);
             if (each.state == State.SUSPECTED) {
                 long latest = each.unreachableAt + timing.suspicionInDoubt();
-                each.deadline = Math.max(each.deadline + nanos, Math.min(each.deadline + HOPS * nanos, latest));
+                each.deadline += Math.clamp(latest - each.deadline, nanos, LATENESS_FACTOR * nanos);
             }
         }
     }

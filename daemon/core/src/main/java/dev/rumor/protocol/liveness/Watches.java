@@ -202,9 +202,11 @@ final class Watches {
 
     /// This node has not run for some time, so it cannot blame its peers for their silence. After a long pause, the
     /// peers have given this node up, and all watches have to prove themselves again.
-    void wasLate(long nanos) {
+    ///
+    /// @param total includes the earlier parts of the same delay
+    void wasLate(long nanos, long total) {
         long tolerated = new Timing(announcedTimeout).silence() + timing.suspicion();
-        lateNanos = clock.now() - nanos < lateUntil ? Math.max(lateNanos, nanos) : nanos;
+        lateNanos = clock.now() - total < lateUntil ? Math.max(lateNanos, total) : total;
         lateUntil = clock.now() + timing.broken();
         for (Watch watch : watches.values()) {
             watch.excuse(nanos);

@@ -19,7 +19,7 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// Reports that no correct member would send. The simulator tests the detector among correct members.
+/// Reports that no correct member would send, and a host that serves its links in turn. The simulator tests the rest.
 class FailureDetectorTest {
 
     private static Report report(Origin origin, long version, Contact... contacts) {
@@ -101,6 +101,16 @@ class FailureDetectorTest {
                 .mapToLong(Report::version)
                 .max()
                 .orElseThrow();
+    }
+
+    @Test
+    void aBusyNodeDoesNotBlameTheLinksThatItHasNotRead() {
+        ScriptedCluster cluster = securedCluster();
+
+        cluster.runBusy(ofSeconds(5));
+
+        assertThat(cluster.verdicts.missing()).isEmpty();
+        assertThat(cluster.lastHeartbeat.timeoutMillis()).isGreaterThan(4_000);
     }
 
     @Test

@@ -26,9 +26,11 @@ final class ScriptedCluster implements Clock, Roster, Network, Peer {
     final Verdicts verdicts;
     final FailureDetector detector;
     final List<Report> sentReports = new ArrayList<>();
+    Heartbeat lastHeartbeat;
     private final boolean hasSecurity;
     private final List<Heartbeat> unanswered = new ArrayList<>();
     private long now;
+    private long receivedAt;
 
     ScriptedCluster(boolean hasSecurity) {
         this.hasSecurity = hasSecurity;
@@ -44,14 +46,21 @@ final class ScriptedCluster implements Clock, Roster, Network, Peer {
 
     void run(Duration time) {
         for (long end = now + time.toNanos(); now < end; now += STEP_NANOS) {
-            detector.checkClock();
+            detector.checkClock(now >= detector.alarm());
+            receivedAt = now;
             List<Heartbeat> heartbeats = List.copyOf(unanswered);
             unanswered.clear();
             heartbeats.forEach(each -> detector.received(
                     this, new Heartbeat(1, each.stamp(), 0, Message.Hearing.BOTH_WAYS, true, 4_000, each.reports())));
-            if (now >= detector.alarm()) {
-                detector.run();
-            }
+            detector.run();
+        }
+    }
+
+    /// The host delivers the events of other links, but no alarm, and does not read the link to the neighbour.
+    void runBusy(Duration time) {
+        for (long end = now + time.toNanos(); now < end; now += STEP_NANOS) {
+            detector.checkClock(false);
+            detector.run();
         }
     }
 
@@ -96,6 +105,7 @@ final class ScriptedCluster implements Clock, Roster, Network, Peer {
     public void send(List<Peer> peers, Message message) {
         if (message instanceof Heartbeat heartbeat) {
             unanswered.add(heartbeat);
+            lastHeartbeat = heartbeat;
         } else if (message instanceof Message.Reports reports && !peers.isEmpty()) {
             sentReports.addAll(reports.reports());
         }
@@ -134,7 +144,7 @@ final class ScriptedCluster implements Clock, Roster, Network, Peer {
 
     @Override
     public long receivedAt() {
-        return now;
+        return receivedAt;
     }
 
     @Override
