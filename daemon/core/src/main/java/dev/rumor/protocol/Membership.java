@@ -396,6 +396,11 @@ final class Membership implements Roster {
                 .toList();
     }
 
+    @Override
+    public int memberCount() {
+        return members.size();
+    }
+
     /// All members in the order in which they have joined. Returns the same list until it changes.
     List<Member> ranked() {
         if (ranked == null) {

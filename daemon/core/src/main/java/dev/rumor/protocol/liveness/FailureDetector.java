@@ -358,7 +358,7 @@ public final class FailureDetector {
         changes.reached().forEach(verdicts::reached);
         changes.lost().forEach(this::suspect);
         if (!changes.lost().isEmpty()) {
-            verdicts.doubtIfOutnumbered(graph.reachable());
+            verdicts.extendIfManyAreLost(graph.reachable());
             probes.start();
         }
     }

@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 final class Rings {
 
     private static final int RINGS = 2;
-    private static final int DIRECTIONS = 2 * RINGS;
+    static final int DIRECTIONS = 2 * RINGS;
 
     /// In each direction, a member tries at most this number of members, so that its dials have a limit.
     private static final int CANDIDATES = 3;

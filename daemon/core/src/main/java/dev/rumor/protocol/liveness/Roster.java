@@ -10,6 +10,9 @@ public interface Roster {
     /// All members with another name than this node.
     List<Member> others();
 
+    /// The number of members, including this node.
+    int memberCount();
+
     /// The version of this member's entry; 0 if it is not a member.
     long versionOf(Origin origin);
 

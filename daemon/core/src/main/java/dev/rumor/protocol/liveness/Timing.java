@@ -33,6 +33,11 @@ public record Timing(long timeout) {
         return timeout * 7 / 16;
     }
 
+    /// The same, if more members are lost at once than one member has neighbours: 3.5 s.
+    long suspicionOfMany() {
+        return 2 * suspicion();
+    }
+
     /// The same, if this node has lost most members at once: 8.75 s.
     long suspicionInDoubt() {
         return 5 * suspicion();
@@ -51,6 +56,11 @@ public record Timing(long timeout) {
     /// The same, if only a link has changed that no path needs at the moment: 1 s.
     long spareLink() {
         return timeout / 4;
+    }
+
+    /// A node that reaches most members waits this long for a failed neighbour before it tries another one: 6 s.
+    long replacement() {
+        return timeout * 3 / 2;
     }
 
     /// A pair that cannot connect for this time is reported: 10 s.

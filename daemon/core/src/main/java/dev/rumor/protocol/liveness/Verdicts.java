@@ -26,9 +26,6 @@ public final class Verdicts {
 
     private static final int MAX_CHANGES = 10;
 
-    /// A delay of this node extends a suspicion by this multiple.
-    private static final int LATENESS_FACTOR = 2;
-
     /// Why a member is missing.
     enum Cause {
         LOST,
@@ -98,16 +95,19 @@ public final class Verdicts {
         }
     }
 
-    /// Waits longer if the lost members are more than those that this node still reaches.
-    void doubtIfOutnumbered(int reachable) {
+    /// Waits longer if so many members are lost that one of them may only have lost its neighbours, and still longer
+    /// if they are more than those that this node reaches.
+    void extendIfManyAreLost(int reachable) {
         List<Missing> lost = missing.values().stream()
                 .filter(each -> each.state == State.SUSPECTED
                         && (each.cause == Cause.LOST || each.cause == Cause.LOST_IN_DOUBT))
                 .toList();
-        if (lost.size() > reachable) {
-            for (Missing each : lost) {
+        for (Missing each : lost) {
+            if (lost.size() > reachable) {
                 each.cause = Cause.LOST_IN_DOUBT;
                 each.deadline = Math.max(each.deadline, each.unreachableAt + timing.suspicionInDoubt());
+            } else if (lost.size() > Rings.DIRECTIONS) {
+                each.deadline = Math.max(each.deadline, each.unreachableAt + timing.suspicionOfMany());
             }
         }
     }
@@ -168,14 +168,12 @@ public final class Verdicts {
 
     // --- time
 
-    /// This node knows nothing about the time in which it has not run. Its peers may be as busy, and the report that
-    /// ends a suspicion has to pass them.
+    /// This node knows nothing about the time in which it has not run.
     public void wasLate(long nanos) {
         for (Missing each : missing.values()) {
             each.unreachableAt = Math.min(clock.now(), each.unreachableAt + nanos);
             if (each.state == State.SUSPECTED) {
-                long latest = each.unreachableAt + timing.suspicionInDoubt();
-                each.deadline += Math.clamp(latest - each.deadline, nanos, LATENESS_FACTOR * nanos);
+                each.deadline += nanos;
             }
         }
     }

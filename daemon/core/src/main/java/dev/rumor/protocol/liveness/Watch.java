@@ -141,11 +141,9 @@ final class Watch {
         return isUp;
     }
 
-    /// Whether the watch is down, and not just new.
-    ///
-    /// @param patience the additional time for a new watch
+    /// Whether the watch has been down for this time. A new watch also gets the time to go up.
     boolean hasFailed(long patience) {
-        return !isUp && (wasUp || age() >= silence + patience);
+        return !isUp && age() >= patience + (wasUp ? 0 : silence);
     }
 
     /// For how long the watch is up or down.

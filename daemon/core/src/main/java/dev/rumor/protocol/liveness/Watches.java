@@ -84,7 +84,10 @@ final class Watches {
     // --- the choice
 
     /// In each direction, watches the candidates up to the first one that has not failed.
+    ///
+    /// Only a node that is cut off hurries. The handshakes and reports of the others would delay the verdicts.
     void chooseNeighbours(List<List<Origin>> directions) {
+        long patience = isInMajority() ? timing.replacement() : 0;
         Set<Origin> chosen = new LinkedHashSet<>();
         for (List<Origin> candidates : directions) {
             for (Origin candidate : candidates) {
@@ -95,7 +98,7 @@ final class Watches {
                 if (isNew) {
                     beat(watch);
                 }
-                if (!watch.hasFailed(announcedTimeout - timing.timeout())) {
+                if (!watch.hasFailed(patience)) {
                     break;
                 }
             }
@@ -106,6 +109,10 @@ final class Watches {
                 watch.isBridge |= watch.isUp();
             }
         }
+    }
+
+    private boolean isInMajority() {
+        return 2 * graph.reachable() > roster.memberCount();
     }
 
     void bridge(Peer peer) {
@@ -137,8 +144,7 @@ final class Watches {
     /// at the same time. One of them is enough, and each would cause two reports. The others ask again with their
     /// next heartbeat.
     private boolean admits(Origin member) {
-        boolean isInMajority = 2 * graph.reachable() > roster.others().size() + 1;
-        if (isInMajority && !graph.isReachable(member)) {
+        if (isInMajority() && !graph.isReachable(member)) {
             return true;
         }
         if (clock.now() < nextAdmission) {

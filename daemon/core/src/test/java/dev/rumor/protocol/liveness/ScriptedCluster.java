@@ -82,6 +82,11 @@ final class ScriptedCluster implements Clock, Roster, Network, Peer {
     }
 
     @Override
+    public int memberCount() {
+        return others().size() + 1;
+    }
+
+    @Override
     public long versionOf(Origin origin) {
         return List.of(SELF, NEIGHBOUR, WITNESS, DISTANT).contains(origin) ? 1 : 0;
     }

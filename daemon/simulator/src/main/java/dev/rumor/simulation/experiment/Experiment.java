@@ -20,8 +20,8 @@ public final class Experiment {
     private static final Duration STEP = Duration.ofSeconds(1);
     private static final Duration JOIN_INTERVAL = Duration.ofMillis(20);
 
-    /// Enough for the nodes of an existing cluster to connect to each other.
-    private static final Duration CONNECT_TIME = Duration.ofSeconds(3);
+    /// Enough for the nodes of an existing cluster to connect, raise the cluster version and exchange their reports.
+    private static final Duration CONNECT_TIME = Duration.ofSeconds(8);
 
     /// Crashes occur between 10 % and 90 % of the duration.
     private static final double LAST_CRASH = 0.9;
