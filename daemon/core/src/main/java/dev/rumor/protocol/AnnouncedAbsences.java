@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
-/// Decides who is absent below the cluster version 0.4, with the only messages that older members understand.
+/// Finds the absent members below the cluster version 0.4, with the only messages that older members understand.
 ///
 /// A node that cannot reach a member announces an [Absence] in the member list, and all nodes believe it. If the
 /// member still runs and receives the announcement, it publishes a newer entry.

@@ -19,7 +19,7 @@
 ///
 /// **Members.** All nodes merge the same entries about members into one list, `Membership`. `Presence` publishes
 /// the entry of this node, and removes members that are absent for too long. `Liveness` runs the failure detector
-/// of the package `liveness`, which decides who is absent. `Directory` gives a data
+/// of the package `liveness`, which finds the absent members. `Directory` gives a data
 /// directory a new origin if it has lost records, and `Branches` separates the records of two copies of one
 /// directory. `Links` identifies the peers.
 ///

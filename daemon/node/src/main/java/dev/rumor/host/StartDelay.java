@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
 
-/// Delays the first answers of a node while what it has saved may be outdated. It belongs to the event loop.
+/// Delays the first answers of a node while its saved state may be outdated. It belongs to the event loop.
 @NullMarked
 final class StartDelay {
 

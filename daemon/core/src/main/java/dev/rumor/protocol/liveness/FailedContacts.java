@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 
 /// The members that this node has lost or cannot connect to. Its report names them, so that an operator sees on any
-/// node who has last heard a member, and which links are broken.
+/// node the last observers of a member, and the broken links.
 final class FailedContacts {
 
     /// The report names at most this number of such members.

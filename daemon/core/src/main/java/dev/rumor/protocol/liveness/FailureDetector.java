@@ -15,7 +15,7 @@ import java.util.random.RandomGenerator;
 /// Turns heartbeats and reports into [Verdicts], for one origin of this node. The description of this package
 /// explains the steps.
 ///
-/// The methods for events only note what has happened. [#run] does the work. Call it after each event.
+/// The methods for events only note the changes. [#run] does the work. Call it after each event.
 public final class FailureDetector {
 
     /// Reports are collected for this time, and for a time per member, before they are used and forwarded.

@@ -98,7 +98,7 @@ public sealed interface Message {
             long stamp, long echo, long heldMicros, Hearing hearing, boolean isWanted, int timeoutMillis, long reports)
             implements Message {}
 
-    /// What the sender of a heartbeat knows about the link.
+    /// The state of the link, as the sender of a heartbeat sees it.
     enum Hearing {
         NOTHING,
         /// Data arrives, but the sender has not completed a round trip yet.
