@@ -171,8 +171,9 @@ final class ClusterClock {
     /// @param steady the correction with which the time continues without a jump
     private long nextCorrection(long steady) {
         SortedMap<String, Long> byName = offsets();
-        if (steady > 0 && isConfirmed) {
-            // A delayed request shows a time that has passed. If a slow clock saved it, expired values would return.
+        if (steady > 0 || !isConfirmed) {
+            // A delayed request shows a time that has passed. Expired values would return if a slow clock saved this
+            // time, or if they are only hidden.
             peers.values().stream()
                     .filter(peer -> !peer.isMeasured)
                     .forEach(peer -> byName.computeIfPresent(peer.name, (any, offset) -> Math.max(offset, steady)));

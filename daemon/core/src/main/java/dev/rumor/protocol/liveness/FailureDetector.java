@@ -238,8 +238,9 @@ public final class FailureDetector {
         }
         greetNewNeighbours(strangers);
         probes.run();
-        verdicts.expire();
-        due = Math.min(Math.min(nextBeat, watches.alarm()), Math.min(probes.alarm(), verdicts.alarm()));
+        verdicts.expire(watches.heardUntil());
+        long nextVerdict = verdicts.alarm() > now ? verdicts.alarm() : now + timing.step() / 2;
+        due = Math.min(Math.min(nextBeat, watches.alarm()), Math.min(probes.alarm(), nextVerdict));
         due = Math.min(due, nextReport);
         due = Math.min(due, graph.needsUpdate() ? nextUpdate : Timing.NEVER);
         due = Math.min(due, areCandidatesOutdated() ? Math.max(now, nextCandidates) : Timing.NEVER);

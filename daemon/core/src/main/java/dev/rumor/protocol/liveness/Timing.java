@@ -23,6 +23,11 @@ public record Timing(long timeout) {
         return timeout / 6;
     }
 
+    /// A link without any data for this time has missed a heartbeat: 1 s.
+    long overdue() {
+        return timeout / 4;
+    }
+
     /// A link without any data for this time is down: 2 s.
     long silence() {
         return timeout / 2;

@@ -178,11 +178,15 @@ public final class Verdicts {
         }
     }
 
-    void expire() {
+    /// A lost member remains suspected while a watch is overdue, because its next report may wait on that link.
+    ///
+    /// @param heardUntil see [Watches#heardUntil]
+    void expire(long heardUntil) {
         for (Map.Entry<Origin, Missing> each : List.copyOf(missing.entrySet())) {
             Missing known = each.getValue();
             boolean isDue = clock.now() >= known.deadline;
-            if (known.state == State.SUSPECTED && isDue) {
+            boolean isInformed = known.cause != Cause.LOST || heardUntil + timing.overdue() >= known.deadline;
+            if (known.state == State.SUSPECTED && isDue && isInformed) {
                 declareAbsent(each.getKey(), known);
             } else if (known.state == State.HELD && (isDue || hold(each.getKey(), known) == 0)) {
                 returned(each.getKey());

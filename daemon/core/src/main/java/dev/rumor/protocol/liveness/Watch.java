@@ -120,7 +120,7 @@ final class Watch {
         excusedUntil = peer == null ? excusedUntil : Math.min(clock.now(), heardAt() + nanos);
     }
 
-    private long heardAt() {
+    long heardAt() {
         return peer == null ? changedAt : Math.max(peer.receivedAt(), excusedUntil);
     }
 

@@ -270,6 +270,15 @@ final class Watches {
         return timing.timeout() + (clock.now() < lateUntil ? Math.min(4 * lateNanos, 2 * timing.timeout()) : 0);
     }
 
+    /// The time until which all watches that are up have delivered data.
+    long heardUntil() {
+        long until = clock.now();
+        for (Watch watch : watches.values()) {
+            until = watch.isUp() ? Math.min(until, watch.heardAt()) : until;
+        }
+        return until;
+    }
+
     long alarm() {
         long first = Timing.NEVER;
         for (Watch watch : watches.values()) {

@@ -13,6 +13,9 @@ public final class SimulatedConnection {
     /// A good connection delivers each message within this time, including queueing and retransmission.
     public static final Duration PROMPT = Duration.ofMillis(100);
 
+    /// Both ends have closed a connection after this time without data, so a longer delay has no further effect.
+    private static final long MAX_SILENCE_NANOS = Duration.ofSeconds(30).toNanos();
+
     private static final long PROMPT_NANOS = PROMPT.toNanos();
     private static final long KEEPALIVE_NANOS = Duration.ofSeconds(5).toNanos();
     private static final int MAX_SILENT_INTERVALS = 2;
@@ -347,7 +350,7 @@ public final class SimulatedConnection {
 
     private void disturbUntil(long time) {
         disturbedUntil = Math.max(disturbedUntil, time);
-        network.disturbUntil(time);
+        network.disturbUntil(Math.min(time, queue.now() + MAX_SILENCE_NANOS));
     }
 
     /// Closes the connection. The peer still receives all earlier messages, but this side receives nothing more.

@@ -3,6 +3,7 @@ package dev.rumor.simulation.keys;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.cluster.Member;
+import dev.rumor.protocol.cluster.Report;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
@@ -95,8 +96,13 @@ final class ReappearanceChecker implements SimulationObserver {
     @Override
     public void eventHandled(SimulatedHost host, Event event, List<Effect> effects) {
         if (event instanceof Event.Received(long _, Message.Reports message)) {
-            // A peer passes on the reports of the members that it reaches.
-            message.reports().forEach(each -> heardOf(host, each.origin().name()));
+            // A peer passes on the reports of the members that it reaches. Either end can report a link last.
+            for (Report report : message.reports()) {
+                heardOf(host, report.origin().name());
+                report.contacts().stream()
+                        .filter(each -> each.state() == Report.State.HEARD)
+                        .forEach(each -> heardOf(host, each.member().name()));
+            }
         }
         for (Effect effect : effects) {
             if (effect instanceof Effect.Accept accept) {
