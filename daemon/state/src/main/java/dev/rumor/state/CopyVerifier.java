@@ -62,6 +62,7 @@ final class CopyVerifier {
                 .removeIf(each -> !isCurrent(each.entry)
                         || !MapAgreement.isNewer(each.entry, reported.entries().get(each.entry.key())));
         findWritesWithoutRecord(reported);
+        takeOwnTimestamp(reported);
         needsAnotherMap = !reported.differingKeys().isEmpty();
         TreeSet<Origin> trusted = new TreeSet<>(onlySources.keySet());
         trusted.removeIf(origin -> !onlySources.remove(origin, reported.member()));
@@ -75,6 +76,16 @@ final class CopyVerifier {
         if (wanted == null || previous == null || reported.progress().of(wanted).number() > map.applied(wanted)) {
             previous = reported;
         }
+    }
+
+    /// A map that has skipped the last record of a member lacks its timestamp, and would keep newer tombstones until
+    /// the member writes again. The member needs no confirmation for its own timestamp.
+    private void takeOwnTimestamp(ReportedMap reported) {
+        reported.progress().origins().forEach((origin, progress) -> {
+            if (origin.name().equals(reported.member()) && progress.number() == map.applied(origin)) {
+                map.advance(origin, new OriginProgress(progress.number(), progress.timestamp(), 0));
+            }
+        });
     }
 
     private List<StateEvent> apply(ReportedMap first, ReportedMap second, Set<Origin> trusted) {

@@ -257,7 +257,7 @@ public final class StateMap {
         unlogged.recordsLost(Math.max(latestTimestamp(), now));
     }
 
-    private void advance(Origin origin, OriginProgress applied) {
+    void advance(Origin origin, OriginProgress applied) {
         unlogged.applied(origin, progress.merge(origin, applied).number());
         latestTimestamp = Math.max(latestTimestamp, applied.timestamp());
     }

@@ -45,6 +45,7 @@ public final class SimulatedConnection {
         private long emptyAt;
 
         private long lastArrival;
+        private boolean hasDelivered;
         private boolean isFull;
 
         /// The messages that a partition or a stall delays, and perhaps [#END] after them; null if nothing is
@@ -173,8 +174,11 @@ public final class SimulatedConnection {
 
         private void receive(Message message, long queuedAt) {
             if (isReceiverConnected) {
+                boolean isFirst = !hasDelivered;
+                hasDelivered = true;
                 lastReceivedAt = queue.now();
-                to.reportArrived(from, queue.now() - queuedAt, opposite().isOpen());
+                // The first message follows the handshake of TCP, which has needed both directions.
+                to.reportArrived(from, queue.now() - queuedAt, isFirst || opposite().isOpen());
                 to.handle(new Event.Received(number, message));
             }
         }

@@ -8,6 +8,7 @@ import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.SimulationObserver;
 import dev.rumor.state.Lifetime;
+import dev.rumor.state.StateEvent;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -70,6 +71,12 @@ final class Lifetimes implements SimulationObserver {
     @Override
     public void faultInjected(String description) {
         latestMillis();
+    }
+
+    /// The time of a node can pass an expiry and go back before the next fault.
+    @Override
+    public void keysChanged(SimulatedHost host, List<StateEvent> events) {
+        latestMillis = Math.max(latestMillis, host.replica().clusterMillis());
     }
 
     /// Release 0.2 does not remember its former origins, so it loses its values whenever it rejoins.

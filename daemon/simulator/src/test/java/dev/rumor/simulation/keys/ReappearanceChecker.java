@@ -13,6 +13,7 @@ import dev.rumor.simulation.invariant.Violation;
 import dev.rumor.state.KeyEntry;
 import dev.rumor.state.StateEvent;
 import dev.rumor.state.SystemKeys;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -23,6 +24,12 @@ import java.util.Set;
 /// writer. Both also hold after a restart.
 final class ReappearanceChecker implements SimulationObserver {
 
+    /// A report remains news for this time, because the node also needs the report from the other end of a link.
+    private static final long REPORT_NANOS = Duration.ofSeconds(1).toNanos();
+
+    private record Reported(SimulatedHost host, String member) {}
+
+    private final Map<Reported, Long> reportedAt = new HashMap<>();
     private final Simulation simulation;
     private final KeyHistory history;
 
@@ -60,11 +67,19 @@ final class ReappearanceChecker implements SimulationObserver {
                 if (after.isVisible()) {
                     check(host, host.replica().map().get(after.key()));
                 } else if (before.version().equals(after.version())
-                        && (after.isHidden() && after.lifetime().isWhileUp() && !host.runsRelease02() || hasExpired)) {
+                        && (isHiddenWithoutNews(host, after) || hasExpired)) {
                     disappeared(host).add(history.find(before));
                 }
             }
         }
+    }
+
+    private boolean isHiddenWithoutNews(SimulatedHost host, KeyEntry entry) {
+        Long reported = reportedAt.get(new Reported(host, entry.version().id().origin().name()));
+        return entry.isHidden()
+                && entry.lifetime().isWhileUp()
+                && !host.runsRelease02()
+                && (reported == null || simulation.now() - reported > REPORT_NANOS);
     }
 
     @Override
@@ -96,12 +111,10 @@ final class ReappearanceChecker implements SimulationObserver {
     @Override
     public void eventHandled(SimulatedHost host, Event event, List<Effect> effects) {
         if (event instanceof Event.Received(long _, Message.Reports message)) {
-            // A peer passes on the reports of the members that it reaches. Either end can report a link last.
+            // A peer passes on the reports of the members that it reaches.
             for (Report report : message.reports()) {
                 heardOf(host, report.origin().name());
-                report.contacts().stream()
-                        .filter(each -> each.state() == Report.State.HEARD)
-                        .forEach(each -> heardOf(host, each.member().name()));
+                reportedAt.put(new Reported(host, report.origin().name()), simulation.now());
             }
         }
         for (Effect effect : effects) {
