@@ -15,7 +15,8 @@ import java.util.function.Consumer;
 /// are not paused, and of [good connections][SimulatedConnection#isGoodSince].
 ///
 /// - A member does not turn absent if the same path has existed for [#KEEP]. One of the two members can have
-///   paused once, for at most [#PAUSE].
+///   paused once, for at most [#PAUSE], if most of its connections were good. Otherwise it can already be suspected,
+///   and a pause at that moment looks like its death.
 /// - A member is not absent if the same path has existed for [#RETURN].
 final class AccuracyCheck {
 
@@ -46,7 +47,16 @@ final class AccuracyCheck {
         ProcessView awake = paused == one ? other : one;
         return awake.isAwakeSince(since)
                 && (paused.isAwakeSince(since)
-                        || paused.hasAtMostOnePauseSince(since) && paused.pauseNanos(now) <= PAUSE.toNanos());
+                        || paused.hasAtMostOnePauseSince(since)
+                                && paused.pauseNanos(now) <= PAUSE.toNanos()
+                                && hasMostlyGoodConnections(paused.host, since));
+    }
+
+    private static boolean hasMostlyGoodConnections(SimulatedHost host, long since) {
+        long good = host.connections().stream()
+                .filter(each -> each.isGoodSince(since))
+                .count();
+        return 2 * good > host.connections().size();
     }
 
     void checkAbsentMembers(long now) {

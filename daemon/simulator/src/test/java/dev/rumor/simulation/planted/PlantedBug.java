@@ -72,7 +72,7 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "next++;"),
             new PlantedBug(
                     "a client gets the confirmation when the records before its own are stored",
-                    30,
+                    45,
                     "protocol/Publisher.java",
                     "next - 1, request.quorum()",
                     "next - count - 1, request.quorum()"),
@@ -163,7 +163,7 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "if (removal != null && isLeaving) {"),
             new PlantedBug(
                     "a node acknowledges new records when it has repaired old ones",
-                    50,
+                    150,
                     "protocol/Publisher.java",
                     "|| event.upTo().number() < first",
                     "|| event.upTo().number() < 0"),

@@ -80,7 +80,7 @@ final class RolloutBugs {
                     "compareTo(COMPLETED) < 0 && this != ABORTED"),
             new PlantedBug(
                     "rollouts: the final write of a rollout wins against an earlier plain write",
-                    251,
+                    494,
                     "state/Rank.java",
                     "new Rank(written, 0, \"\") : stated",
                     "new Rank(written, 0, \"\") : new Rank(written, stated.step, stated.rollout)"),

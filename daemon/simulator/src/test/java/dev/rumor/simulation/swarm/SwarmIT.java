@@ -89,6 +89,11 @@ class SwarmIT {
     }
 
     @Test
+    void aNodeWithSilentLinksWaitsWithItsVerdict() {
+        assertThat(Swarm.findViolation(6_007_244)).isNull();
+    }
+
+    @Test
     void theDigestOfANewMemberDoesNotHideItsGap() {
         assertThat(Swarm.findViolation(1_003_733)).isNull();
     }
@@ -124,7 +129,9 @@ class SwarmIT {
         "4004528, a peer with a gap does not repair a log with another continuation",
         "4032504, while-up values return after a removal was undone",
         "4049154, a delayed message does not set the time of the cluster back",
-        "4049338, a tree announces the last commits of a flood without delay"
+        "4049338, a tree announces the last commits of a flood without delay",
+        "6000386, delayed requests after a restart do not bring back an expired value",
+        "6017270, a map that has skipped the last record of a member removes its tombstones"
     })
     void keysSurviveRareCombinationsOfFaults(long seed, String behaviour) {
         assertThat(Swarm.findViolation(seed)).as(behaviour).isNull();
