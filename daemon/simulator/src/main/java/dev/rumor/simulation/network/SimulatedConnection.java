@@ -178,7 +178,8 @@ public final class SimulatedConnection {
                 hasDelivered = true;
                 lastReceivedAt = queue.now();
                 // The first message follows the handshake of TCP, which has needed both directions.
-                to.reportArrived(from, queue.now() - queuedAt, isFirst || opposite().isOpen());
+                to.reportArrived(
+                        from, queue.now() - queuedAt, isFirst || opposite().isOpen());
                 to.handle(new Event.Received(number, message));
             }
         }

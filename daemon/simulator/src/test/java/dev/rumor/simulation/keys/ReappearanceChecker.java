@@ -75,7 +75,8 @@ final class ReappearanceChecker implements SimulationObserver {
     }
 
     private boolean isHiddenWithoutNews(SimulatedHost host, KeyEntry entry) {
-        Long reported = reportedAt.get(new Reported(host, entry.version().id().origin().name()));
+        Long reported =
+                reportedAt.get(new Reported(host, entry.version().id().origin().name()));
         return entry.isHidden()
                 && entry.lifetime().isWhileUp()
                 && !host.runsRelease02()
