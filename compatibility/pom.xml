@@ -25,6 +25,7 @@
     <daemon>${project.basedir}/../daemon</daemon>
     <!-- The tests mostly wait for other processes, which need the CPU time of the optimizing compiler. -->
     <test.options>-XX:TieredStopAtLevel=1</test.options>
+    <test.forks>2</test.forks>
   </properties>
 
   <dependencies>
