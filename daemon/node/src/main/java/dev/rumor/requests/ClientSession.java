@@ -203,7 +203,7 @@ sealed class ClientSession implements Session permits ApplicationSession {
 
     @Override
     public CompletableFuture<Versions> versions() {
-        return CompletableFuture.completedFuture(parts.node().versions());
+        return parts.node().versions();
     }
 
     private <T> CompletableFuture<T> fromState(Function<NodeState, T> mapper) {

@@ -30,7 +30,7 @@ public interface NodeLoop {
     MemberDiagnosis diagnoseNow(String member);
 
     /// Any thread can call this method.
-    Versions versions();
+    CompletableFuture<Versions> versions();
 
     /// Whether another node is connected. Call this method on the event loop.
     boolean hasPeers();

@@ -133,6 +133,7 @@ public final class TcpHost implements NodeLoop {
     private InetSocketAddress address;
 
     /// Each connection of a client begins with a request for this value, which must not wait for the event loop.
+    /// Null until the node has handled its first event.
     private volatile Versions versions;
 
     private boolean versionsMayHaveChanged = true;
@@ -363,8 +364,9 @@ public final class TcpHost implements NodeLoop {
     }
 
     @Override
-    public Versions versions() {
-        return versions;
+    public CompletableFuture<Versions> versions() {
+        Versions known = versions;
+        return known != null ? CompletableFuture.completedFuture(known) : onLoop(() -> ApiMapper.versions(stateNow()));
     }
 
     /// Sends the last messages and closes everything. This takes at most ten seconds, however slow peers and

@@ -6,7 +6,10 @@ import static org.awaitility.Awaitility.await;
 
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.Versions;
+import dev.rumor.host.NodeObserver;
 import dev.rumor.metrics.NodeMetrics;
+import dev.rumor.protocol.Effect;
+import dev.rumor.protocol.Event;
 import dev.rumor.protocol.cluster.Details;
 import dev.rumor.state.SystemKeys;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -18,6 +21,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -49,6 +53,24 @@ class ClusterVersionTest {
         return registry.find(gauge).gauges().stream()
                 .map(each -> each.getId().getTag(label))
                 .toList();
+    }
+
+    @Test
+    void aNodeThatHasNotHandledItsFirstEventAnswersWithItsVersions() throws IOException {
+        CompletableFuture<Void> asked = new CompletableFuture<>();
+        CompletableFuture<Versions> answer;
+        try {
+            Rumor node = nodes.start("starting", Map.of("max-cluster-version", "0.2"), new NodeObserver() {
+                @Override
+                public void observe(Event event, List<Effect> effects) {
+                    asked.join();
+                }
+            });
+            answer = node.host().api().openEmbedded().versions();
+        } finally {
+            asked.complete(null);
+        }
+        assertThat(answer.join()).extracting(Versions::cluster).isEqualTo("0.2");
     }
 
     @Test
