@@ -239,7 +239,8 @@ public final class FailureDetector {
         greetNewNeighbours(strangers);
         probes.run();
         verdicts.expire(watches.heardUntil());
-        long nextVerdict = verdicts.alarm() > now ? verdicts.alarm() : now + timing.step() / 2;
+        long verdictDue = verdicts.alarm();
+        long nextVerdict = verdictDue > now ? verdictDue : now + timing.step() / 2;
         due = Math.min(Math.min(nextBeat, watches.alarm()), Math.min(probes.alarm(), nextVerdict));
         due = Math.min(due, nextReport);
         due = Math.min(due, graph.needsUpdate() ? nextUpdate : Timing.NEVER);
