@@ -271,6 +271,7 @@ final class LogFollower {
             }
             host.applying(id, logged, whole);
             events.addAll(isCopied ? map.repair(id, logged.clock(), record) : map.apply(id, logged.clock(), record));
+            events.addAll(map.findHiddenConflicts(id, logged.clock(), whole));
             return true;
         } catch (InvalidStateException e) {
             if (isCopied) {

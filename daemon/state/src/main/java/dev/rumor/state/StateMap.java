@@ -23,6 +23,7 @@ public final class StateMap {
     private EntryIndex index = new EntryIndex();
     private final ProgressTable progress = new ProgressTable();
     private final LifetimeRules lifetimes = new LifetimeRules();
+    private final Conflicts conflicts = new Conflicts(lifetimes);
 
     private final UnloggedChanges unlogged;
 
@@ -226,6 +227,17 @@ public final class StateMap {
         return events;
     }
 
+    /// The conflicts that a copy has hidden. Call this for each record of the log, after [#apply] or [#repair].
+    List<StateEvent> findHiddenConflicts(StateRecordId id, long clock, StateRecord record) {
+        List<StateEvent> events = new ArrayList<>();
+        for (Change change : record.changes()) {
+            if (conflicts.awaitsRecords(change.key())) {
+                conflicts.read(entry(id, clock, record, change), find(change.key()), events);
+            }
+        }
+        return events;
+    }
+
     /// Whether this node has to write a [RepairNotice].
     boolean takeMissedValue() {
         boolean taken = hasMissedValue;
@@ -322,12 +334,7 @@ public final class StateMap {
                 replace(known, known.mergeKeepingValue(written));
                 return;
             }
-            boolean isWinner = written.compareOrder(known) > 0;
-            KeyEntry winner = isWinner ? written : known;
-            KeyEntry loser = isWinner ? known : written;
-            if (winner.conflictsWith(loser)) {
-                events.add(new StateEvent.Conflict(loser, winner));
-            }
+            conflicts.merging(known, written, events);
             replace(known, known.merge(written));
         }
 
@@ -337,6 +344,9 @@ public final class StateMap {
                 return;
             }
             KeyEntry before = changed.get(copied.key());
+            if (!hasApplied(copied.writes())) {
+                conflicts.copyingAhead(before, copied);
+            }
             write(isDeletedBeforeLateWrite(before, copied) ? copied.toTombstone() : copied);
             KeyEntry after = changed.get(copied.key());
             StateRecordId id = after.version().id();
@@ -579,6 +589,7 @@ public final class StateMap {
 
     void comparisonStarted() {
         unlogged.setLate(unlogged.late().afterComparison());
+        conflicts.keepEarlierEntries();
     }
 
     /// Applies the entries that a [MapAgreement] has accepted.
@@ -653,6 +664,7 @@ public final class StateMap {
         entries.set(Entries.EMPTY);
         index = new EntryIndex();
         progress.clear();
+        conflicts.reset();
         lastChange = null;
         unlogged.cleared(latestTimestamp());
     }
@@ -669,6 +681,7 @@ public final class StateMap {
         progress.put(from, new OriginProgress(after, 0, Math.min(after, moved.removed())));
         lastChange = null;
         unlogged.recordsMoved(latestTimestamp());
+        conflicts.reset();
         Update update = new Update();
         for (KeyEntry entry : update.changed.list("")) {
             KeyEntry renamed = entry.rename(

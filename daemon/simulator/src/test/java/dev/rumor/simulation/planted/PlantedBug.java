@@ -209,7 +209,7 @@ record PlantedBug(String description, long seed, String file, String original, S
             new PlantedBug(
                     "the write that arrives last wins",
                     184,
-                    "state/StateMap.java",
+                    "state/Conflicts.java",
                     "boolean isWinner = written.compareOrder(known) > 0;",
                     "boolean isWinner = true;"),
             new PlantedBug(
