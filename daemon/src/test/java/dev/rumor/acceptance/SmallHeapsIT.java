@@ -9,6 +9,7 @@ import dev.rumor.client.KeyChange;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.Wait;
+import dev.rumor.state.TombstoneRetention;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -33,6 +34,9 @@ import org.junit.jupiter.api.io.TempDir;
 class SmallHeapsIT {
 
     private static final int MIB = 1 << 20;
+
+    /// The memory of a tombstone of the keys in this test, rounded up.
+    private static final int TOMBSTONE_BYTES = 350;
 
     @TempDir
     private Path directory;
@@ -110,11 +114,19 @@ class SmallHeapsIT {
 
             assertThat(write(large, written.iterator(), KeyChange::delete, new CopyOnWriteArrayList<>()))
                     .isEmpty();
-            await().until(() -> daemons.stream()
-                    .map(SmallHeapsIT::keys)
-                    .allMatch(each -> each.problem().isEmpty() && each.count() == 0 && each.memory() < MIB));
+            awaitEmptyMaps(written.stream().mapToLong(List::size).sum());
             await().until(() -> keys(medium).limitedBy().equals("small"));
         }
+    }
+
+    /// A map with room keeps its newest tombstones. Their number depends on when the map has had room again.
+    private void awaitEmptyMaps(long deletedKeys) {
+        long limit = MIB + Math.min(deletedKeys, TombstoneRetention.KEPT) * TOMBSTONE_BYTES;
+        await().untilAsserted(() -> assertThat(daemons).map(SmallHeapsIT::keys).allSatisfy(each -> {
+            assertThat(each.problem()).isEmpty();
+            assertThat(each.count()).isZero();
+            assertThat(each.memory()).isLessThan(limit);
+        }));
     }
 
     @Test
