@@ -152,6 +152,24 @@ final class Fetcher {
         Request repair = requests.get(new Key(stored.origin(), true));
         if (repair != null) {
             repair.skippedBy.put(link, stored.skipped());
+            withdrawRefusal(link, stored, repair);
+        }
+        Request request = requests.get(new Key(stored.origin(), false));
+        if (request != null) {
+            withdrawRefusal(link, stored, request);
+        }
+    }
+
+    /// A vector ends before damaged records. If it passes those that the peer has refused, the peer has repaired
+    /// them, and it can be the only member that this node can ask.
+    private static void withdrawRefusal(Link link, Message.Stored stored, Request request) {
+        Refusal refusal = request.refusals.get(link.name());
+        if (refusal == null || refusal.answer.isTrimmed()) {
+            return;
+        }
+        long end = refusal.answer.next().number();
+        if (end > 0 && stored.upTo().number() >= end && stored.skipped().upTo() <= request.after.number()) {
+            request.refusals.remove(link.name());
         }
     }
 

@@ -14,6 +14,7 @@ import dev.rumor.protocol.message.Message;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.SimulationOptions;
 import dev.rumor.simulation.disk.SimulatedDisk;
+import dev.rumor.simulation.network.Partition;
 import dev.rumor.simulation.network.SimulatedConnection;
 import java.time.Duration;
 import java.util.List;
@@ -186,6 +187,26 @@ class DirectoryScenarioTest {
         long request = host.broadcast(1, 100, Quorum.ALL);
         cluster.run(1);
         assertThat(cluster.confirmedAfter(request)).isNotNull();
+    }
+
+    /// The spoke cannot ask the writer, so it must ask the hub again.
+    @Test
+    void aSpokeGetsARecordAfterItsHubHasRepairedIt() {
+        TestCluster cluster = TestCluster.started(SimulationOptions.of(3, 1));
+        SimulatedHost writer = cluster.host(0);
+        SimulatedHost hub = cluster.host(1);
+        cluster.isolate(2);
+        cluster.broadcastEach(writer, 5, Quorum.ONE);
+        cluster.run(5);
+        hub.corruptDisk(hub.disk().runs(writer.origin()).get(2));
+        cluster.isolate(0);
+        cluster.run(30);
+        assertThat(TestCluster.records(cluster.host(2))).hasSize(2);
+
+        cluster.simulation.partition(Partition.hub(1), "hub and spokes");
+        cluster.run(60);
+
+        cluster.assertAllHave(5);
     }
 
     /// A backup still contains records that all members have skipped. A new member does not get them.
