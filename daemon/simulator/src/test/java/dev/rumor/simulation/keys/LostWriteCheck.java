@@ -59,10 +59,11 @@ final class LostWriteCheck {
     }
 
     /// A node repeats a deletion whose record is lost. Such a deletion can win a conflict, which the nodes then report.
+    /// If a fork has lost a write, the value that its client has replaced does not return.
     private void checkAbsent(KeyWrite write) {
         boolean isEnded = history.of(write.key()).stream()
                 .anyMatch(other -> !write.isNewerThan(other)
-                        && lifetimes.canEnd(other)
+                        && (lifetimes.canEnd(other) || isUndecidable(other) && replacesKnowingly(other, write))
                         && (other.original != null || write.isReported));
         Violation.unless(
                 isEnded,
