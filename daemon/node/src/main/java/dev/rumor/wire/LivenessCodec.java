@@ -57,6 +57,7 @@ final class LivenessCodec {
                     .setMember(index.applyAsInt(each.member()))
                     .setRemainingMs(each.millis()));
         }
+        message.suspects().forEach(each -> reports.addSuspects(index.applyAsInt(each)));
         return reports;
     }
 
@@ -78,7 +79,8 @@ final class LivenessCodec {
                 decodeAll(
                         message.getCountdownsList(),
                         each -> new Message.Countdown(
-                                frame.origin(each.getMember()), checkDuration(each.getRemainingMs()))));
+                                frame.origin(each.getMember()), checkDuration(each.getRemainingMs()))),
+                decodeAll(message.getSuspectsList(), frame::origin));
     }
 
     private static Report report(dev.rumor.proto.peer.v2.Report message, PeerDecoder frame) throws MalformedException {

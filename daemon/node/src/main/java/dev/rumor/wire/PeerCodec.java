@@ -40,6 +40,7 @@ public final class PeerCodec {
             .with(Member.getDescriptor(), Member.DETAILS_FIELD_NUMBER, Details.MAX_PAIRS)
             .with(Reports.getDescriptor(), Reports.REPORTS_FIELD_NUMBER, MAX_ENTRIES)
             .with(Reports.getDescriptor(), Reports.COUNTDOWNS_FIELD_NUMBER, MAX_ENTRIES)
+            .with(Reports.getDescriptor(), Reports.SUSPECTS_FIELD_NUMBER, MAX_ENTRIES)
             .with(Report.getDescriptor(), Report.CONTACTS_FIELD_NUMBER, dev.rumor.protocol.cluster.Report.MAX_CONTACTS)
             .with(Runs.getDescriptor(), Runs.RUNS_FIELD_NUMBER, MAX_ENTRIES)
             .with(Fetch.getDescriptor(), Fetch.MISSING_FIELD_NUMBER, MAX_ENTRIES)

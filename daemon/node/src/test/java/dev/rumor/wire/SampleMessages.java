@@ -74,7 +74,8 @@ public final class SampleMessages {
                             List.of(new Report.Contact(new Origin("db", 3), Report.State.BROKEN, 6, 1_000, 250)),
                             "c2lnbmF0dXJl")),
                     true,
-                    List.of(new Message.Countdown(new Origin("db", 3), 1_750))),
+                    List.of(new Message.Countdown(new Origin("db", 3), 1_750)),
+                    List.of(new Origin("db", 3))),
             new Message.StatusAnswer(9, true, 2, List.of("db", "web-2")),
             new Message.StateSync(new byte[] {1, 2, 3}));
 

@@ -39,6 +39,7 @@ public final class FailureDetector {
     private final Watches watches;
     private final Probes probes;
     private final ReportExchange reports;
+    private final Inquiries inquiries;
     private final FailedContacts failures;
     private final Challenges challenges;
 
@@ -85,7 +86,8 @@ public final class FailureDetector {
         this.failures = new FailedContacts(clock, timing, graph, roster);
         this.watches = new Watches(clock, timing, network, graph, roster, new WatchListener());
         this.probes = new Probes(clock, timing, network, graph, watches);
-        this.reports = new ReportExchange(self, clock, network, graph, random);
+        this.reports = new ReportExchange(self, clock, timing, network, graph, random);
+        this.inquiries = new Inquiries(network, graph, watches, reports);
         this.challenges = new Challenges(clock, timing, graph);
         due = nextBeat = nextUpdate = nextCandidates = clock.now();
         nextRound = beatAfter(clock.now());
@@ -182,6 +184,7 @@ public final class FailureDetector {
         if (message.isAnswerRequired()) {
             reports.answer(peer, message.reports(), verdicts.countdowns());
         }
+        inquiries.received(peer, message.suspects());
         takeView(message.countdowns());
         due = Math.min(due, Math.max(clock.now(), graph.needsUpdate() ? Math.min(nextUpdate, nextReport) : nextReport));
         if (message.isAnswerRequired() || !message.countdowns().isEmpty()) {
@@ -266,7 +269,7 @@ public final class FailureDetector {
             if (strangers.contains(peer)) {
                 reports.compare(peer);
             } else {
-                reports.sendSince(peer, clock.now() - timing.timeout());
+                reports.sendRecent(List.of(peer));
             }
         }
         newNeighbours.clear();
@@ -282,6 +285,7 @@ public final class FailureDetector {
                 requestReport(timing.broken());
             }
         }
+        inquiries.ask(verdicts.suspectsUntil(clock.now() + 2 * timing.beat()));
         if (failures.update(failingMembers())) {
             requestReport(timing.broken());
         }

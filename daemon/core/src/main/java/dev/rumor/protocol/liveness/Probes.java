@@ -54,9 +54,14 @@ final class Probes {
         probes = new LinkedHashMap<>();
         List<Peer> untried = new ArrayList<>();
         long bridges = watches.openBridges();
+        nextStep = Timing.NEVER;
         for (Peer peer : network.peers()) {
+            if (graph.isReachable(peer.origin())) {
+                continue;
+            }
+            nextStep = clock.now() + timing.step() / 2; // also for a watch, which can end before it goes up
             Watch watch = watches.get(peer.origin());
-            if (graph.isReachable(peer.origin()) || watch != null && watch.isWanted()) {
+            if (watch != null && watch.isWanted()) {
                 continue;
             }
             Probe probe = before.get(peer);
@@ -71,7 +76,6 @@ final class Probes {
             }
         }
         network.send(untried, new Message.Ping(0));
-        nextStep = probes.isEmpty() ? Timing.NEVER : clock.now() + timing.step() / 2;
     }
 
     long alarm() {

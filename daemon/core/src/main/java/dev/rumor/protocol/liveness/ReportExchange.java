@@ -33,6 +33,7 @@ final class ReportExchange {
 
     private final Origin self;
     private final Clock clock;
+    private final Timing timing;
     private final Network network;
     private final Graph graph;
     private final RandomGenerator random;
@@ -43,9 +44,10 @@ final class ReportExchange {
 
     private long version;
 
-    ReportExchange(Origin self, Clock clock, Network network, Graph graph, RandomGenerator random) {
+    ReportExchange(Origin self, Clock clock, Timing timing, Network network, Graph graph, RandomGenerator random) {
         this.self = self;
         this.clock = clock;
+        this.timing = timing;
         this.network = network;
         this.graph = graph;
         this.random = random;
@@ -81,9 +83,9 @@ final class ReportExchange {
         send(lackingAll, reports, false, List.of());
     }
 
-    /// Sends the reports that a new neighbour can have missed, because they have travelled on a link that has failed.
-    void sendSince(Peer peer, long time) {
-        send(List.of(peer), graph.reportsSince(time), false, List.of());
+    /// Sends the reports that peers can have missed, because they have travelled on a link that has failed.
+    void sendRecent(List<Peer> peers) {
+        send(peers, graph.reportsSince(clock.now() - timing.timeout()), false, List.of());
     }
 
     /// Sends all reports. The peer answers with those that this node lacks.

@@ -58,6 +58,10 @@ public final class Verdicts {
             this.unreachableAt = unreachableAt;
             this.deadline = deadline;
         }
+
+        private boolean isLostSuspect() {
+            return state == State.SUSPECTED && (cause == Cause.LOST || cause == Cause.LOST_IN_DOUBT);
+        }
     }
 
     private static final class History {
@@ -98,10 +102,8 @@ public final class Verdicts {
     /// Waits longer if so many members are lost that one of them may only have lost its neighbours, and still longer
     /// if they are more than those that this node reaches.
     void extendIfManyAreLost(int reachable) {
-        List<Missing> lost = missing.values().stream()
-                .filter(each -> each.state == State.SUSPECTED
-                        && (each.cause == Cause.LOST || each.cause == Cause.LOST_IN_DOUBT))
-                .toList();
+        List<Missing> lost =
+                missing.values().stream().filter(Missing::isLostSuspect).toList();
         for (Missing each : lost) {
             if (lost.size() > reachable) {
                 each.cause = Cause.LOST_IN_DOUBT;
@@ -262,6 +264,14 @@ public final class Verdicts {
     /// The members that are suspected or absent.
     public List<Origin> missing() {
         return List.copyOf(missing.keySet());
+    }
+
+    /// The lost members that are absent by this time, unless they become reachable.
+    List<Origin> suspectsUntil(long time) {
+        return missing.entrySet().stream()
+                .filter(each -> each.getValue().isLostSuspect() && each.getValue().deadline <= time)
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     /// The unreachable members, with the time until they are absent.

@@ -111,7 +111,15 @@ public sealed interface Message {
     /// @param isAnswerRequired whether the receiver answers with the reports that this message lacks
     /// @param countdowns in such an answer: the members that the sender does not reach. The receiver uses them only
     ///     for members that it has never reached
-    record Reports(List<Report> reports, boolean isAnswerRequired, List<Countdown> countdowns) implements Message {}
+    /// @param suspects members that are soon absent at the sender. A receiver that reaches one of them answers with
+    ///     its recent reports
+    record Reports(List<Report> reports, boolean isAnswerRequired, List<Countdown> countdowns, List<Origin> suspects)
+            implements Message {
+
+        public Reports(List<Report> reports, boolean isAnswerRequired, List<Countdown> countdowns) {
+            this(reports, isAnswerRequired, countdowns, List.of());
+        }
+    }
 
     /// @param millis the time until the member is absent; 0 if it is absent already
     record Countdown(Origin member, int millis) {}

@@ -172,7 +172,8 @@ class FailureDetectorTest {
                 contacts,
                 random.nextInt(5) == 0 ? "forged" : GENUINE);
         Message.Countdown countdown = new Message.Countdown(randomOrigin(random), random.nextInt(Integer.MAX_VALUE));
-        return new Message.Reports(List.of(report), random.nextBoolean(), List.of(countdown));
+        return new Message.Reports(
+                List.of(report), random.nextBoolean(), List.of(countdown), List.of(randomOrigin(random)));
     }
 
     private static Origin randomOrigin(SplittableRandom random) {

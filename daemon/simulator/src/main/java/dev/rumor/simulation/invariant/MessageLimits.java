@@ -34,7 +34,9 @@ final class MessageLimits {
         return switch (message) {
             case Message.Entries it -> it.entries().size();
             case Message.Reports it ->
-                Math.max(it.reports().size(), it.countdowns().size());
+                Math.max(
+                        it.reports().size(),
+                        Math.max(it.countdowns().size(), it.suspects().size()));
             case Message.Runs it -> it.runs().size();
             case Message.Fetch it -> it.missing().size();
             case Message.Vector it -> it.stored().size();

@@ -135,6 +135,9 @@ public final class MessageSize {
         for (Message.Countdown each : message.countdowns()) {
             sum += NESTED + origin(each.member()) + 3;
         }
+        for (Origin each : message.suspects()) {
+            sum += origin(each);
+        }
         return sum;
     }
 
