@@ -363,8 +363,10 @@ public final class FailureDetector {
         reports.forward(changes.news(), watches.all());
         changes.reached().forEach(verdicts::reached);
         changes.lost().forEach(this::suspect);
+        if (!changes.lost().isEmpty() || !changes.reached().isEmpty()) {
+            verdicts.adjustDeadlines(graph.reachable());
+        }
         if (!changes.lost().isEmpty()) {
-            verdicts.extendIfManyAreLost(graph.reachable());
             probes.start();
         }
     }

@@ -100,14 +100,18 @@ public final class Verdicts {
     }
 
     /// Waits longer if so many members are lost that one of them may only have lost its neighbours, and still longer
-    /// if they are more than those that this node reaches.
-    void extendIfManyAreLost(int reachable) {
+    /// if they are more than those that this node reaches. This doubt ends when it reaches most members again and
+    /// finds no further ones. Call this after each change of the reachable members.
+    void adjustDeadlines(int reachable) {
         List<Missing> lost =
                 missing.values().stream().filter(Missing::isLostSuspect).toList();
         for (Missing each : lost) {
+            long endOfDoubt = each.unreachableAt + timing.suspicionInDoubt();
             if (lost.size() > reachable) {
                 each.cause = Cause.LOST_IN_DOUBT;
-                each.deadline = Math.max(each.deadline, each.unreachableAt + timing.suspicionInDoubt());
+                each.deadline = Math.max(each.deadline, endOfDoubt);
+            } else if (each.cause == Cause.LOST_IN_DOUBT) {
+                each.deadline = Math.min(Math.max(each.deadline, endOfDoubt), clock.now() + timing.suspicionOfMany());
             } else if (lost.size() > Rings.DIRECTIONS) {
                 each.deadline = Math.max(each.deadline, each.unreachableAt + timing.suspicionOfMany());
             }

@@ -38,9 +38,10 @@ class PowerLossScenarioTest {
         assertThat(large).isLessThanOrEqualTo(small.multipliedBy(3).dividedBy(2));
     }
 
-    /// The first rack contains the root and all inner members of the tree.
+    /// The first rack contains the root and all inner members of the tree. The second one contains all neighbours of
+    /// another host, which therefore loses all members at first.
     @ParameterizedTest
-    @ValueSource(ints = {0, 75})
+    @ValueSource(ints = {0, 64, 75})
     void aRackIsAbsentEverywhereWithinTwiceTheTimeOfOneHost(int first) {
         Duration oneHost = powerOffRack(first, 1);
         Duration rack = powerOffRack(first, 25);
