@@ -410,6 +410,8 @@ public final class Replica {
         if (entry instanceof Removal removal) {
             members.removed(removal);
         } else if (entry instanceof Branch branch) {
+            // The source of a copy may not know the branch yet, and its numbers then refer to the other continuation.
+            copier.cancel();
             publish(map.branchFound(branch));
         }
         nextUpdate = Math.min(nextUpdate, host.nanos() + RETRY_NANOS);

@@ -131,7 +131,8 @@ class SwarmIT {
         "4049154, a delayed message does not set the time of the cluster back",
         "4049338, a tree announces the last commits of a flood without delay",
         "6000386, delayed requests after a restart do not bring back an expired value",
-        "6017270, a map that has skipped the last record of a member removes its tombstones"
+        "6017270, a map that has skipped the last record of a member removes its tombstones",
+        "9009152, a copy from a member that does not know a branch yet deletes no value"
     })
     void keysSurviveRareCombinationsOfFaults(long seed, String behaviour) {
         assertThat(Swarm.findViolation(seed)).as(behaviour).isNull();
