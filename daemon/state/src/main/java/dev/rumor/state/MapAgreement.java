@@ -164,7 +164,7 @@ final class MapAgreement {
         } else {
             isComplete &= !isNeeded;
             boolean mayBeDeleted = entry.isTombstone() || !entry.lifetime().isPermanent() || !haveSameDeletions;
-            if (!isAbsent || !mayBeDeleted) {
+            if ((!isAbsent || !mayBeDeleted) && !isDeletedInAll(own, entry, other)) {
                 disputedKey = entry.key();
             }
         }
@@ -172,10 +172,13 @@ final class MapAgreement {
 
     /// Whether the entry belonged to a membership, and neither of the other two maps has a value that it would end.
     private static boolean hasEnded(KeyEntry own, KeyEntry entry, ReportedMap other) {
+        return entry.lifetime().isWhileUp() && isDeletedInAll(own, entry, other);
+    }
+
+    /// The tombstones can have different versions, for example after a fork.
+    private static boolean isDeletedInAll(KeyEntry own, KeyEntry entry, ReportedMap other) {
         KeyEntry ofOther = other.entries().get(entry.key());
-        return entry.lifetime().isWhileUp()
-                && (own == null || own.isTombstone())
-                && (ofOther == null || ofOther.isTombstone());
+        return entry.isTombstone() && (own == null || own.isTombstone()) && (ofOther == null || ofOther.isTombstone());
     }
 
     List<KeyEntry> accepted() {

@@ -39,6 +39,31 @@ class MapAgreementTest {
         assertThat(agreement.hasAwaitedRecords(_ -> LOG_END)).isTrue();
     }
 
+    /// Both members have applied the same numbers of one log, but have followed different continuations.
+    private static String disputedKeyAfterFork(byte[] valueOfSecond) {
+        StateMap own = new StateMap();
+        ReportedMap first = reportOfWrite("first", 1, null, own);
+        ReportedMap second = reportOfWrite("second", 2, valueOfSecond, own);
+        return new MapAgreement(own, first, second, Set.of(), _ -> LOG_END, List.of()::contains).disputedKey();
+    }
+
+    private static ReportedMap reportOfWrite(String member, long number, byte[] value, StateMap own) {
+        StateMap source = new StateMap();
+        Change change = new Change("key", value, Lifetime.PERMANENT, new Writes(0, List.of()));
+        source.apply(new StateRecordId(WRITER, number), 1, new StateRecord(number, List.of(change)));
+        source.skip(WRITER, LOG_END);
+        ReportedMap reported = new ReportedMap(member, own);
+        reported.merge(new SyncMessage.Content("a", "z", List.of(source.find("key"))), source.progress());
+        reported.advance(source.progress());
+        return reported;
+    }
+
+    @Test
+    void differentTombstonesAreNoDispute() {
+        assertThat(disputedKeyAfterFork(null)).isNull();
+        assertThat(disputedKeyAfterFork(new byte[1])).isEqualTo("key");
+    }
+
     @Test
     void anotherMemberCannotReportWritesAfterTheLog() {
         MapAgreement agreement = copyWriteAfterLogFrom("other", new byte[1]);
