@@ -164,7 +164,8 @@ public final class DetectorChecker implements SimulationObserver {
     @Override
     public void eventHandled(SimulatedHost host, Event event, List<Effect> effects) {
         ProcessView process = process(host);
-        if (isRequest(event)) {
+        // A damaged record is a fault that the node notices only when it reads the record.
+        if (isRequest(event) || event instanceof Event.Damaged) {
             steadyState.changed();
         }
         // Before the cluster version 0.4, a link can change a verdict without a new version of the member list.

@@ -27,6 +27,9 @@ final class Strangers implements SimulationObserver {
     /// The timestamps of the writes whose origin was unknown to another node at that time.
     private final Set<Long> unknown = new HashSet<>();
 
+    /// The newest tombstone that a node has removed before it knew this origin.
+    private final Map<Origin, Long> removedWhileUnknown = new HashMap<>();
+
     /// The origin of the node when a client requested the write with this timestamp.
     private final Map<Long, Origin> requestedAt = new HashMap<>();
 
@@ -50,7 +53,10 @@ final class Strangers implements SimulationObserver {
         return precedesRemovedTombstone(write)
                 && (isOfRemovedMember(write)
                         || removed.contains(requestedAt.get(write.version.timestamp()))
-                        || unknown.contains(write.version.timestamp()));
+                        || unknown.contains(write.version.timestamp())
+                        || write.version.timestamp()
+                                <= removedWhileUnknown.getOrDefault(
+                                        write.version.id().origin(), 0L));
     }
 
     boolean precedesRemovedTombstone(KeyWrite write) {
@@ -66,6 +72,12 @@ final class Strangers implements SimulationObserver {
     private void noteRemovedTombstones(SimulatedHost host) {
         if (host.isUp() && host.replica().map().removedTimestamp() > removedTimestamp) {
             removedTimestamp = host.replica().map().removedTimestamp();
+            for (SimulatedHost other : simulation.hosts()) {
+                Origin origin = other.disk().origin();
+                if (origin != null && lacks(host, origin)) {
+                    removedWhileUnknown.put(origin, removedTimestamp);
+                }
+            }
             history.all().stream()
                     .filter(write -> !holders.isOnAllDisks(write))
                     .forEach(write -> removedBeforeArrival.put(write, removedTimestamp));
@@ -90,9 +102,11 @@ final class Strangers implements SimulationObserver {
     }
 
     private boolean isUnknown(Origin origin) {
-        String key = "member " + origin;
-        return simulation.hosts().stream()
-                .anyMatch(host -> host.disk().origin() != null && host.disk().entry(key) == null);
+        return simulation.hosts().stream().anyMatch(host -> lacks(host, origin));
+    }
+
+    private static boolean lacks(SimulatedHost host, Origin member) {
+        return host.disk().origin() != null && host.disk().entry("member " + member) == null;
     }
 
     @Override
