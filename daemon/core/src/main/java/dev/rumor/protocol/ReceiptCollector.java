@@ -258,6 +258,10 @@ final class ReceiptCollector {
         List<Message.Stored> vector = new ArrayList<>();
         for (OriginLog log : logs.all()) {
             if (needsReceipts(log)) {
+                if (routes.collects(log.origin) && log.committedHash != membership.activeHash()) {
+                    // The member can have joined after these records were trimmed.
+                    log.memberGaps.addUnknown(log.positions.begin().number());
+                }
                 vector.add(new Message.Stored(log.origin, log.stored(), Position.START, 0, 0));
             }
         }
