@@ -147,6 +147,7 @@ public final class Snapshot {
                         .allMatch(each ->
                                 cursor.number(each.getKey()) >= each.getValue().removed())
                 && unlogged.areKnownSince(cursor, view())
+                && !unlogged.mayHaveCrossedFork(cursor, origins)
                 && !precedesRepair(cursor)
                 && !differsWithoutChange(cursor);
     }

@@ -239,6 +239,14 @@ final class UnloggedChanges {
                         || view.whileUpTags().stream().anyMatch(forgottenWriters::contains));
     }
 
+    /// Whether the watcher may have moved between two continuations of a log before the fork was found. Its values
+    /// then differ from those that its cursor describes.
+    boolean mayHaveCrossedFork(Cursor cursor, ProgressTable progress) {
+        return branches.stream()
+                .anyMatch(each ->
+                        mixes(cursor, each) && progress.of(each.target()).number() > 0);
+    }
+
     /// Whether the number in the cursor can belong to either continuation of the log.
     private static boolean mixes(Cursor cursor, Branch branch) {
         return cursor.number(branch.origin()) >= branch.first().number() && cursor.number(branch.target()) == 0;

@@ -132,7 +132,9 @@ class SwarmIT {
         "4049338, a tree announces the last commits of a flood without delay",
         "6000386, delayed requests after a restart do not bring back an expired value",
         "6017270, a map that has skipped the last record of a member removes its tombstones",
-        "9009152, a copy from a member that does not know a branch yet deletes no value"
+        "9009152, a copy from a member that does not know a branch yet deletes no value",
+        "10002825, the digest of a member that has just become active does not hide its gap",
+        "10016716, a watcher that has crossed a fork is reset although the maps have the same values"
     })
     void keysSurviveRareCombinationsOfFaults(long seed, String behaviour) {
         assertThat(Swarm.findViolation(seed)).as(behaviour).isNull();
