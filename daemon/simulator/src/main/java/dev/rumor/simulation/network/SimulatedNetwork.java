@@ -217,7 +217,12 @@ public final class SimulatedNetwork {
             queue.scheduleAt(timeout, () -> from.dialFailed(to));
             return;
         }
-        queue.scheduleAfter(delayNanos(from, to) + retransmissionNanos(from, to), () -> accept(from, to, timeout));
+        long arrival = queue.now() + delayNanos(from, to) + retransmissionNanos(from, to);
+        if (arrival > timeout) {
+            queue.scheduleAt(timeout, () -> from.dialFailed(to));
+        } else {
+            queue.scheduleAt(arrival, () -> accept(from, to, timeout));
+        }
     }
 
     private void accept(Endpoint from, Endpoint to, long timeout) {
