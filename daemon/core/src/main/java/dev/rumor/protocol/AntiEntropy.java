@@ -32,6 +32,9 @@ final class AntiEntropy {
     /// When nothing changes, the interval grows up to this factor.
     private static final int MAX_BACKOFF = 8;
 
+    /// Added to the hash of a digest that must not count as a receipt.
+    private static final int UNCONFIRMED = 1;
+
     private final Context context;
     private final Settings settings;
     private final RandomGenerator random;
@@ -239,7 +242,7 @@ final class AntiEntropy {
                 - settings.deliveryBudget().toMillis();
         long cutoff = isComplete ? Long.MAX_VALUE : newest << Run.CLOCK_COUNTER_BITS;
         // An equal hash counts as a receipt for all records. A different one makes the peer ask for the details.
-        long vector = logs.vectorHash(cutoff) + (logs.hasUnconfirmedRecords(membership.activeHash()) ? 1 : 0);
+        long vector = logs.vectorHash(cutoff) + (logs.hasUnconfirmedRecords(membership.activeHash()) ? UNCONFIRMED : 0);
         context.send(link, new Message.Digest(cutoff, vector, commitHash(), entriesHash(cutoff)));
     }
 
@@ -261,14 +264,17 @@ final class AntiEntropy {
         if (settings.hasConnections() && !hasSameEntries(digest)) {
             sendEntries(link);
         }
-        boolean isEqual = digest.vector() == logs.vectorHash(digest.cutoff());
+        long hash = logs.vectorHash(digest.cutoff());
+        boolean isEqual = digest.vector() == hash;
         if (isEqual && !settings.hasConnections()) {
             catchUp = new LinkedHashMap<>(0);
         }
         long commits = commitHash();
         boolean isCommitLost = digest.commits() != commits && digest.commits() != 0 && commits != 0;
-        backoff = isEqual ? backoff : 1;
-        equalBackoff = isEqual ? equalBackoff : 1;
+        // A peer with unconfirmed records can keep them for long, so they must not make the comparisons frequent.
+        boolean hasSameRecords = isEqual || digest.vector() == hash + UNCONFIRMED;
+        backoff = hasSameRecords ? backoff : 1;
+        equalBackoff = hasSameRecords ? equalBackoff : 1;
         if ((!isEqual || isCommitLost || !isCaughtUp()) && context.now() >= nextRequest) {
             // After a partition, all members of a tree differ, and the first answer usually contains everything.
             nextRequest = context.now()

@@ -81,7 +81,7 @@ final class ReceiptCollector {
     /// Receipts take another way now. Those for records that are not committed are sent again.
     void rerouted() {
         for (OriginLog log : logs.all()) {
-            if (log.stored().number() > log.committed) {
+            if (needsReceipts(log)) {
                 stored(log);
             }
             sender.forwardAgain(log);
@@ -437,7 +437,7 @@ final class ReceiptCollector {
         queryAt = Context.NEVER;
         Map<Link, List<Message.Stored>> messages = new LinkedHashMap<>();
         for (OriginLog log : logs.all()) {
-            if (routes.collects(log.origin) && log.committed < log.expected) {
+            if (routes.collects(log.origin) && log.committedBy(membership.activeHash()) < log.expected) {
                 for (Link link : routes.commitLinks()) {
                     Member member = membership.get(link.hello.origin());
                     if (member == null || table.storedBy(member, log) < log.expected) {
@@ -453,7 +453,7 @@ final class ReceiptCollector {
     }
 
     private void scheduleQuery(OriginLog log) {
-        if (queryAt == Context.NEVER && log.committed < log.stored().number()) {
+        if (queryAt == Context.NEVER && needsReceipts(log)) {
             queryAt = context.now() + QUERY_NANOS;
         }
     }

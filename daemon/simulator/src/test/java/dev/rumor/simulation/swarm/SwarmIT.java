@@ -93,6 +93,16 @@ class SwarmIT {
         assertThat(Swarm.findViolation(6_007_244)).isNull();
     }
 
+    @ParameterizedTest(name = "{1}")
+    @CsvSource({
+        "11011886, gaps that cannot be committed do not make comparisons frequent",
+        "11014748, the receipts of a new member are repeated when the tree changes",
+        "11018249, a collector asks for receipts after the active members have changed"
+    })
+    void aConstantClusterBecomesIdle(long seed, String behaviour) {
+        assertThat(Swarm.findViolation(seed)).as(behaviour).isNull();
+    }
+
     @Test
     void theDigestOfANewMemberDoesNotHideItsGap() {
         assertThat(Swarm.findViolation(1_003_733)).isNull();
