@@ -168,11 +168,21 @@ final class CopyVerifier {
     List<Draft> takeLostWrites() {
         List<Draft> drafts = lost.stream()
                 .distinct()
-                .filter(entry -> isCurrent(entry) && !entry.lifetime().isWhileUp())
-                .map(Draft::repeat)
+                .filter(entry -> isCurrent(entry) && (!entry.lifetime().isWhileUp() || endsReportedValue(entry)))
+                .map(entry -> entry.lifetime().isWhileUp() ? Draft.delete(entry.key()) : Draft.repeat(entry))
                 .toList();
         lost.clear();
         return drafts;
+    }
+
+    /// Only its writer can repeat a while-up value. When it has ended, the value that it has replaced must end too.
+    private boolean endsReportedValue(KeyEntry entry) {
+        KeyEntry reported = previous == null ? null : previous.entries().get(entry.key());
+        return entry.isTombstone()
+                && reported != null
+                && !reported.isTombstone()
+                && MapAgreement.isNewer(entry, reported)
+                && !SystemKeys.isOwned(entry.key());
     }
 
     private boolean isCurrent(KeyEntry entry) {

@@ -144,7 +144,8 @@ class SwarmIT {
         "6017270, a map that has skipped the last record of a member removes its tombstones",
         "9009152, a copy from a member that does not know a branch yet deletes no value",
         "10002825, the digest of a member that has just become active does not hide its gap",
-        "10016716, a watcher that has crossed a fork is reset although the maps have the same values"
+        "10016716, a watcher that has crossed a fork is reset although the maps have the same values",
+        "12015458, secure members agree on a key whose while-up value has ended and whose record is lost"
     })
     void keysSurviveRareCombinationsOfFaults(long seed, String behaviour) {
         assertThat(Swarm.findViolation(seed)).as(behaviour).isNull();
