@@ -34,6 +34,7 @@ final class Departures {
 
     private final Links links;
     private final Logs logs;
+    private final Membership membership;
     private final Presence presence;
 
     private final Publisher publisher;
@@ -57,11 +58,18 @@ final class Departures {
     private final TreeSet<String> waiting = new TreeSet<>();
 
     Departures(
-            Context context, Links links, Logs logs, Presence presence, Publisher publisher, AntiEntropy antiEntropy) {
+            Context context,
+            Links links,
+            Logs logs,
+            Membership membership,
+            Presence presence,
+            Publisher publisher,
+            AntiEntropy antiEntropy) {
 
         this.context = context;
         this.links = links;
         this.logs = logs;
+        this.membership = membership;
         this.presence = presence;
         this.publisher = publisher;
         this.antiEntropy = antiEntropy;
@@ -100,6 +108,9 @@ final class Departures {
             logs.all().stream()
                     .filter(log -> log.received().number() != log.closedAt)
                     .forEach(log -> required.put(log.origin, log.received().number()));
+        } else if (requireLogsOfFormerMembers()) {
+            query();
+            return;
         }
         if (lacksRecords(vector)) {
             return;
@@ -108,6 +119,21 @@ final class Departures {
         if (waiting.isEmpty()) {
             leave();
         }
+    }
+
+    /// Another member can have handed its records over to this node meanwhile. Returns whether it has.
+    private boolean requireLogsOfFormerMembers() {
+        boolean hasMore = false;
+        for (OriginLog log : logs.all()) {
+            long end = log.received().number();
+            if (membership.get(log.origin) == null
+                    && end != log.closedAt
+                    && end > required.getOrDefault(log.origin, 0L)) {
+                required.put(log.origin, end);
+                hasMore = true;
+            }
+        }
+        return hasMore;
     }
 
     private boolean lacksRecords(Message.Vector vector) {

@@ -83,7 +83,7 @@ public final class Node implements Links.Listener, Routing.Listener {
                 new WriteThrottle(context, logs, retention, () -> links.all().forEach(antiEntropy::requestVector));
         this.publisher = new Publisher(context, settings, directory, logs, receipts, throttle, links::requireVersion);
         this.closedLogs = new ClosedLogs(context, logs, membership, retention);
-        this.departures = new Departures(context, links, logs, presence, publisher, antiEntropy);
+        this.departures = new Departures(context, links, logs, membership, presence, publisher, antiEntropy);
         this.verifier = context.hasSecurity()
                 ? new MessageVerifier(
                         context,
