@@ -218,7 +218,7 @@ final class Presence {
                 && !published.proof().admission().equals(context.signatures().admission())) {
             publish(published.isActive()); // new members may not trust the previous certificate
         }
-        if (routes.isSecondRoot()) {
+        if (routes.isSecondRoot() && !membership.ranked().getLast().origin().equals(published.origin())) {
             // The clock of this node can be behind those of the others.
             long youngest = membership.ranked().getLast().joinedMillis();
             joinedMillis = Math.max(context.wallMillis(), Math.min(youngest + 1, Member.MAX_VERSION));

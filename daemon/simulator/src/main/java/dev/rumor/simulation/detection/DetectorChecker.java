@@ -190,7 +190,9 @@ public final class DetectorChecker implements SimulationObserver {
     }
 
     private void effectCaused(ProcessView process, Effect effect) {
-        if (effect instanceof Effect.SaveClusterVersion save) {
+        if (effect instanceof Effect.Skip) {
+            steadyState.changed(); // the node has waited up to a minute for the origin of these records
+        } else if (effect instanceof Effect.SaveClusterVersion save) {
             process.raised(save.version());
             processesChanged();
         } else if (effect instanceof Effect.SaveEntry(Removal removal) && removal.reason() == Removal.Reason.ABSENT) {

@@ -97,10 +97,16 @@ class SwarmIT {
     @CsvSource({
         "11011886, gaps that cannot be committed do not make comparisons frequent",
         "11014748, the receipts of a new member are repeated when the tree changes",
-        "11018249, a collector asks for receipts after the active members have changed"
+        "11018249, a collector asks for receipts after the active members have changed",
+        "13014330, the youngest member does not join the tree again"
     })
     void aConstantClusterBecomesIdle(long seed, String behaviour) {
         assertThat(Swarm.findViolation(seed)).as(behaviour).isNull();
+    }
+
+    @Test
+    void aLeavingMemberPassesOnWhatAnotherOneHasHandedOver() {
+        assertThat(Swarm.findViolation(13_013_489)).isNull();
     }
 
     @Test
