@@ -93,9 +93,11 @@ final class Liveness {
     }
 
     private void save(Origin member) {
-        if (verdicts.isAbsent(member) && saved.add(member)) {
+        // The verdicts forget a removed member only at the end of the event.
+        boolean isAbsent = verdicts.isAbsent(member) && membership.isMember(member);
+        if (isAbsent && saved.add(member)) {
             context.add(new Effect.SaveEntry(new Absence(member, membership.versionOf(member))));
-        } else if (!verdicts.isAbsent(member) && saved.remove(member)) {
+        } else if (!isAbsent && saved.remove(member)) {
             context.add(new Effect.DeleteEntry(new Absence(member, 1))); // the key of an entry has no version
         }
     }

@@ -110,6 +110,11 @@ class SwarmIT {
     }
 
     @Test
+    void aMemberCanBeRemovedAtTheMomentOfItsVerdict() {
+        assertThat(Swarm.findViolation(14_018_441)).isNull();
+    }
+
+    @Test
     void theDigestOfANewMemberDoesNotHideItsGap() {
         assertThat(Swarm.findViolation(1_003_733)).isNull();
     }
