@@ -42,7 +42,7 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "log.delivered = Math.min(log.delivered, upTo.number());"),
             new PlantedBug(
                     "a removed member returns to the member list",
-                    151,
+                    13,
                     "protocol/Membership.java",
                     "if (removals.containsKey(member.origin()) || index < 0",
                     "if (index < 0"),
@@ -151,7 +151,7 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "written = gap.upTo().equals(written) ? gap.upTo() : written;"),
             new PlantedBug(
                     "a node replaces damaged records in any order, and forgets those that are still missing",
-                    22,
+                    240,
                     "protocol/OriginLog.java",
                     "run.previous().equals(repairs.getOrDefault(gap.after(), gap.after()))",
                     "run.previous().number() >= gap.after().number()"),
@@ -163,7 +163,7 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "if (removal != null && isLeaving) {"),
             new PlantedBug(
                     "a node acknowledges new records when it has repaired old ones",
-                    150,
+                    52,
                     "protocol/Publisher.java",
                     "|| event.upTo().number() < first",
                     "|| event.upTo().number() < 0"),

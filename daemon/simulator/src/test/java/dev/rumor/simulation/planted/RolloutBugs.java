@@ -74,7 +74,7 @@ final class RolloutBugs {
                     ""),
             new PlantedBug(
                     "rollouts: the final write of a rollout wins against an abort",
-                    124,
+                    251,
                     "state/RolloutEnd.java",
                     "compareTo(COMPLETED) < 0",
                     "compareTo(COMPLETED) < 0 && this != ABORTED"),
