@@ -44,6 +44,7 @@ public final class SimulatedHost implements Endpoint {
     private long clockOffsetMillis;
     private int starts;
     private boolean isTransient;
+    private String zone = "";
     private boolean isPoweredOff;
 
     /// Null while no process is running.
@@ -111,6 +112,9 @@ public final class SimulatedHost implements Endpoint {
         if (isTransient && !runsRelease02()) {
             handle(new Event.DetailChanged(Details.TRANSIENT, "true"));
         }
+        if (!zone.isEmpty() && !ClusterVersion.supportedBy(software).isBefore(ClusterVersion.V0_4)) {
+            handle(new Event.DetailChanged(Details.ZONE, zone));
+        }
     }
 
     /// Starts a process with this core.
@@ -131,6 +135,16 @@ public final class SimulatedHost implements Endpoint {
     /// The processes that start from now on are transient members, which leave the cluster when they stop.
     public void makeTransient() {
         isTransient = true;
+    }
+
+    /// The processes that start from now on have this value in the tag `zone`.
+    public void setZone(String newZone) {
+        zone = newZone;
+    }
+
+    /// Empty if the host has none.
+    public String zone() {
+        return zone;
     }
 
     /// Stops the process cleanly, so that it loses no writes. This takes some milliseconds.

@@ -28,6 +28,9 @@ public record Details(List<String> pairs) {
     /// The address on which the member serves HTTP. Its host can be a wildcard.
     public static final String HTTP = "http";
 
+    /// The value of the member's tag `zone`. Links between zones are expensive.
+    public static final String ZONE = "zone";
+
     public Details {
         pairs = List.copyOf(pairs);
     }

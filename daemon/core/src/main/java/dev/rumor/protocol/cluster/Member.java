@@ -88,6 +88,11 @@ public record Member(
         return origin.name();
     }
 
+    /// Empty if the member has none. All such members form one zone.
+    public String zone() {
+        return details.get(Details.ZONE);
+    }
+
     /// The software without [#STOPPED_SUFFIX].
     public String release() {
         return software.replace(STOPPED_SUFFIX, "");
