@@ -11,6 +11,7 @@ import dev.rumor.protocol.liveness.Connectivity;
 import dev.rumor.protocol.liveness.Observations;
 import dev.rumor.protocol.log.Origin;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
@@ -61,17 +62,24 @@ public interface ProtocolNode {
 
     /// A node without security.
     static ProtocolNode of(Settings settings, RandomGenerator random) {
-        return of(settings, random, null);
+        return of(settings, random, null, Map.of());
     }
 
     /// @param random the only source of random numbers
     /// @param signatures null without security
-    static ProtocolNode of(Settings settings, RandomGenerator random, Signatures signatures) {
+    /// @param details the node gets them with its start, so that its first entry in the member list has them
+    static ProtocolNode of(
+            Settings settings, RandomGenerator random, Signatures signatures, Map<String, String> details) {
         Node node = new Node(settings, random, signatures);
         return new ProtocolNode() {
             @Override
             public List<Effect> handle(Event event, long now) {
-                return node.handle(event, now);
+                List<Effect> effects = node.handle(event, now);
+                if (event instanceof Event.Started) {
+                    details.forEach(
+                            (name, value) -> effects.addAll(node.handle(new Event.DetailChanged(name, value), now)));
+                }
+                return effects;
             }
 
             @Override

@@ -6,6 +6,7 @@ import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.Settings.Gossip;
 import dev.rumor.protocol.Settings.Retention;
 import dev.rumor.protocol.Settings.Tree;
+import dev.rumor.protocol.cluster.Details;
 import dev.rumor.security.NodeSecurity;
 import dev.rumor.settings.ConfigSources;
 import dev.rumor.settings.Setting;
@@ -176,6 +177,11 @@ public final class Config {
     /// The data directory; empty for an ephemeral node.
     public Optional<Path> dataDir() {
         return find(NodeSettings.DATA_DIR);
+    }
+
+    /// The value of the tag `zone`; empty if this member has none.
+    public String zone() {
+        return get(NodeSettings.TAG).getOrDefault(Details.ZONE, "");
     }
 
     public int maxPayload() {

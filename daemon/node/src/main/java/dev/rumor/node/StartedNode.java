@@ -9,7 +9,6 @@ import dev.rumor.host.ProtocolNode;
 import dev.rumor.host.RunningNode;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Settings;
-import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.security.NodeSecurity;
 import dev.rumor.services.ServiceEngine;
@@ -70,9 +69,6 @@ final class StartedNode {
             log.info("advertising {}", String.join(" and ", host.advertised()));
         }
         warnIfHeapIsSmall();
-        if (config.get(NodeSettings.TRANSIENT)) {
-            host.setDetail(Details.TRANSIENT, "true");
-        }
         observer.catalogOpened(session.services()::current);
         observer.rolloutsOpened(host.api()::rolloutCounts);
         observer.started(new RunningNode(
@@ -147,7 +143,8 @@ final class StartedNode {
                 config.keys(),
                 observer,
                 store,
-                bound -> ProtocolNode.of(adjust.apply(config.settings(bound)), randomGenerator(), signatures));
+                bound -> ProtocolNode.of(
+                        adjust.apply(config.settings(bound)), randomGenerator(), signatures, MemberDetails.of(config)));
         return TcpHost.start(
                 options,
                 new ServiceEngine.Options(

@@ -28,7 +28,7 @@ public final class MalformedException extends Exception {
 
     /// Whether the text is free of control characters, line separators, and characters that change the direction
     /// of the text.
-    static boolean isPrintable(String text) {
+    public static boolean isPrintable(String text) {
         return !CONTROL.matcher(text).find();
     }
 
