@@ -59,7 +59,9 @@ final class FrontEnds implements AutoCloseable {
         if (address.isEmpty()) {
             return Optional.empty();
         }
-        DnsServer dns = new DnsServer(address.get(), config.get(ProgramSettings.DATACENTER), log);
+        Optional<String> zone =
+                config.get(ProgramSettings.DNS_PREFER_ZONE) ? Optional.of(config.zone()) : Optional.empty();
+        DnsServer dns = new DnsServer(address.get(), config.get(ProgramSettings.DATACENTER), zone, log);
         bound.put(
                 Kind.DNS,
                 new Bound(dns.address(), rumor -> dns.open(rumor.host().api()), dns::close));

@@ -50,6 +50,11 @@ public final class ProgramSettings {
             "Address for DNS over UDP and TCP. The default host is 127.0.0.1, and the default port is 8600. DNS has"
                     + " no tokens: anyone who can reach the address can look up all services and members."));
 
+    public static final Setting<Boolean> DNS_PREFER_ZONE = DNS_GROUP.add(Setting.flag(
+            "dns-prefer-zone",
+            "Answer with the healthy instances in the zone of this daemon, and with the others only if there are"
+                    + " none. Needs --tag zone=NAME."));
+
     public static final Setting<String> DATACENTER = DNS_GROUP.add(Setting.of(
                     "datacenter",
                     "NAME",
@@ -131,6 +136,9 @@ public final class ProgramSettings {
         if (!config.isSecured() && config.find(ConsulSettings.LOOPBACK_RIGHTS).isPresent()) {
             throw new IllegalArgumentException("--consul-loopback-rights needs --secret-file or --tls-cert:"
                     + " without security, every client has all rights");
+        }
+        if (config.get(DNS_PREFER_ZONE) && config.zone().isEmpty()) {
+            throw new IllegalArgumentException("--dns-prefer-zone needs the zone of this daemon: add --tag zone=NAME");
         }
         Stream.concat(config.find(HttpSettings.HTTP).stream(), config.find(ConsulSettings.HTTP).stream())
                 .filter(address -> !config.isSecured())

@@ -23,4 +23,10 @@ public record CatalogMember(
         Map<String, String> tags,
         boolean isAbsent,
         List<CheckState> checks,
-        Instant written) {}
+        Instant written) {
+
+    /// The value of the tag `zone`; empty if the member has none.
+    public String zone() {
+        return tags.getOrDefault("zone", "");
+    }
+}

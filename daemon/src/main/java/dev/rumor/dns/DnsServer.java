@@ -55,10 +55,15 @@ public final class DnsServer implements AutoCloseable {
 
     /// Binds the port. Queries get SERVFAIL until [#open].
     ///
+    /// @param preferredZone a value of the member tag `zone`; empty for no preference
     /// @throws IOException with a message for the user if the port cannot be bound
-    public DnsServer(Address requested, String datacenter, Logger log) throws IOException {
+    public DnsServer(Address requested, String datacenter, Optional<String> preferredZone, Logger log)
+            throws IOException {
         try {
-            DnsResponder responder = new DnsResponder(new Zone(datacenter), () -> catalog.get(), counters);
+            Zone names = new Zone(
+                    datacenter,
+                    each -> preferredZone.filter(each.member().zone()::equals).isPresent());
+            DnsResponder responder = new DnsResponder(names, () -> catalog.get(), counters);
             InetSocketAddress bound = bind(requested, responder, log);
             this.address = new Address(requested.host(), bound.getPort());
             if (!bound.getAddress().isLoopbackAddress()) {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /// The records of the healthy instances of a service. Each list is computed for its first query. Not thread-safe.
 final class ServiceRecords {
@@ -23,14 +24,16 @@ final class ServiceRecords {
     private static final int MAX_CACHED = 64;
 
     private final String datacenter;
+    private final Predicate<ServiceInstance> isPreferred;
 
     /// The empty tag stands for all instances.
     private final Map<String, List<ServiceInstance>> byTag = new HashMap<>();
 
     private final Map<Selection, List<ZoneRecord>> cache = new HashMap<>();
 
-    ServiceRecords(Catalog.Service service, String datacenter) {
+    ServiceRecords(Catalog.Service service, String datacenter, Predicate<ServiceInstance> isPreferred) {
         this.datacenter = datacenter;
+        this.isPreferred = isPreferred;
         for (ServiceInstance each : service.healthy()) {
             add("", each);
             each.definition().tags().forEach(tag -> add(tag.toLowerCase(Locale.ROOT), each));
@@ -55,8 +58,15 @@ final class ServiceRecords {
                 : List.of();
     }
 
+    /// A preference never makes an answer empty, so it applies to each tag and each type separately.
     private List<ZoneRecord> compute(Selection selection) {
         List<ServiceInstance> instances = byTag.getOrDefault(selection.tag(), List.of());
+        List<ZoneRecord> preferred =
+                records(instances.stream().filter(isPreferred).toList(), selection);
+        return preferred.isEmpty() ? records(instances, selection) : preferred;
+    }
+
+    private List<ZoneRecord> records(List<ServiceInstance> instances, Selection selection) {
         if (selection.type().equals(DnsRecordType.SRV)) {
             String suffix = datacenter + "." + selection.domain();
             return instances.stream()

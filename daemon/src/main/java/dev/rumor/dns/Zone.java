@@ -2,6 +2,7 @@ package dev.rumor.dns;
 
 import dev.rumor.api.Catalog;
 import dev.rumor.client.CatalogMember;
+import dev.rumor.client.ServiceInstance;
 import io.netty.handler.codec.dns.DnsRecordType;
 import io.netty.handler.codec.dns.DnsResponseCode;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -31,10 +33,14 @@ final class Zone {
     }
 
     private final String datacenter;
+    private final Predicate<ServiceInstance> isPreferred;
     private final ReverseZone reverse;
 
-    Zone(String datacenter) {
+    /// @param isPreferred answers contain only these instances, unless none of them matches the query. The result must
+    ///     depend on nothing but the instance, because a service keeps its records
+    Zone(String datacenter, Predicate<ServiceInstance> isPreferred) {
         this.datacenter = datacenter;
+        this.isPreferred = isPreferred;
         this.reverse = new ReverseZone(datacenter);
     }
 
@@ -129,7 +135,8 @@ final class Zone {
         for (Reading reading : readings(subject)) {
             Optional<Catalog.Service> service = lookup.catalog().service(reading.service());
             if (service.isPresent()) {
-                ServiceRecords records = service.get().cached(this, each -> new ServiceRecords(each, datacenter));
+                ServiceRecords records =
+                        service.get().cached(this, each -> new ServiceRecords(each, datacenter, isPreferred));
                 if (records.tags().contains(reading.tag())) {
                     return ZoneAnswer.of(
                             records.select(reading.tag(), lookup.type(), lookup.domain()), lookup.domain());

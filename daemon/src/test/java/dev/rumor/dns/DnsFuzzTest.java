@@ -18,7 +18,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class DnsFuzzTest {
 
     private static final Optional<Catalog> CATALOG = Optional.of(SampleCatalog.create());
-    private static final DnsResponder RESPONDER = new DnsResponder(new Zone("dc1"), () -> CATALOG, new DnsCounters());
+    private static final DnsResponder RESPONDER =
+            new DnsResponder(new Zone("dc1", _ -> false), () -> CATALOG, new DnsCounters());
 
     @MethodSource("queries")
     @FuzzTest
