@@ -44,7 +44,7 @@ public final class SimulatedHost implements Endpoint {
     private long clockOffsetMillis;
     private int starts;
     private boolean isTransient;
-    private String zone = "";
+    private String zone;
     private boolean isPoweredOff;
 
     /// Null while no process is running.
@@ -67,6 +67,7 @@ public final class SimulatedHost implements Endpoint {
         this.random = random;
         this.lateLoop = new LateLoop(simulation.queue(), random, this::pause);
         this.syncDelay = simulation.options().syncDelay();
+        this.zone = simulation.options().zones().zoneOf(number);
         this.readDelay = simulation.options().readDelay();
         this.isEphemeral = simulation.settings(name, false, software).isEphemeral();
     }
@@ -137,12 +138,13 @@ public final class SimulatedHost implements Endpoint {
         isTransient = true;
     }
 
-    /// The processes that start from now on have this value in the tag `zone`.
+    /// The processes that start from now on have this value in the tag `zone`, instead of the one from
+    /// [SimulationOptions#zones].
     public void setZone(String newZone) {
         zone = newZone;
     }
 
-    /// Empty if the host has none.
+    @Override
     public String zone() {
         return zone;
     }
@@ -255,6 +257,7 @@ public final class SimulatedHost implements Endpoint {
         reportFault("disk of " + this + " cloned, and a second process started on it");
         SimulatedHost clone = createClone();
         clone.software = software;
+        clone.zone = zone;
         if (clone.canOpenDisk()) {
             clone.startNode(simulation.seedHosts(this));
         }

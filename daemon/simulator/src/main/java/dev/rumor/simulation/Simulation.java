@@ -1,10 +1,14 @@
 package dev.rumor.simulation;
 
+import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Settings;
+import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.cluster.Entry;
 import dev.rumor.protocol.cluster.Member;
+import dev.rumor.protocol.cluster.Proof;
 import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.simulation.disk.InitialEntries;
 import dev.rumor.simulation.disk.SimulatedDisk;
 import dev.rumor.simulation.network.NetworkConditions;
@@ -17,8 +21,10 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 
 /// A cluster in virtual time. This class has a method for each fault of the network, and [SimulatedHost] has one
@@ -58,25 +64,34 @@ public final class Simulation {
     private SimulatedGates gates = SimulatedGates.NONE;
     private Partition partition = Partition.NONE;
     private final BitSet cutOff = new BitSet();
+    private final Set<String> cutOffZones = new HashSet<>();
 
     public Simulation(SimulationOptions options) {
         this.options = options;
         this.random = new SplittableRandom(options.seed());
-        this.network = new SimulatedNetwork(queue, random.split(), options.network());
+        this.network = new SimulatedNetwork(queue, random.split(), options.network(), options.zones());
         int digits = Integer.toString(options.hosts()).length();
         for (int k = 1; k <= options.hosts(); k++) {
             names.add("n" + "0".repeat(digits - Integer.toString(k).length()) + k);
         }
         InitialEntries members = hasInitialMembers() ? new InitialEntries(initialMembers()) : null;
         for (int k = 0; k < options.hosts(); k++) {
-            SimulatedDisk disk = members == null
-                    ? new SimulatedDisk(options.keepsDiskHistory())
-                    : new SimulatedDisk(
-                            options.keepsDiskHistory(), members.list().get(k).origin(), members);
+            SimulatedDisk disk =
+                    members == null ? new SimulatedDisk(options.keepsDiskHistory()) : memberDisk(members, k);
             SimulatedHost host = new SimulatedHost(this, k, names.get(k), disk, random.split());
             hosts.add(host);
             hostsByName.put(host.name(), host);
         }
+    }
+
+    private SimulatedDisk memberDisk(InitialEntries members, int host) {
+        SimulatedDisk disk = new SimulatedDisk(
+                options.keepsDiskHistory(), members.list().get(host).origin(), members);
+        if (!options.zones().isEmpty()) {
+            // At an older version, each node would remove the zone from its entry when it starts.
+            disk.prepare(new Effect.SaveClusterVersion(ClusterVersion.supportedBy(SOFTWARE)));
+        }
+        return disk;
     }
 
     private boolean hasInitialMembers() {
@@ -87,7 +102,8 @@ public final class Simulation {
     private List<Entry> initialMembers() {
         List<Entry> members = new ArrayList<>(names.size());
         for (String name : names) {
-            Settings settings = settings(name, false, INITIAL_SOFTWARE);
+            String zone = options.zones().zoneOf(members.size());
+            Settings settings = settings(name, false, zone.isEmpty() ? INITIAL_SOFTWARE : SOFTWARE);
             Member member = new Member(
                     new Origin(name, random.nextInt(Origin.MAX_TAG)),
                     START_MILLIS,
@@ -95,7 +111,9 @@ public final class Simulation {
                     START_MILLIS - names.size() + members.size(),
                     settings.isEphemeral(),
                     settings.addresses(),
-                    settings.software());
+                    settings.software(),
+                    Proof.NONE,
+                    zone.isEmpty() ? Details.NONE : Details.NONE.with(Details.ZONE, zone));
             members.add(member.withProof(new SimulatedSignatures(name).sign(member.statement(settings.cluster()))));
         }
         return members;
@@ -206,9 +224,28 @@ public final class Simulation {
     public void partition(Partition partition, String description) {
         observers.faultInjected(description);
         this.partition = partition;
+        network.setPartition(withoutCutOffZones(withoutCutOffHosts(partition)));
+    }
+
+    private Partition withoutCutOffHosts(Partition open) {
         BitSet cut = (BitSet) cutOff.clone();
-        network.setPartition(
-                cut.isEmpty() ? partition : (from, to) -> !cut.get(from) && !cut.get(to) && partition.allows(from, to));
+        return cut.isEmpty() ? open : (from, to) -> !cut.get(from) && !cut.get(to) && open.allows(from, to);
+    }
+
+    private Partition withoutCutOffZones(Partition open) {
+        if (cutOffZones.isEmpty()) {
+            return open;
+        }
+        List<String> cut = List.copyOf(cutOffZones);
+        int[] side = hosts.stream().mapToInt(host -> cut.indexOf(host.zone())).toArray();
+        return (from, to) -> side[from] == side[to] && open.allows(from, to);
+    }
+
+    /// Blocks all messages between a zone and the other zones. A change of the partition does not end this.
+    public void setZoneCutOff(String zone, boolean isCutOff) {
+        if (isCutOff ? cutOffZones.add(zone) : cutOffZones.remove(zone)) {
+            partition(partition, "zone " + zone + (isCutOff ? " cut off" : " no longer cut off"));
+        }
     }
 
     /// Blocks all messages of a host, as a wrong firewall rule does. A change of the partition does not end this.

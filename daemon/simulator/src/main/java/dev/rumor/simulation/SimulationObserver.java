@@ -56,7 +56,7 @@ public interface SimulationObserver {
     /// @param bytes size of the encoded message
     default void messageSent(SimulatedHost from, SimulatedHost to, Message message, int bytes) {}
 
-    /// Called when a message arrives on a connection, even if the receiver is paused.
+    /// Called when a message or a part of it arrives on a connection, even if the receiver is paused.
     ///
     /// @param delayNanos the time since it was sent
     /// @param canAnswer whether the network passes messages in the other direction

@@ -2,6 +2,7 @@ package dev.rumor.simulation;
 
 import dev.rumor.protocol.Settings;
 import dev.rumor.simulation.network.NetworkConditions;
+import dev.rumor.simulation.network.Zones;
 import dev.rumor.simulation.time.Delay;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
@@ -20,6 +21,8 @@ import java.util.function.UnaryOperator;
 /// @param keepsDiskHistory whether [dev.rumor.simulation.disk.SimulatedDisk#copy] can be used; this needs more
 ///     memory
 /// @param configure changes the settings of the nodes, except for names and addresses
+/// @param zones an existing cluster with zones already has the newest cluster version, so its hosts cannot start an
+///     older release
 public record SimulationOptions(
         int hosts,
         long seed,
@@ -29,12 +32,37 @@ public record SimulationOptions(
         Delay syncDelay,
         Delay readDelay,
         boolean keepsDiskHistory,
-        UnaryOperator<Settings> configure) {
+        UnaryOperator<Settings> configure,
+        Zones zones) {
 
     public SimulationOptions {
         if (hosts < 1) {
             throw new IllegalArgumentException("hosts must be at least 1, not " + hosts);
         }
+    }
+
+    /// Options without zones.
+    public SimulationOptions(
+            int hosts,
+            long seed,
+            boolean existingCluster,
+            boolean usesConnections,
+            NetworkConditions network,
+            Delay syncDelay,
+            Delay readDelay,
+            boolean keepsDiskHistory,
+            UnaryOperator<Settings> configure) {
+        this(
+                hosts,
+                seed,
+                existingCluster,
+                usesConnections,
+                network,
+                syncDelay,
+                readDelay,
+                keepsDiskHistory,
+                configure,
+                Zones.NONE);
     }
 
     /// Returns the options of an existing cluster with a good network and good disks.
@@ -61,7 +89,22 @@ public record SimulationOptions(
                 syncDelay,
                 readDelay,
                 keepsDiskHistory,
-                configure);
+                configure,
+                zones);
+    }
+
+    public SimulationOptions withZones(Zones newZones) {
+        return new SimulationOptions(
+                hosts,
+                seed,
+                existingCluster,
+                usesConnections,
+                network,
+                syncDelay,
+                readDelay,
+                keepsDiskHistory,
+                configure,
+                newZones);
     }
 
     public SimulationOptions withDisks(Delay newSyncDelay, Delay newReadDelay) {
@@ -74,22 +117,23 @@ public record SimulationOptions(
                 newSyncDelay,
                 newReadDelay,
                 keepsDiskHistory,
-                configure);
+                configure,
+                zones);
     }
 
     public SimulationOptions withDiskHistory() {
         return new SimulationOptions(
-                hosts, seed, existingCluster, usesConnections, network, syncDelay, readDelay, true, configure);
+                hosts, seed, existingCluster, usesConnections, network, syncDelay, readDelay, true, configure, zones);
     }
 
     public SimulationOptions joining() {
         return new SimulationOptions(
-                hosts, seed, false, usesConnections, network, syncDelay, readDelay, keepsDiskHistory, configure);
+                hosts, seed, false, usesConnections, network, syncDelay, readDelay, keepsDiskHistory, configure, zones);
     }
 
     public SimulationOptions withDatagrams() {
         return new SimulationOptions(
-                hosts, seed, existingCluster, false, network, syncDelay, readDelay, keepsDiskHistory, configure);
+                hosts, seed, existingCluster, false, network, syncDelay, readDelay, keepsDiskHistory, configure, zones);
     }
 
     public SimulationOptions withSettings(UnaryOperator<Settings> newConfigure) {
@@ -102,6 +146,7 @@ public record SimulationOptions(
                 syncDelay,
                 readDelay,
                 keepsDiskHistory,
-                newConfigure);
+                newConfigure,
+                zones);
     }
 }

@@ -89,6 +89,12 @@ public final class SimulatedDisk {
         this.entries = new StoredEntries(initialEntries);
     }
 
+    /// Makes a write durable at once, to prepare the disk before its first process starts.
+    public void prepare(Effect write) {
+        write(write);
+        syncNext(0);
+    }
+
     /// Sets the listener that is called with the old and the new origin before the origin of this disk changes.
     /// The old one can be null.
     public void onOriginChange(BiConsumer<Origin, Origin> listener) {
@@ -452,8 +458,7 @@ public final class SimulatedDisk {
     public SimulatedDisk copy(double share, boolean isDetected) {
         SimulatedDisk copy = new SimulatedDisk(true, initialOrigin, initialEntries);
         for (Effect write : history.subList(0, (int) (share * history.size()))) {
-            copy.write(write);
-            copy.syncNext(0);
+            copy.prepare(write);
         }
         copy.origin = isDetected ? null : copy.origin;
         return copy;

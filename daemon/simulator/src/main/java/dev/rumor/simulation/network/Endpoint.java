@@ -9,6 +9,9 @@ public interface Endpoint {
     /// The index of the host in the simulation, starting at 0.
     int number();
 
+    /// Empty if the host has none.
+    String zone();
+
     /// Whether a process is running and accepts connections.
     boolean isUp();
 
@@ -23,7 +26,7 @@ public interface Endpoint {
 
     void dialFailed(Endpoint to);
 
-    /// Called for each received message, and when a send buffer is full or drained.
+    /// Called for each received message or part of it, and when a send buffer is full or drained.
     void handle(Event event);
 
     /// Whether the node has identified the peer on this connection.
@@ -32,7 +35,7 @@ public interface Endpoint {
     /// Reports a sent message to the observers of the simulation.
     void reportSent(Endpoint to, Message message, int bytes);
 
-    /// Reports a message that has arrived on a connection to the observers of the simulation.
+    /// Reports a message, or a part of it, that has arrived on a connection to the observers of the simulation.
     ///
     /// @param delayNanos the time since it was sent
     /// @param canAnswer whether the network passes messages in the other direction

@@ -21,6 +21,9 @@ public final class SimulatedConnection {
     private static final int MAX_SILENT_INTERVALS = 2;
     private static final long LAST_PING_NANOS = Duration.ofSeconds(3).toNanos();
 
+    /// The time between two [Event.Receiving] for one message.
+    private static final long PART_NANOS = Duration.ofMillis(100).toNanos();
+
     /// The sender gets an [Event.SendBufferFull] when its send buffer contains more than this.
     private static final long MAX_BUFFERED_BYTES = 256 << 10;
 
@@ -94,12 +97,12 @@ public final class SimulatedConnection {
 
         private void transmit(Message message, int bytes, long queuedAt) {
             long now = queue.now();
-            long bytesPerSecond = network.bytesPerSecond(from, to);
+            long startsAt = now;
             long sentAt = now;
-            if (bytesPerSecond > 0) {
-                long startsAt = Math.max(now, emptyAt);
+            if (network.hasLimitedBandwidth(from, to)) {
+                startsAt = Math.max(now, emptyAt);
                 bufferedBytes = startsAt == now ? 0 : bufferedBytes;
-                sentAt = startsAt + (long) (bytes * 1e9 / bytesPerSecond);
+                sentAt = network.transfer(from, to, bytes, startsAt);
                 emptyAt = sentAt;
                 if (addToBuffer(bytes)) {
                     queue.scheduleAt(sentAt, this::reportWhenDrained);
@@ -109,8 +112,28 @@ public final class SimulatedConnection {
             if (arrivesAt - queuedAt > PROMPT_NANOS) {
                 disturbUntil(arrivesAt);
             }
+            scheduleNextPart(arrivesAt - (sentAt - startsAt), arrivesAt, queuedAt);
             queue.scheduleAt(arrivesAt, new Delivery(this, message, queuedAt));
             from.reportSent(to, message, bytes);
+        }
+
+        /// A message that takes long arrives in parts, which show that the sender runs.
+        private void scheduleNextPart(long after, long completeAt, long queuedAt) {
+            if (after + PART_NANOS < completeAt) {
+                queue.scheduleAt(after + PART_NANOS, () -> {
+                    if (isReceiverConnected) {
+                        receivePart(queuedAt);
+                        scheduleNextPart(queue.now(), completeAt, queuedAt);
+                    }
+                });
+            }
+        }
+
+        private void receivePart(long queuedAt) {
+            if (to.isAccepted(SimulatedConnection.this)) {
+                arrived(queuedAt);
+                to.handle(new Event.Receiving(number));
+            }
         }
 
         /// @return whether the send buffer has just become full
@@ -174,14 +197,17 @@ public final class SimulatedConnection {
 
         private void receive(Message message, long queuedAt) {
             if (isReceiverConnected) {
-                boolean isFirst = !hasDelivered;
-                hasDelivered = true;
-                lastReceivedAt = queue.now();
-                // The first message follows the handshake of TCP, which has needed both directions.
-                to.reportArrived(
-                        from, queue.now() - queuedAt, isFirst || opposite().isOpen());
+                arrived(queuedAt);
                 to.handle(new Event.Received(number, message));
             }
+        }
+
+        private void arrived(long queuedAt) {
+            boolean isFirst = !hasDelivered;
+            hasDelivered = true;
+            lastReceivedAt = queue.now();
+            // The first message follows the handshake of TCP, which has needed both directions.
+            to.reportArrived(from, queue.now() - queuedAt, isFirst || opposite().isOpen());
         }
 
         /// Disconnects the receiver after it has received all earlier messages.

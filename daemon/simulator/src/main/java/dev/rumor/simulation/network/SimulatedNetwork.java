@@ -1,5 +1,6 @@
 package dev.rumor.simulation.network;
 
+import dev.rumor.simulation.time.Delay;
 import dev.rumor.simulation.time.EventQueue;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,6 +26,8 @@ public final class SimulatedNetwork {
     private final Map<Long, Long> stalledUntil = new HashMap<>();
 
     private final LinkFaults linkFaults = new LinkFaults();
+    private final Zones zones;
+    private final ZoneLinks zoneLinks;
 
     private NetworkConditions conditions;
     private int conditionsVersion;
@@ -34,7 +37,9 @@ public final class SimulatedNetwork {
     /// See [#steadySince].
     private long disturbedUntil;
 
-    public SimulatedNetwork(EventQueue queue, RandomGenerator random, NetworkConditions conditions) {
+    public SimulatedNetwork(EventQueue queue, RandomGenerator random, NetworkConditions conditions, Zones zones) {
+        this.zones = zones;
+        this.zoneLinks = new ZoneLinks(zones.bytesPerSecond());
         this.queue = queue;
         this.random = random;
         setConditions(conditions);
@@ -173,14 +178,36 @@ public final class SimulatedNetwork {
         return !isPartitioned(from, to) && (stalledUntil.isEmpty() || !stalledUntil.containsKey(pair(from, to)));
     }
 
-    long bytesPerSecond(Endpoint from, Endpoint to) {
+    private boolean crossesZones(Endpoint from, Endpoint to) {
+        return !zones.isEmpty() && !from.zone().equals(to.zone());
+    }
+
+    boolean hasLimitedBandwidth(Endpoint from, Endpoint to) {
+        return bytesPerSecond(from, to) > 0 || zoneLinks.isLimited() && crossesZones(from, to);
+    }
+
+    /// Returns when the last byte of a message has left the sender.
+    ///
+    /// @param startsAt when the connection has sent all earlier messages
+    long transfer(Endpoint from, Endpoint to, int bytes, long startsAt) {
+        long bytesPerSecond = bytesPerSecond(from, to);
+        long end = startsAt + (bytesPerSecond == 0 ? 0 : (long) (bytes * 1e9 / bytesPerSecond));
+        return zoneLinks.isLimited() && crossesZones(from, to)
+                ? Math.max(end, zoneLinks.transfer(new Zones.Route(from.zone(), to.zone()), bytes, queue.now()))
+                : end;
+    }
+
+    private long bytesPerSecond(Endpoint from, Endpoint to) {
         return bandwidths.isEmpty()
                 ? conditions.bytesPerSecond()
                 : bandwidths.getOrDefault(pair(from, to), conditions.bytesPerSecond());
     }
 
     long delayNanos(Endpoint from, Endpoint to) {
-        return conditions.delays().between(from.number(), to.number()).sample(random);
+        Delay delay = crossesZones(from, to)
+                ? zones.between(from.zone(), to.zone())
+                : conditions.delays().between(from.number(), to.number());
+        return delay.sample(random);
     }
 
     /// Returns the additional delay of a message that is lost at random, possibly several times; 0 if it is not
