@@ -22,6 +22,7 @@ const { wide, tall } = await page.evaluate(() => {
 assert.equal(wide, 390, "the page must not scroll sideways");
 assert.equal(tall, 0, "drawing again must not change the size of the charts");
 assert.match(await page.locator("#command").innerText(), /^rumor simulate --nodes 20 .*--seed 1/s);
+assert.match(await page.locator("#zones").innerText(), /z3\s+6\s+\d+\.\d\d.*all\s+20/s);
 assert.deepEqual(errors, []);
 await page.screenshot({ path: join(pictures, "report-phone.png"), fullPage: true });
 await browser.close();

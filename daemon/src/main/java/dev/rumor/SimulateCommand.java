@@ -144,7 +144,7 @@ final class SimulateCommand implements Callable<Integer> {
     private static final Setting<Path> REPORT =
             OUTPUT.add(Setting.of("report", "FILE", "", Path::of, "Write an HTML report to this file."));
 
-    static final List<SettingGroup> GROUPS = List.of(SIMULATION, ROLLOUT, OUTPUT);
+    static final List<SettingGroup> GROUPS = List.of(SIMULATION, ZoneOptions.GROUP, ROLLOUT, OUTPUT);
 
     private final Stdio stdio;
 
@@ -193,7 +193,7 @@ final class SimulateCommand implements Callable<Integer> {
                 .withDefault("1ms");
     }
 
-    private static Optional<Delay> parseDelay(String text) {
+    static Optional<Delay> parseDelay(String text) {
         Duration max = Duration.ofSeconds(10);
         Matcher range = RANGE.matcher(text);
         return range.matches()
@@ -300,7 +300,8 @@ final class SimulateCommand implements Callable<Integer> {
                 options.get(DURATION),
                 options.get(SEED),
                 !options.get(NO_LINKS),
-                options.get(JOIN));
+                options.get(JOIN),
+                ZoneOptions.read(options));
         plan.validationError().ifPresent(reason -> {
             throw new IllegalArgumentException(reason);
         });
@@ -333,7 +334,8 @@ final class SimulateCommand implements Callable<Integer> {
 
     /// The command with all options that influence the simulation, including those with their default value.
     private static String commandText(ConfigSources options) {
-        return (options.find(STAGES).isPresent() ? Stream.of(SIMULATION, ROLLOUT) : Stream.of(SIMULATION))
+        return Stream.of(SIMULATION, ZoneOptions.GROUP, ROLLOUT)
+                .filter(group -> group != ROLLOUT || options.find(STAGES).isPresent())
                 .flatMap(group -> group.settings().stream())
                 .flatMap(each -> arguments(each, options.text(each)))
                 .collect(Collectors.joining(" ", "rumor simulate ", ""));

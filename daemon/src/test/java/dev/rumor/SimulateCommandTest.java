@@ -86,6 +86,57 @@ class SimulateCommandTest {
     }
 
     @Test
+    void eachPairOfZonesHasItsDelay() throws IOException {
+        String zones = "--nodes 3 --duration 3s --zones 3 --zone-delay 20ms --zone-delay z3-z1=30ms";
+        Path report = directory.resolve("report.html");
+
+        assertThat(run(zones + " --report " + report)).isZero();
+
+        assertThat(out())
+                .containsPattern("half of the nodes have a record +21 ms")
+                .containsPattern("all nodes have it .* 31 ms\n")
+                .containsPattern("BETWEEN ZONES +NODES +COPIES PER RECORD +RECEIVED +SENT\nz1 +1 +1.00 ")
+                .containsPattern("\nall +3 +1.00 ");
+        assertThat(Files.readString(report)).contains("--zones 3 --zone-delay 20ms,z3-z1=30ms\"");
+        assertThat(jsonWithoutRealTime(zones + " --json"))
+                .contains("\"between_zones\":{\"copies_per_record\":1.0,\"bytes\":")
+                .contains("{\"name\":\"z2\",\"nodes\":1,\"copies_per_record\":1.0,\"bytes_received\":");
+    }
+
+    @Test
+    void theBandwidthBetweenZonesDelaysLargeRecords() {
+        assertThat(run("--nodes 2 --duration 9s --rate 1 --payload 100KiB --zones 2 --zone-bandwidth 1MiB"))
+                .isZero();
+        assertThat(out()).containsPattern("all nodes have it +139 ms");
+    }
+
+    @Test
+    void withoutZonesTheResultMentionsNone() {
+        assertThat(jsonWithoutRealTime(SMALL + " --json")).doesNotContain("zone");
+        assertThat(run(SMALL)).isZero();
+        assertThat(out()).doesNotContainIgnoringCase("zone");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        --zones 1                                   | --zones: must be 2 to 100, not '1'
+        --zones 9                                   | --zones must not exceed --nodes, which is 8
+        --zone-delay 40ms                           | --zone-delay needs --zones
+        --zone-bandwidth 1MiB                       | --zone-bandwidth needs --zones
+        --zones 2 --zone-delay z1=4ms               | such as 40ms, 30ms..50ms or z1-z2=40ms, not 'z1=4ms'
+        --zones 2 --zone-delay z1-z2=11s            | --zone-delay: must be 0ms to 10s
+        --zones 2 --zone-delay z1-z3=4ms            | --zone-delay: there is no zone 'z3'; the zones are z1 to z2
+        --zones 2 --zone-delay z1-z1=4ms            | names one zone twice; use --delay within a zone
+        --zones 2 --zone-delay 4ms,5ms              | --zone-delay: there are two delays for all zones
+        --zones 2 --zone-delay z1-z2=4ms,z2-z1=5ms  | --zone-delay: there are two delays for z1-z2
+        --zones 2 --zone-bandwidth 1MiB --no-links  | --zone-bandwidth and --no-links cannot be combined
+        """)
+    void invalidZonesAreRefused(String arguments, String message) {
+        assertThat(run(SMALL + " " + arguments)).isEqualTo(2);
+        assertThat(err()).contains(message);
+    }
+
+    @Test
     void aRolloutReachesAllNodes() {
         assertThat(run("--nodes 8 --duration 15s --rollout 1,50%,all --soak 2s"))
                 .isZero();

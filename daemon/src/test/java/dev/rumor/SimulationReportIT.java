@@ -22,7 +22,17 @@ class SimulationReportIT {
         Stdio stdio = Stdio.of(
                 InputStream.nullInputStream(), OutputStream.nullOutputStream(), OutputStream.nullOutputStream());
         int exitCode = SimulateCommand.commandLine(stdio)
-                .execute("--nodes", "20", "--duration", "5s", "--partition", "1s..2s", "--report", report.toString());
+                .execute(
+                        "--nodes",
+                        "20",
+                        "--zones",
+                        "3",
+                        "--duration",
+                        "5s",
+                        "--partition",
+                        "1s..2s",
+                        "--report",
+                        report.toString());
         assertThat(exitCode).isZero();
         browser.check("report.mjs", report.toUri().toString(), directory);
     }

@@ -8,6 +8,7 @@ import dev.rumor.compat.program.Release01Program;
 import dev.rumor.simulation.experiment.ExperimentPlan;
 import dev.rumor.simulation.experiment.ExperimentResult;
 import dev.rumor.simulation.experiment.ExperimentRollout;
+import dev.rumor.simulation.experiment.ZoneTraffic;
 import java.time.Duration;
 import java.util.Locale;
 
@@ -62,7 +63,27 @@ public final class SimulationSummary {
                         Quantity.bytes(Math.round(each.bytes()))));
         traffic.row("all", format("%.2f", result.messages()), Quantity.bytes(Math.round(result.bytes())));
         traffic.print(out);
+        if (!result.zones().isEmpty()) {
+            printZones(out);
+        }
         result.rollout().ifPresent(rollout -> print(rollout, out));
+    }
+
+    private void printZones(Output out) {
+        Table table = new Table().row("BETWEEN ZONES", "NODES", "COPIES PER RECORD", "RECEIVED", "SENT");
+        result.zones().forEach(zone -> table.row(row(zone)));
+        out.println("");
+        table.row(row(ZoneTraffic.Zone.total(result.zones()))).print(out);
+    }
+
+    private static String[] row(ZoneTraffic.Zone zone) {
+        return new String[] {
+            zone.name(),
+            Quantity.number(zone.nodes()),
+            format("%.2f", zone.copiesPerRecord()),
+            Quantity.bytes(zone.receivedBytes()),
+            Quantity.bytes(zone.sentBytes())
+        };
     }
 
     private void print(ExperimentRollout.Result rollout, Output out) {
@@ -158,8 +179,30 @@ public final class SimulationSummary {
                 .put("events", result.events())
                 .put("wall_seconds", realTime.toMillis() / 1000.0)
                 .put("wall_times_real_time", plan.duration().toNanos() / (double) Math.max(1, realTime.toNanos()));
+        if (!result.zones().isEmpty()) {
+            json.put("between_zones", betweenZones());
+        }
         result.rollout().ifPresent(rollout -> json.put("rollout", rollout(rollout)));
         return Release01Program.addSimulationFields(json, timeToReach(result.timeToReach()), result.requests());
+    }
+
+    private JsonObject betweenZones() {
+        ZoneTraffic.Zone total = ZoneTraffic.Zone.total(result.zones());
+        return new JsonObject()
+                .put("copies_per_record", total.copiesPerRecord())
+                .put("bytes", total.receivedBytes())
+                .put(
+                        "zones",
+                        result.zones().stream().map(SimulationSummary::zone).toList());
+    }
+
+    private static JsonObject zone(ZoneTraffic.Zone zone) {
+        return new JsonObject()
+                .put("name", zone.name())
+                .put("nodes", zone.nodes())
+                .put("copies_per_record", zone.copiesPerRecord())
+                .put("bytes_received", zone.receivedBytes())
+                .put("bytes_sent", zone.sentBytes());
     }
 
     private static JsonObject rollout(ExperimentRollout.Result rollout) {

@@ -16,6 +16,7 @@ import dev.rumor.simulation.experiment.Experiment;
 import dev.rumor.simulation.experiment.ExperimentPlan;
 import dev.rumor.simulation.experiment.ExperimentResult;
 import dev.rumor.simulation.experiment.TrafficKind;
+import dev.rumor.simulation.network.Zones;
 import dev.rumor.simulation.time.Delay;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -115,7 +116,8 @@ final class ModelComparison implements Callable<Integer> {
                         Duration.ofSeconds(seconds),
                         1,
                         true,
-                        false),
+                        false,
+                        Zones.NONE),
                 new Experiment.ProgressListener() {});
         double modelBytes = model.traffic().stream()
                         .filter(each -> each.kind() == TrafficKind.PUSH || each.kind() == TrafficKind.REPAIR)

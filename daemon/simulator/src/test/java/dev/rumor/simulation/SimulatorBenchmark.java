@@ -5,6 +5,7 @@ import dev.rumor.protocol.Settings;
 import dev.rumor.simulation.experiment.Experiment;
 import dev.rumor.simulation.experiment.ExperimentPlan;
 import dev.rumor.simulation.experiment.ExperimentResult;
+import dev.rumor.simulation.network.Zones;
 import dev.rumor.simulation.time.Delay;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -45,7 +46,8 @@ public final class SimulatorBenchmark {
                 Duration.ofSeconds(Integer.parseInt(args[2])),
                 seed,
                 true,
-                false);
+                false,
+                Zones.NONE);
     }
 
     private static void measure(ExperimentPlan plan) {

@@ -7,6 +7,7 @@ import dev.rumor.simulation.invariant.InvariantChecker;
 import dev.rumor.simulation.invariant.Violation;
 import dev.rumor.simulation.network.Partition;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 
@@ -78,12 +79,19 @@ public final class Experiment {
         rollout.ifPresent(ExperimentRollout::awaitReadiness);
         listener.formed(simulation);
         statistics.start();
+        Optional<ZoneTraffic> zones =
+                plan.zones().isEmpty() ? Optional.empty() : Optional.of(ZoneTraffic.of(simulation));
         rollout.ifPresent(ExperimentRollout::start);
         schedulePartitions();
         int crashes = scheduleCrashes();
         broadcastRecords();
         long settledNanos = awaitAllRecords();
-        return statistics.result(settledNanos, crashes, checker.checks(), rollout.map(ExperimentRollout::result));
+        return statistics.result(
+                settledNanos,
+                crashes,
+                checker.checks(),
+                rollout.map(ExperimentRollout::result),
+                zones.map(ZoneTraffic::result).orElse(List.of()));
     }
 
     private void formCluster() {

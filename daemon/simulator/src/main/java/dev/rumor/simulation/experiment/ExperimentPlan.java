@@ -4,6 +4,7 @@ import dev.rumor.protocol.Quorum;
 import dev.rumor.protocol.Settings;
 import dev.rumor.simulation.SimulationOptions;
 import dev.rumor.simulation.network.NetworkConditions;
+import dev.rumor.simulation.network.Zones;
 import dev.rumor.simulation.time.Delay;
 import java.time.Duration;
 import java.util.List;
@@ -17,7 +18,7 @@ import java.util.Optional;
 /// @param payload size of each record in bytes
 /// @param quorum the members for which the sender of each record waits
 /// @param loss share of the messages that the network loses, 0 to less than 1
-/// @param delay one-way delay of the network
+/// @param delay one-way delay of the network within a zone
 /// @param syncDelay duration of a disk sync
 /// @param partitions periods in which the network is split into two random halves
 /// @param crashShare share of the nodes that crash once, at a random time, and restart some seconds later
@@ -40,7 +41,8 @@ public record ExperimentPlan(
         Duration duration,
         long seed,
         boolean usesConnections,
-        boolean isJoining) {
+        boolean isJoining,
+        Zones zones) {
 
     /// The maximum number of [Settings#fixedMembers].
     private static final int MAX_NODES_WITHOUT_CONNECTIONS = 65;
@@ -60,6 +62,12 @@ public record ExperimentPlan(
     public Optional<String> validationError() {
         if (!usesConnections && nodes > MAX_NODES_WITHOUT_CONNECTIONS) {
             return Optional.of("--no-links allows at most " + MAX_NODES_WITHOUT_CONNECTIONS + " nodes, not " + nodes);
+        }
+        if (zones.names().size() > nodes) {
+            return Optional.of("--zones must not exceed --nodes, which is " + nodes);
+        }
+        if (!usesConnections && zones.bytesPerSecond() > 0) {
+            return Optional.of("--zone-bandwidth and --no-links cannot be combined");
         }
         if (!usesConnections && isJoining) {
             return Optional.of("--join and --no-links cannot be combined");
@@ -85,6 +93,7 @@ public record ExperimentPlan(
     SimulationOptions simulationOptions() {
         SimulationOptions options = SimulationOptions.of(nodes, seed)
                 .withNetwork(NetworkConditions.GOOD.withDelay(delay).withLoss(loss))
+                .withZones(zones)
                 .withDisks(syncDelay, Delay.NONE)
                 .withSettings(
                         settings -> settings.withGossip(gossip).withTree(tree).withRetention(UNLIMITED));

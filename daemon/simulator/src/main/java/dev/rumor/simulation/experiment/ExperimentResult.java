@@ -22,6 +22,7 @@ import java.util.Optional;
 ///     some never did
 /// @param checks number of checked invariants
 /// @param events number of simulated events
+/// @param zones empty if the plan has none
 public record ExperimentResult(
         long records,
         long unacknowledged,
@@ -42,7 +43,8 @@ public record ExperimentResult(
         long events,
         Timeline timeline,
         List<Propagation> propagations,
-        Optional<ExperimentRollout.Result> rollout) {
+        Optional<ExperimentRollout.Result> rollout,
+        List<ZoneTraffic.Zone> zones) {
 
     /// All values are -1 if there are no samples.
     public record Percentiles(long medianNanos, long p99Nanos, long maxNanos) {}

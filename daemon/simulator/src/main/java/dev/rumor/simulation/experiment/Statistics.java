@@ -248,7 +248,12 @@ final class Statistics implements SimulationObserver {
     // --- result
 
     /// @param settledNanos see [ExperimentResult]
-    ExperimentResult result(long settledNanos, int crashes, long checks, Optional<ExperimentRollout.Result> rollout) {
+    ExperimentResult result(
+            long settledNanos,
+            int crashes,
+            long checks,
+            Optional<ExperimentRollout.Result> rollout,
+            List<ZoneTraffic.Zone> zones) {
         List<TrackedRecord> acknowledged =
                 records.stream().filter(record -> record.isAcknowledged).toList();
         return new ExperimentResult(
@@ -277,7 +282,8 @@ final class Statistics implements SimulationObserver {
                         .filter(TrackedRecord::recordsPath)
                         .map(record -> record.propagation(startedAt))
                         .toList(),
-                rollout);
+                rollout,
+                zones);
     }
 
     /// Ignores the records that did not reach enough nodes.

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.protocol.Quorum;
 import dev.rumor.protocol.Settings;
+import dev.rumor.simulation.network.Zones;
 import dev.rumor.simulation.time.Delay;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,7 +37,8 @@ class ExperimentTest {
                 Duration.ofSeconds(10),
                 7,
                 usesConnections,
-                isJoining);
+                isJoining,
+                Zones.NONE);
     }
 
     private static ExperimentPlan planWithoutFaults(int nodes, int minTreeMembers) {
