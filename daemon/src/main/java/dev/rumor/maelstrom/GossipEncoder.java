@@ -89,7 +89,13 @@ final class GossipEncoder {
             case Message.Refusal refusal -> throw notSupported(refusal);
             case Message.Heartbeat heartbeat -> throw notSupported(heartbeat);
             case Message.Reports reports -> throw notSupported(reports);
-            case Message.Attach attach -> throw notSupported(attach);
+            case Message.Attach _,
+                    Message.Subscribe _,
+                    Message.InTransit _,
+                    Message.Relayed _,
+                    Message.Checkpoint _,
+                    Message.CheckpointReceipts _,
+                    Message.Summary _ -> throw notSupported(message);
             case Message.StateSync sync -> throw notSupported(sync);
         };
     }

@@ -27,6 +27,9 @@ final class AntiEntropy {
     /// How long a record usually takes to reach all members, in addition to the delivery budget.
     private static final long DELIVERY_MILLIS = 200;
 
+    /// The same in a tree, where a record takes several hops, and a second link finds the late ones.
+    private static final long TREE_DELIVERY_MILLIS = 1_000;
+
     private static final long CHANGES_NANOS = Duration.ofMillis(200).toNanos();
 
     /// When nothing changes, the interval grows up to this factor.
@@ -42,6 +45,7 @@ final class AntiEntropy {
     private final Membership membership;
     private final Fetcher fetcher;
     private final Routing routes;
+    private final Summaries summaries;
     private long nextRound = Context.NEVER;
 
     /// The logs whose changes were not sent on [Routing#vectorLinks] yet.
@@ -87,6 +91,7 @@ final class AntiEntropy {
         this.membership = membership;
         this.fetcher = fetcher;
         this.routes = routes;
+        this.summaries = new Summaries(context, logs, membership);
     }
 
     void start() {
@@ -143,7 +148,7 @@ final class AntiEntropy {
             backoff = 1;
             schedule();
         }
-        if (routes.announces(log)) {
+        if (!routes.vectorLinks(log).isEmpty()) {
             nextChanges = nextChanges == Context.NEVER ? context.now() + CHANGES_NANOS : nextChanges;
             changed.add(log);
         }
@@ -151,10 +156,11 @@ final class AntiEntropy {
 
     private void sendChanges() {
         nextChanges = Context.NEVER;
-        List<Message.Stored> stored = new ArrayList<>();
-        changed.forEach(log -> stored.add(log.toStored()));
+        Map<List<Link>, List<Message.Stored>> messages = new LinkedHashMap<>();
+        changed.forEach(log -> messages.computeIfAbsent(routes.vectorLinks(log), any -> new ArrayList<>())
+                .add(log.toStored()));
         changed.clear();
-        context.send(routes.vectorLinks(), new Message.Vector(stored, false, false, false));
+        messages.forEach((links, stored) -> context.send(links, new Message.Vector(stored, false, false, false)));
     }
 
     private void sendEntries(Link link) {
@@ -162,7 +168,12 @@ final class AntiEntropy {
             return; // the peer has not answered yet
         }
         link.nextEntries = context.now() + settings.gossip().interval().toNanos();
-        context.send(link, new Message.Entries(membership.entries(), true));
+        Member peer = membership.get(link.origin());
+        if (routes.usesCheckpoints() && peer != null && peer.isActive()) {
+            summaries.send(link, Message.Subject.MEMBERS, true);
+        } else {
+            context.send(link, new Message.Entries(membership.entries(), true));
+        }
     }
 
     private Message.Vector vector(boolean isAnswerRequired) {
@@ -238,7 +249,7 @@ final class AntiEntropy {
     void compare(Link link) {
         boolean isComplete = !settings.hasConnections() && backoff == MAX_BACKOFF;
         long newest = context.wallMillis()
-                - DELIVERY_MILLIS
+                - (routes.usesCheckpoints() ? TREE_DELIVERY_MILLIS : DELIVERY_MILLIS)
                 - settings.deliveryBudget().toMillis();
         long cutoff = isComplete ? Long.MAX_VALUE : newest << Run.CLOCK_COUNTER_BITS;
         // An equal hash counts as a receipt for all records. A different one makes the peer ask for the details.
@@ -275,13 +286,23 @@ final class AntiEntropy {
         boolean hasSameRecords = isEqual || digest.vector() == hash + UNCONFIRMED;
         backoff = hasSameRecords ? backoff : 1;
         equalBackoff = hasSameRecords ? equalBackoff : 1;
-        if ((!isEqual || isCommitLost || !isCaughtUp()) && context.now() >= nextRequest) {
+        boolean differs = routes.usesCheckpoints() ? !hasSameRecords : !isEqual;
+        if ((differs || isCommitLost || !isCaughtUp()) && context.now() >= nextRequest) {
             // After a partition, all members of a tree differ, and the first answer usually contains everything.
             nextRequest = context.now()
                     + (routes.isForwarding() ? settings.gossip().interval().toNanos() : 0);
-            requestVector(link);
+            if (routes.usesCheckpoints() && isCaughtUp()) {
+                summaries.send(link, isCommitLost ? Message.Subject.COMMITS : Message.Subject.VECTOR, true);
+            } else {
+                requestVector(link);
+            }
         }
         return digest.vector() == logs.vectorHash(Long.MAX_VALUE);
+    }
+
+    void received(Link link, Message.Summary summary) {
+        equalBackoff = summary.subject() == Message.Subject.MEMBERS ? equalBackoff : 1;
+        summaries.received(link, summary);
     }
 
     /// Merges the member list of a peer, and sends back the entries that the peer lacks.

@@ -1,5 +1,6 @@
 package dev.rumor.protocol;
 
+import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.protocol.message.Message.Commit;
@@ -23,6 +24,7 @@ final class CommitAnnouncer {
     private final Directory directory;
     private final Logs logs;
     private final Routing routes;
+    private final Relay relay;
 
     /// The logs whose commits were not announced yet.
     private final Set<OriginLog> unannounced = new LinkedHashSet<>();
@@ -44,7 +46,8 @@ final class CommitAnnouncer {
     /// The logs whose commits the origin has to know immediately, because its clients wait for them.
     private final Set<OriginLog> awaited = new LinkedHashSet<>();
 
-    CommitAnnouncer(Context context, Directory directory, Logs logs, Routing routes) {
+    CommitAnnouncer(Context context, Directory directory, Logs logs, Routing routes, Relay relay) {
+        this.relay = relay;
         this.context = context;
         this.directory = directory;
         this.logs = logs;
@@ -96,7 +99,14 @@ final class CommitAnnouncer {
         unannounced.clear();
         if (!commits.isEmpty()) {
             context.send(routes.commitLinks(), new Message.Commits(commits));
+            relay.send(routes.indirectMembers(), new Message.Statements(List.of(), commits, List.of()));
         }
+    }
+
+    /// The commits of the log of this node, if it is one of these.
+    List<Commit> ownCommits(List<Origin> origins) {
+        OriginLog log = logs.get(directory.origin());
+        return log != null && origins.contains(log.origin) ? commits(log) : List.of();
     }
 
     /// The peer can lack committed records if its disk was restored from a backup. It does not know yet that the

@@ -42,6 +42,12 @@ final class Fetcher {
     /// A member that others can reach ends its absence within this time.
     private static final long ABSENT_NANOS = Duration.ofSeconds(5).toNanos();
 
+    /// A source that has sent a part of a message within this time is probably sending a large run.
+    private static final long PART_NANOS = Duration.ofSeconds(1).toNanos();
+
+    /// A busy link can also carry other records, so this node waits for it at most this long.
+    private static final long MAX_TRANSFER_NANOS = Duration.ofMinutes(1).toNanos();
+
     private static final int MAX_REQUESTS = 100_000;
 
     /// To find lost records, a node connects to this number of members at the same time.
@@ -63,6 +69,14 @@ final class Fetcher {
         private Position after;
 
         private long deadline;
+
+        /// When the request was created, or records have last arrived.
+        private long waitingSince;
+
+        /// Whether a peer has pushed later records, or some for which there was no room. The missing ones are then
+        /// not on their way.
+        private boolean wasPassed;
+
         private long timeout = MIN_TIMEOUT_NANOS;
 
         /// The link on which the records were requested; null if they were not requested yet.
@@ -107,9 +121,11 @@ final class Fetcher {
     private final Logs logs;
     private final Routing routes;
     private final Membership membership;
+    private final ZoneTransfers zones;
     private final Map<Key, Request> requests = new LinkedHashMap<>();
     private final String ownName;
     private final long maxTimeout;
+    private final boolean isPushEnabled;
     private long alarm = Context.NEVER;
 
     Fetcher(
@@ -119,7 +135,10 @@ final class Fetcher {
             Links links,
             Logs logs,
             Routing routes,
-            Membership membership) {
+            Membership membership,
+            ZoneTransfers zones) {
+        this.zones = zones;
+        this.isPushEnabled = settings.gossip().isPushEnabled();
         this.maxTimeout = settings.hasConnections() ? MAX_TIMEOUT_NANOS : DATAGRAM_TIMEOUT_NANOS;
         this.ownName = settings.name();
         this.context = context;
@@ -132,8 +151,17 @@ final class Fetcher {
 
     // --- missing records
 
+    /// The peer has sent a run that is too early, or for which there is no room.
+    void notStored(Link link, Run run) {
+        offered(link, run.origin(), run.end());
+        Request request = requests.get(new Key(run.origin(), false));
+        if (request != null) {
+            request.wasPassed = true;
+        }
+    }
+
     /// The peer has all records of this origin up to a position.
-    void offered(Link link, Origin origin, Position upTo) {
+    private void offered(Link link, Origin origin, Position upTo) {
         if (upTo.number() > position(new Key(origin, false)).number()) {
             offered(link, new Key(origin, false), upTo.number(), routes.receives(origin));
         }
@@ -203,6 +231,7 @@ final class Fetcher {
         if (request == null && requests.size() < MAX_REQUESTS) {
             request = new Request();
             request.deadline = context.now() + patience;
+            request.waitingSince = context.now();
             requests.put(key, request);
             alarm = Math.min(alarm, request.deadline);
         }
@@ -291,6 +320,7 @@ final class Fetcher {
             requests.remove(key);
             return;
         }
+        request.waitingSince = context.now();
         request.timeout = MIN_TIMEOUT_NANOS;
         request.deadline = context.now() + request.timeout;
         alarm = Math.min(alarm, request.deadline);
@@ -420,6 +450,10 @@ final class Fetcher {
         boolean hasRoom = key.isRepair() || isAllowed && logs.hasReserve(key.origin());
         Link source = hasRoom ? chooseSource(key, request) : null;
         request.lacksSource = hasRoom && source == null;
+        if (source != null && isOnTheWay(key, request, source)) {
+            request.deadline = context.now() + PATIENCE_NANOS;
+            return;
+        }
         if (source != null) {
             request.timeout = Math.min(maxTimeout, request.source == null ? request.timeout : 2 * request.timeout);
             request.source = source;
@@ -437,6 +471,17 @@ final class Fetcher {
         }
     }
 
+    /// Whether a new request would probably cause a second copy on a slow or expensive link.
+    private boolean isOnTheWay(Key key, Request request, Link source) {
+        long waited = context.now() - request.waitingSince;
+        if (request.source != null) {
+            return waited < MAX_TRANSFER_NANOS && context.now() - request.source.partAt < PART_NANOS;
+        }
+        boolean isExpected = isPushEnabled && !key.isRepair() && !request.wasPassed && request.refusals.isEmpty();
+        long patience = zones.isBusy() ? MAX_TRANSFER_NANOS : ZoneTransfers.PATIENCE_NANOS;
+        return isExpected && waited < patience && zones.crossesZones(source);
+    }
+
     /// Chooses a random peer that has offered the records. If all of them have refused, chooses any other peer.
     /// Returns null if all peers have refused.
     private Link chooseSource(Key key, Request request) {
@@ -450,6 +495,9 @@ final class Fetcher {
         Predicate<Link> hasMore = link -> request.offers.get(link) > request.after.number();
         if (candidates.stream().anyMatch(hasMore)) {
             candidates.removeIf(hasMore.negate());
+        }
+        if (request.source == null && !candidates.stream().allMatch(zones::crossesZones)) {
+            candidates.removeIf(zones::crossesZones);
         }
         if (candidates.size() > 1) {
             candidates.remove(request.source);

@@ -7,7 +7,8 @@ import java.time.Duration;
 ///
 /// With a delivery budget, members send their new records to one member, the hub. The hub collects the records
 /// of all members for a while, and then sends them to all members in one message. Members wait, too, if the
-/// budget allows it. All members use the reachable one with the lowest name.
+/// budget allows it. All members use the reachable one with the lowest name. A member that has subscribed to its
+/// records, because of zones or a missing link, does not take part.
 final class Hub {
 
     /// The assumed time that a message takes. Short budgets assume less.
@@ -71,7 +72,7 @@ final class Hub {
         Link lowest = null;
         for (Link link : links.all()) {
             boolean isLower = link.name().compareTo(lowest == null ? settings.name() : lowest.name()) < 0;
-            if (isLower && !isSilent(link)) {
+            if (isLower && !isSilent(link) && link.subscribed == null) {
                 lowest = link;
             }
         }

@@ -7,7 +7,9 @@ import dev.rumor.protocol.message.Message.TreeLink;
 import dev.rumor.protocol.version.ClusterVersion;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /// A connection to another node, or to another member of a host without connections. Components keep their state
 /// for this peer here, so that it disappears together with the connection.
@@ -25,6 +27,11 @@ final class Link implements Peer {
 
     /// When the last bytes have arrived.
     long receivedAt;
+
+    /// When the last part of an incomplete message has arrived, and since when such parts follow each other.
+    long partAt = Long.MIN_VALUE / 2;
+
+    long partsSince;
 
     boolean isHelloSent;
 
@@ -54,11 +61,34 @@ final class Link implements Peer {
 
     // --- Routing
 
+    /// The logs that this node has subscribed to; null without a subscription.
+    List<Origin> subscription;
+
+    /// The logs that the peer has subscribed to; null without a subscription.
+    Set<Origin> subscribed;
+
+    /// How often other links have delivered the records that this link should have delivered.
+    int lateRecords;
+
+    /// Whether this happened too often.
+    boolean isAvoided;
+
+    /// Whether the peer has announced that it uses the tree.
+    boolean usesTree;
+
+    /// When this link last had a use.
+    long usedAt;
+
     /// How this node uses the link to a member that is closer to the root of the tree.
     TreeLink up = TreeLink.NONE;
 
     /// How the peer uses the link, if this node is closer to the root.
     TreeLink down = TreeLink.NONE;
+
+    /// Whether [#up] and [#down] are detours, see [Uplinks].
+    boolean isDetourUp;
+
+    boolean isDetourDown;
 
     /// When this node has sent the first records to which the peer has not reacted yet.
     long unansweredSince = Context.NEVER;
@@ -89,6 +119,12 @@ final class Link implements Peer {
         this.id = id;
         this.isDialler = isDialler;
         this.connectedAt = connectedAt;
+        this.usedAt = connectedAt;
+    }
+
+    void forgetLateRecords() {
+        lateRecords = 0;
+        isAvoided = false;
     }
 
     @Override

@@ -32,6 +32,9 @@ final class Links {
 
     private static final long SEEK_NANOS = Duration.ofSeconds(5).toNanos();
 
+    /// After such a pause, the parts of the next message begin a new transfer.
+    private static final long PAUSE_NANOS = Duration.ofMillis(200).toNanos();
+
     interface Listener {
 
         /// The peer of this link is identified.
@@ -210,11 +213,11 @@ final class Links {
         }
     }
 
-    void receiving(long id) {
-        Link link = links.get(id);
-        if (link != null) {
-            link.receivedAt = context.now();
-        }
+    void receiving(Link link) {
+        boolean hasPaused = link.receivedAt > link.partAt && context.now() - link.partAt > PAUSE_NANOS;
+        link.partsSince = hasPaused ? context.now() : link.partsSince;
+        link.partAt = context.now();
+        link.receivedAt = context.now();
     }
 
     // --- handshake

@@ -29,6 +29,7 @@ final class Liveness {
     private final RandomGenerator random;
     private final Membership membership;
     private final Verdicts verdicts;
+    private final Paths paths;
     private final DetectorNetwork network;
     private final AnnouncedAbsences announced;
     private final Set<Origin> saved = new LinkedHashSet<>();
@@ -47,7 +48,9 @@ final class Liveness {
             RandomGenerator random,
             Membership membership,
             Links links,
-            Routing routes) {
+            Routing routes,
+            Paths paths) {
+        this.paths = paths;
         this.context = context;
         this.settings = settings;
         this.random = random;
@@ -85,6 +88,7 @@ final class Liveness {
         if (self != null && (detector == null || !detector.self().equals(self))) {
             detector = new FailureDetector(self, context, settings.timing(), membership, network, verdicts, random);
             unreachableVersion = -1;
+            paths.use(detector);
         }
         if (detector != null) {
             detector.run();

@@ -2,7 +2,6 @@ package dev.rumor.protocol;
 
 import dev.rumor.protocol.cluster.Branch;
 import dev.rumor.protocol.log.Gap;
-import dev.rumor.protocol.log.Hash;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Positions;
@@ -29,7 +28,7 @@ final class Logs {
     private static final int LARGE_STEPS_PER_LOG = 8;
 
     /// A version vector of this length fits into a frame of 9 MiB, even if all names are long.
-    private static final int MAX_ORIGINS = 65_536;
+    static final int MAX_ORIGINS = 65_536;
 
     /// Early runs use at most this much memory. Further ones are discarded and requested again later.
     private static final long MAX_EARLY_BYTES = 4 << 20;
@@ -598,9 +597,7 @@ final class Logs {
     long commitHash(int activeHash) {
         long hash = 1;
         for (OriginLog log : logs.values()) {
-            long committed = Math.min(log.committed, log.stored().number());
-            long commit = log.committedHash == activeHash ? committed : -committed;
-            hash += committed == 0 || !log.isInVector() ? 0 : Hash.combine(log.originHash, commit);
+            hash += log.commitHash(activeHash);
         }
         return hash;
     }

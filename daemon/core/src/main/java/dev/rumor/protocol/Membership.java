@@ -87,6 +87,9 @@ final class Membership implements Roster {
     /// How the changes of the last periods have changed [#hash]. After a power failure, all members change.
     private final Map<Long, Long> hashDifferences = new LinkedHashMap<>();
 
+    /// The number of members that have a zone.
+    private int withZone;
+
     private int activeMembers;
     private int activeHash;
     private int activeVersion;
@@ -211,7 +214,8 @@ final class Membership implements Roster {
         }
         if (known == null
                 || known.joinedMillis() != member.joinedMillis()
-                || !known.addresses().equals(member.addresses())) {
+                || !known.addresses().equals(member.addresses())
+                || !known.zone().equals(member.zone())) {
             ranked = null;
             listVersion++;
         }
@@ -223,6 +227,7 @@ final class Membership implements Roster {
         }
         hash += member.contentHash();
         countActive(known, member);
+        countZones(known, member);
         Absence absence = absences.get(member.origin());
         if (absence != null && absence.version() < member.version()) {
             removeAbsence(absence);
@@ -240,6 +245,11 @@ final class Membership implements Roster {
         } else if (change < 0) {
             activeSince.remove(before.origin());
         }
+    }
+
+    private void countZones(Member before, Member after) {
+        withZone += after == null || after.zone().isEmpty() ? 0 : 1;
+        withZone -= before == null || before.zone().isEmpty() ? 0 : 1;
     }
 
     private void removeAbsence(Absence absence) {
@@ -282,6 +292,7 @@ final class Membership implements Roster {
             listVersion++;
             hash -= member.contentHash();
             countActive(member, null);
+            countZones(member, null);
         }
         Absence absence = absences.get(removal.origin());
         if (absence != null) {
@@ -426,7 +437,7 @@ final class Membership implements Roster {
         return version + verdicts.version();
     }
 
-    /// Changes when a member is added or removed, or gets other addresses.
+    /// Changes when a member is added or removed, or gets other addresses or another zone.
     @Override
     public int listVersion() {
         return listVersion;
@@ -460,6 +471,10 @@ final class Membership implements Roster {
     boolean isAnnouncedAbsent(Member member) {
         Absence absence = absences.get(member.origin());
         return absence != null && absence.version() >= member.version();
+    }
+
+    boolean hasZones() {
+        return withZone > 0;
     }
 
     boolean hasTooSmall() {

@@ -2,7 +2,7 @@ package dev.rumor.protocol;
 
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
-import dev.rumor.protocol.message.Message.TreeLink;
+import dev.rumor.protocol.message.Message;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -10,7 +10,8 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
 /// The topology of a small cluster. All members are connected, and each one sends its records directly to all
-/// others and collects the receipts for them.
+/// others and collects the receipts for them. Across zones and missing links, other members forward the records
+/// ([Upstreams]). Across missing links, they also forward the receipts ([Relay]).
 final class Mesh implements Routing {
 
     private final Context context;
@@ -20,7 +21,9 @@ final class Mesh implements Routing {
     private final Membership membership;
     private final RandomGenerator random;
     private final Listener listener;
+    private final Paths paths;
     private final Hub hub;
+    private final Upstreams upstreams;
 
     /// The members to which the host connects, and their addresses.
     private final TreeMap<String, List<String>> targets = new TreeMap<>();
@@ -31,7 +34,9 @@ final class Mesh implements Routing {
             RandomGenerator random,
             Directory directory,
             Links links,
+            Logs logs,
             Membership membership,
+            Paths paths,
             Listener listener) {
         this.context = context;
         this.settings = settings;
@@ -40,12 +45,17 @@ final class Mesh implements Routing {
         this.links = links;
         this.membership = membership;
         this.listener = listener;
+        this.paths = paths;
         this.hub = new Hub(context, settings, links);
+        this.upstreams = new Upstreams(context, settings, links, logs, membership, paths);
     }
 
     void start() {
         membersChanged();
-        links.all().forEach(this::linked);
+        // A peer that has changed earlier has sent its vector already, so the links keep their positions.
+        links.all().forEach(upstreams::linked);
+        links.all().forEach(listener::vectorDue);
+        listener.rerouted();
     }
 
     /// The cluster has become large, and its members form a tree.
@@ -82,6 +92,9 @@ final class Mesh implements Routing {
         if (!settings.gossip().isPushEnabled()) {
             return false;
         }
+        if (link.subscribed != null) {
+            return link.subscribed.contains(origin);
+        }
         boolean isOwn = directory.isOwn(origin);
         Link collector = hub.isUsed() && isOwn ? hub.link() : null;
         return isOwn ? collector == null || link == collector : hub.isUsed() && isForwarded;
@@ -104,16 +117,39 @@ final class Mesh implements Routing {
 
     @Override
     public boolean receives(Origin origin) {
-        return settings.gossip().isPushEnabled() && linkToOrigin(origin) != null;
+        return settings.gossip().isPushEnabled() && (upstreams.receives(origin) || linkToOrigin(origin) != null);
     }
 
     @Override
-    public List<Link> vectorLinks() {
+    public List<Link> vectorLinks(OriginLog log) {
         return List.of();
     }
 
     @Override
-    public boolean announces(OriginLog log) {
+    public List<Link> forwardLinks() {
+        return links.all().stream()
+                .filter(link ->
+                        link.subscribed != null && !link.subscribed.stream().allMatch(directory::isOwn))
+                .toList();
+    }
+
+    @Override
+    public List<Origin> indirectMembers() {
+        return upstreams.indirect();
+    }
+
+    @Override
+    public boolean usesCheckpoints() {
+        return false;
+    }
+
+    @Override
+    public Link parent() {
+        return null;
+    }
+
+    @Override
+    public boolean isDetached() {
         return false;
     }
 
@@ -135,7 +171,9 @@ final class Mesh implements Routing {
 
     @Override
     public boolean collects(Origin origin) {
-        return hasReceipts() && (directory.isOwn(origin) || linkToOrigin(origin) == null && collectsForAbsent());
+        return hasReceipts()
+                && !indirectMembers().contains(origin)
+                && (directory.isOwn(origin) || linkToOrigin(origin) == null && collectsForAbsent());
     }
 
     /// A host without connections does not need receipts, because it keeps all records.
@@ -147,6 +185,9 @@ final class Mesh implements Routing {
     public Link receiptLink(Origin origin) {
         if (!hasReceipts() || directory.isOwn(origin)) {
             return null;
+        }
+        if (indirectMembers().contains(origin)) {
+            return paths.nextHop(origin);
         }
         Link link = linkToOrigin(origin);
         return link == null && trustsForwardedReceipts() ? lowestLink() : link;
@@ -175,12 +216,14 @@ final class Mesh implements Routing {
     public void linked(Link link) {
         // Without connections, peers do not announce that they have started again. They request what they lack.
         link.isPositionKnown = !settings.hasConnections();
+        upstreams.linked(link);
         listener.vectorDue(link);
         listener.rerouted();
     }
 
     @Override
     public void unlinked(Link link) {
+        upstreams.invalidate();
         listener.rerouted();
     }
 
@@ -209,13 +252,16 @@ final class Mesh implements Routing {
     public void stayConnected(List<String> names) {}
 
     @Override
-    public void attached(Link link, TreeLink use) {
-        link.down = use; // the peer has already more members in its list, and uses the tree
+    public void attached(Link link, Message.Attach attach) {
+        link.down = attach.use(); // the peer has already more members in its list, and uses the tree
+        link.isDetourDown = attach.isDetour();
     }
 
     @Override
-    public void recordsArrived(Link link, boolean isRequested) {
-        if (!isRequested) {
+    public void recordsArrived(Link link, OriginLog log, boolean isRequested) {
+        if (isRequested) {
+            upstreams.arrivedLate(log.origin, link);
+        } else {
             hub.recordsArrived(link);
         }
     }
@@ -223,10 +269,13 @@ final class Mesh implements Routing {
     @Override
     public void expired() {
         hub.expired();
+        if (upstreams.update()) {
+            listener.rerouted();
+        }
     }
 
     @Override
     public long alarm() {
-        return hub.alarm();
+        return Math.min(hub.alarm(), upstreams.alarm());
     }
 }

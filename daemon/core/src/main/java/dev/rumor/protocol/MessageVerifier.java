@@ -73,6 +73,12 @@ final class MessageVerifier implements Verifier {
                     Message.Ping _,
                     Message.Pong _,
                     Message.Attach _,
+                    Message.Subscribe _,
+                    Message.InTransit _,
+                    Message.Relayed _, // the relay verifies it at its destination
+                    Message.Checkpoint _, // only a tree uses checkpoints
+                    Message.CheckpointReceipts _,
+                    Message.Summary _,
                     Message.Fetch _,
                     Message.Digest _,
                     Message.StatusQuery _,

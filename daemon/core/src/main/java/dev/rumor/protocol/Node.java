@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /// A member of the cluster as a deterministic state machine. This class passes each event to the components. If
@@ -29,12 +30,18 @@ public final class Node implements Links.Listener, Routing.Listener {
     private final Links links;
     private final Logs logs;
     private final Topology routes;
+    private final Relay relay;
+    private final ZoneTransfers zones;
     private final Liveness liveness;
     private final Presence presence;
     private final Sender sender;
     private final Fetcher fetcher;
     private final ReceiptSender receiptSender;
     private final ReceiptCollector receipts;
+    private final ReceiptQueries receiptQueries;
+    private final CheckpointTable confirmations;
+    private final Checkpoints checkpoints;
+    private final CheckpointSender checkpointSender;
     private final CommitAnnouncer announcer;
     private final QuorumWaits waits;
     private final StatusQueries statusQueries;
@@ -65,17 +72,26 @@ public final class Node implements Links.Listener, Routing.Listener {
         this.directory = new Directory(context, settings, random, logs);
         this.versions = new VersionAgreement(context, settings, membership);
         this.links = new Links(context, settings, random, directory, logs, membership, versions, this);
-        this.routes = new Topology(context, settings, random, directory, links, membership, this);
-        this.liveness = new Liveness(context, settings, random, membership, links, routes);
+        Paths paths = new Paths(settings, membership, links, versions);
+        this.routes = new Topology(context, settings, random, directory, links, logs, membership, paths, this);
+        this.relay = new Relay(context, settings, directory, membership, paths);
+        this.zones = new ZoneTransfers(context, paths, routes);
+        this.liveness = new Liveness(context, settings, random, membership, links, routes, paths);
         this.presence = new Presence(context, settings, random, directory, routes, membership, versions, liveness);
         this.sender = new Sender(context, directory, links, logs, routes);
-        this.fetcher = new Fetcher(context, settings, random, links, logs, routes, membership);
-        ReceiptTable table = new ReceiptTable(directory, membership);
-        this.receiptSender = new ReceiptSender(context, directory, logs, routes, membership, table);
-        this.announcer = new CommitAnnouncer(context, directory, logs, routes);
+        this.fetcher = new Fetcher(context, settings, random, links, logs, routes, membership, zones);
+        this.confirmations = new CheckpointTable(directory, membership);
+        ReceiptTable table = new ReceiptTable(directory, membership, confirmations);
+        this.receiptSender = new ReceiptSender(context, directory, logs, routes, membership, table, relay);
+        this.receiptQueries = new ReceiptQueries(context, logs, routes, membership, table, relay);
+        this.checkpoints = new Checkpoints(context, random, logs, routes, paths, confirmations);
+        this.checkpointSender = new CheckpointSender(context, directory, logs, routes, checkpoints, receiptSender);
+        this.announcer = new CommitAnnouncer(context, directory, logs, routes, relay);
         this.waits = new QuorumWaits(context, membership, table, liveness::isAwaited);
-        this.receipts = new ReceiptCollector(context, logs, routes, membership, table, receiptSender, announcer, waits);
-        this.statusQueries = new StatusQueries(context, logs, routes, membership, table, liveness::isAwaited);
+        this.receipts = new ReceiptCollector(
+                context, logs, routes, membership, table, receiptSender, announcer, waits, receiptQueries);
+        this.statusQueries =
+                new StatusQueries(context, logs, routes, membership, table, checkpoints, liveness::isAwaited);
         this.antiEntropy = new AntiEntropy(context, settings, random, logs, membership, fetcher, routes);
         this.branches = new Branches(context, directory, logs, membership, waits);
         this.retention = new Retention(context, settings, logs, membership, liveness::unreachable);
@@ -140,7 +156,7 @@ public final class Node implements Links.Listener, Routing.Listener {
                     received(link, verified);
                 }
             }
-            case Event.Receiving receiving -> links.receiving(receiving.link());
+            case Event.Receiving receiving -> receiving(links.get(receiving.link()));
             case Event.Stored stored -> stored(stored);
             case Event.Sent sent -> sender.sent(sent.reference(), sent.upTo());
             case Event.NotSent notSent -> sender.notSent(notSent.reference());
@@ -192,6 +208,13 @@ public final class Node implements Links.Listener, Routing.Listener {
 
     // --- links
 
+    private void receiving(Link link) {
+        if (link != null) {
+            links.receiving(link);
+            zones.receiving(link);
+        }
+    }
+
     private void disconnected(long id) {
         Link link = links.get(id);
         links.disconnected(id);
@@ -235,23 +258,31 @@ public final class Node implements Links.Listener, Routing.Listener {
     }
 
     @Override
-    public boolean isReached(Member member) {
-        return liveness.isReached(member);
-    }
-
-    @Override
     public void visitFailed(Member member) {
         liveness.visitFailed(member);
     }
 
     private void received(Link link, Message received) {
+        if (received instanceof Message.Runs || received instanceof Message.StateSync) {
+            link.usedAt = context.now();
+        }
         switch (received) {
             case Message.Ping ping -> context.send(link, new Message.Pong(ping.number()));
             case Message.Pong pong -> departures.received(link, pong);
             case Message.Heartbeat heartbeat -> liveness.received(link, heartbeat);
             case Message.Reports reports -> liveness.received(link, reports);
             case Message.Entries entries -> received(link, entries);
-            case Message.Attach attach -> routes.attached(link, attach.use());
+            case Message.Attach attach -> routes.attached(link, attach);
+            case Message.Subscribe subscribe -> sender.subscribed(link, subscribe);
+            case Message.InTransit _ -> zones.noticed(link);
+            case Message.Relayed relayed -> received(link, relayed);
+            case Message.Checkpoint checkpoint -> {
+                if (checkpoints.received(link, checkpoint)) {
+                    checkpointSender.confirmSoon();
+                }
+            }
+            case Message.CheckpointReceipts message -> message.receipts().forEach(each -> received(link, each));
+            case Message.Summary summary -> antiEntropy.received(link, summary);
             case Message.Runs runs -> runs.runs().forEach(run -> received(link, runs.delivery(), run));
             case Message.Fetch fetch -> fetch.missing().forEach(missing -> requested(link, missing));
             case Message.Unavailable unavailable -> {
@@ -291,6 +322,41 @@ public final class Node implements Links.Listener, Routing.Listener {
         }
     }
 
+    // --- receipts
+
+    private void received(Link link, Message.Relayed message) {
+        if (!relay.accepts(link, message)) {
+            return;
+        }
+        Message.Statements statements = message.statements();
+        Predicate<Origin> isKnown = origin -> logs.get(origin) != null;
+        receipts.received(
+                link,
+                statements.receipts().stream()
+                        .filter(each -> isKnown.test(each.origin()))
+                        .toList());
+        receipts.receivedCommits(statements.commits());
+        List<Origin> queried = statements.queried().stream()
+                .filter(origin ->
+                        isKnown.test(origin) && logs.get(origin).confirmed().number() > 0)
+                .toList();
+        relay.send(
+                List.of(message.from()),
+                new Message.Statements(receiptSender.ownReceipts(queried), announcer.ownCommits(queried), List.of()));
+    }
+
+    private void received(Link link, Message.CheckpointReceipt receipt) {
+        if (routes.parent() != null) {
+            checkpointSender.add(receipt);
+        } else if (confirmations.add(receipt)) {
+            receipts.confirmed(
+                    link,
+                    receipt.exceptions().stream()
+                            .filter(each -> logs.get(each.origin()) != null)
+                            .toList());
+        }
+    }
+
     // --- records
 
     private void received(Link link, Message.Delivery delivery, Run received) {
@@ -302,8 +368,10 @@ public final class Node implements Links.Listener, Routing.Listener {
         switch (logs.receive(run, isRequested, isRepair)) {
             case APPENDED -> {
                 OriginLog log = logs.get(run.origin());
-                log.urgentUpTo = delivery.isReceiptUrgent() ? run.end().number() : log.urgentUpTo;
-                routes.recordsArrived(link, isRequested);
+                if (delivery.isReceiptUrgent()) {
+                    log.markUrgent(run.end().number(), context.now());
+                }
+                routes.recordsArrived(link, log, isRequested);
                 if (isRequested) {
                     antiEntropy.arrivedLate();
                 }
@@ -311,7 +379,7 @@ public final class Node implements Links.Listener, Routing.Listener {
                 sender.added(log, before, link, delivery.isForwarded());
             }
             case REPAIRED -> fetcher.progressed(run.origin(), true);
-            case EARLY, DISCARDED -> fetcher.offered(link, run.origin(), run.end());
+            case EARLY, DISCARDED -> fetcher.notStored(link, run);
             case DIVERGED -> {
                 branches.diverged(link, run.origin());
                 fetcher.contradicted(link, run);
@@ -385,6 +453,8 @@ public final class Node implements Links.Listener, Routing.Listener {
         antiEntropy.expired();
         announcer.expired();
         receipts.expired();
+        receiptQueries.expired();
+        checkpointSender.expired();
         statusQueries.expired();
         departures.expired();
     }
@@ -442,9 +512,11 @@ public final class Node implements Links.Listener, Routing.Listener {
     private void finishRecords() {
         for (OriginLog log : logs.takeChanged()) {
             receipts.stored(log);
+            checkpointSender.stored(log);
             antiEntropy.changed(log);
             fetcher.damaged(log);
         }
+        checkpoints.finish();
         receipts.finish();
         announcer.finish();
         receiptSender.finish();
@@ -467,6 +539,8 @@ public final class Node implements Links.Listener, Routing.Listener {
         next = Math.min(next, Math.min(retention.alarm(), publisher.alarm()));
         next = Math.min(next, Math.min(departures.alarm(), routes.alarm()));
         next = Math.min(next, Math.min(membership.alarm(), sender.alarm()));
+        next = Math.min(next, Math.min(checkpoints.alarm(), checkpointSender.alarm()));
+        next = Math.min(next, receiptQueries.alarm());
         if (next != alarm && next != Context.NEVER) {
             context.add(new Effect.SetAlarm(next));
         }

@@ -7,6 +7,7 @@ import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Positions;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -22,6 +23,9 @@ final class OriginLog {
     /// If there are more damaged ranges, they are merged, and the intact records between them are requested
     /// again.
     private static final int MAX_GAPS = 256;
+
+    /// Longer than most clients wait. Later receipts still reach them, with the next checkpoint.
+    private static final long URGENT_NANOS = Duration.ofSeconds(10).toNanos();
 
     final Origin origin;
 
@@ -80,7 +84,10 @@ final class OriginLog {
     /// A client waits for the receipts of the records up to this number; 0 if there is no such client.
     long urgentUpTo;
 
-    /// The link on which the last receipt of the origin itself has arrived, or null.
+    /// When [#urgentUpTo] was set.
+    private long urgentSince;
+
+    /// The link on which the last records or receipts of the origin have arrived, or null.
     Link linkToOrigin;
 
     /// The number of clients that wait until other members have stored records of this log.
@@ -173,6 +180,27 @@ final class OriginLog {
     /// Whether a client still waits for receipts, as far as this node knows.
     boolean isReceiptUrgent() {
         return urgentUpTo > committed;
+    }
+
+    void markUrgent(long upTo, long now) {
+        urgentUpTo = upTo;
+        urgentSince = now;
+    }
+
+    /// While a member is absent, nothing is committed, and the other nodes never learn that the client has its answer.
+    boolean isRecentlyUrgent(long now) {
+        return isReceiptUrgent() && now - urgentSince < URGENT_NANOS;
+    }
+
+    /// Records that were committed with other active members cannot be trimmed until they are committed again.
+    boolean needsReceipts(int activeHash) {
+        return stored().number() > committed || isInVector() && committedHash != activeHash;
+    }
+
+    /// The contribution of this log to [Logs#commitHash].
+    long commitHash(int activeHash) {
+        long upTo = Math.min(committed, stored().number());
+        return upTo == 0 || !isInVector() ? 0 : Hash.combine(originHash, committedHash == activeHash ? upTo : -upTo);
     }
 
     void commit(long upTo) {

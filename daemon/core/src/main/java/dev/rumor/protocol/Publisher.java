@@ -164,7 +164,7 @@ final class Publisher {
         logs.appendOwn(directory.origin(), first, count, cost, drafts);
         if (logs.isFull()) {
             // The next records wait for the receipts of these.
-            logs.get(writtenTo).urgentUpTo = first + count - 1;
+            logs.get(writtenTo).markUrgent(first + count - 1, context.now());
         }
     }
 

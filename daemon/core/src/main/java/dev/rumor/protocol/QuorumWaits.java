@@ -57,7 +57,7 @@ final class QuorumWaits {
                 : new Members(Collections.emptySet(), membership.activeHash(), membership.activeVersion());
         waits.put(request, new Wait(request, log, number, quorum, known));
         log.waits++;
-        log.urgentUpTo = number;
+        log.markUrgent(number, context.now());
         return true;
     }
 
@@ -101,9 +101,8 @@ final class QuorumWaits {
         return waits.size();
     }
 
-    /// @param stored how far each active member has stored the log, in ascending order; null if another node
-    ///     collects the receipts
-    void confirm(OriginLog log, @Nullable List<Long> stored) {
+    /// @param stored null if another node collects the receipts
+    void confirm(OriginLog log, @Nullable StoredCounts stored) {
         if (log.waits == 0) {
             return;
         }
@@ -145,10 +144,10 @@ final class QuorumWaits {
                         .allMatch(member -> !isAwaited.test(member) || table.hasStored(member, wait.log, wait.number));
     }
 
-    private boolean isReached(Wait wait, @Nullable List<Long> stored) {
+    private boolean isReached(Wait wait, @Nullable StoredCounts stored) {
         int size = wait.quorum.size(membership.activeMembers());
         if (stored != null) {
-            return size <= stored.size() && stored.get(stored.size() - size) >= wait.number;
+            return stored.storedBy(size) >= wait.number;
         }
         if (membership.activeMembers() == 0) {
             return false; // this node does not know the size of the quorum yet

@@ -10,10 +10,8 @@ import dev.rumor.protocol.message.Message.Commit;
 import dev.rumor.protocol.message.Message.Receipt;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -25,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class ReceiptCollector {
 
-    /// If a record is not committed after this time, the collector asks the members. Their receipts can be lost.
-    private static final long QUERY_NANOS = Duration.ofSeconds(10).toNanos();
+    /// The confirmations of a checkpoint concern all logs, so they are collected for this time before they are counted.
+    private static final long COUNT_NANOS = Duration.ofMillis(200).toNanos();
 
     private final Context context;
     private final Logs logs;
@@ -36,11 +34,12 @@ final class ReceiptCollector {
     private final ReceiptSender sender;
     private final CommitAnnouncer announcer;
     private final QuorumWaits waits;
+    private final ReceiptQueries queries;
 
     /// The collected logs that have new receipts.
     private final Set<OriginLog> changed = new LinkedHashSet<>();
 
-    private long queryAt = Context.NEVER;
+    private long countAt = Context.NEVER;
     private int activeVersion;
     private boolean hasLostLink;
 
@@ -52,7 +51,9 @@ final class ReceiptCollector {
             ReceiptTable table,
             ReceiptSender sender,
             CommitAnnouncer announcer,
-            QuorumWaits waits) {
+            QuorumWaits waits,
+            ReceiptQueries queries) {
+        this.queries = queries;
         this.context = context;
         this.logs = logs;
         this.routes = routes;
@@ -74,6 +75,8 @@ final class ReceiptCollector {
         }
         if (routes.collects(log.origin)) {
             changed.add(log);
+        } else if (routes.indirectMembers().contains(log.origin)) {
+            queries.schedule(log);
         }
         sender.stored(log);
     }
@@ -96,10 +99,8 @@ final class ReceiptCollector {
         sender.sendSoon();
     }
 
-    /// Records that were committed with other active members cannot be trimmed until they are committed again.
     private boolean needsReceipts(OriginLog log) {
-        return log.stored().number() > log.committed
-                || log.isInVector() && log.committedHash != membership.activeHash();
+        return log.needsReceipts(membership.activeHash());
     }
 
     /// Confirms the request when the quorum has stored the records up to this number.
@@ -161,6 +162,14 @@ final class ReceiptCollector {
             }
             sender.forward(log, receipt);
         }
+    }
+
+    /// Members have confirmed a checkpoint of this node.
+    void confirmed(Link child, List<Receipt> exceptions) {
+        received(
+                child,
+                exceptions.stream().filter(each -> each.upTo().number() > 0).toList());
+        countAt = Math.min(countAt, context.now() + COUNT_NANOS);
     }
 
     private void addGaps(OriginLog log, Origin member, Message.Skipped skipped, Position upTo) {
@@ -252,6 +261,9 @@ final class ReceiptCollector {
 
     /// The member has stored the same records as this node. This replaces receipts that were lost.
     void hasSameRecords(Member member) {
+        if (routes.usesCheckpoints()) {
+            return;
+        }
         if (!member.isActive()) {
             return; // it can have skipped committed records, which its digest does not show
         }
@@ -282,40 +294,44 @@ final class ReceiptCollector {
                 log.memberGaps.retain(membership);
                 if (routes.collects(log.origin)) {
                     changed.add(log);
+                } else if (routes.indirectMembers().contains(log.origin)) {
+                    queries.schedule(log);
                 }
             }
         }
         if (!changed.isEmpty()) {
             List<OriginLog> evaluated = List.copyOf(changed);
             changed.clear();
-            evaluated.forEach(this::evaluate);
+            evaluated.forEach(log -> evaluate(log, false));
         }
     }
 
-    private void evaluate(OriginLog log) {
+    /// @param isConfirmed whether members have confirmed a checkpoint since the last time
+    private void evaluate(OriginLog log, boolean isConfirmed) {
         if (membership.hasTooSmall()) {
             evaluateWithoutSmall(log);
         }
-        if (log.waits == 0 && log.committedVersion == membership.activeVersion() && !table.hasEnoughReceipts(log)) {
-            scheduleQuery(log);
+        boolean isCurrent = log.committedVersion == membership.activeVersion();
+        if (isConfirmed || log.waits > 0 || !isCurrent || table.hasEnoughReceipts(log)) {
+            count(log);
+        }
+        queries.schedule(log);
+    }
+
+    private void count(OriginLog log) {
+        StoredCounts stored = table.storedByActiveMembers(log);
+        stored.add(0, membership.activeMembers() - stored.members()); // members whose entries have not arrived yet
+        int members = stored.members();
+        if (members == 0) {
             return;
         }
-        List<Long> stored = table.storedByActiveMembers(log);
-        while (stored.size() < membership.activeMembers()) {
-            stored.add(0L); // a member whose entry has not arrived yet
-        }
-        if (stored.isEmpty()) {
-            return;
-        }
-        stored.sort(null);
-        if (stored.getFirst() >= log.committed) {
+        if (stored.storedBy(members) >= log.committed) {
             log.committedVersion = membership.activeVersion();
         }
-        int majority = stored.size() / 2 + 1;
-        commitAll(log, stored.getFirst(), stored.size(), membership.activeHash(), true);
-        commitMajority(log, stored.get(stored.size() - majority), majority, true);
+        int majority = members / 2 + 1;
+        commitAll(log, stored.storedBy(members), members, membership.activeHash(), true);
+        commitMajority(log, stored.storedBy(majority), majority, true);
         waits.confirm(log, stored);
-        scheduleQuery(log);
     }
 
     private void evaluateWithoutSmall(OriginLog log) {
@@ -430,41 +446,19 @@ final class ReceiptCollector {
         return newest;
     }
 
-    // --- lost receipts
-
-    /// Asks the members that have not confirmed records for a long time.
-    private void query() {
-        queryAt = Context.NEVER;
-        Map<Link, List<Message.Stored>> messages = new LinkedHashMap<>();
-        for (OriginLog log : logs.all()) {
-            if (routes.collects(log.origin) && log.committedBy(membership.activeHash()) < log.expected) {
-                for (Link link : routes.commitLinks()) {
-                    Member member = membership.get(link.hello.origin());
-                    if (member == null || table.storedBy(member, log) < log.expected) {
-                        messages.computeIfAbsent(link, any -> new ArrayList<>())
-                                .add(log.toStored().withoutCommit());
-                    }
+    void expired() {
+        if (context.now() >= countAt) {
+            countAt = Context.NEVER;
+            for (OriginLog log : logs.all()) {
+                if (routes.collects(log.origin) && (needsReceipts(log) || log.waits > 0)) {
+                    table.removeImplied(log);
+                    evaluate(log, true);
                 }
             }
-            log.expected = log.stored().number();
-            scheduleQuery(log);
-        }
-        messages.forEach((link, stored) -> context.send(link, new Message.Vector(stored, false, true, false)));
-    }
-
-    private void scheduleQuery(OriginLog log) {
-        if (queryAt == Context.NEVER && needsReceipts(log)) {
-            queryAt = context.now() + QUERY_NANOS;
-        }
-    }
-
-    void expired() {
-        if (context.now() >= queryAt) {
-            query();
         }
     }
 
     long alarm() {
-        return queryAt;
+        return countAt;
     }
 }

@@ -1,6 +1,6 @@
 package dev.rumor.protocol;
 
-import dev.rumor.protocol.cluster.Member;
+import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.protocol.message.Message.Receipt;
@@ -11,10 +11,14 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /// Reports how far this node has stored each log, and forwards the receipts of other members. The receipts travel
 /// to the collector of the log: the origin, or the root of the tree.
+///
+/// With [Checkpoints], a node sends single receipts only while a client waits for them, or while its log fills quickly.
 @NullMarked
 final class ReceiptSender {
 
@@ -42,9 +46,13 @@ final class ReceiptSender {
     private final Routing routes;
     private final Membership membership;
     private final ReceiptTable table;
+    private final Relay relay;
 
     /// The logs for which this node has to send receipts.
     private final Set<OriginLog> unsent = new LinkedHashSet<>();
+
+    /// The logs whose receipts wait for the next checkpoint.
+    private final Set<OriginLog> deferred = new LinkedHashSet<>();
 
     private long sendAt = Context.NEVER;
     private long sentAt;
@@ -60,7 +68,9 @@ final class ReceiptSender {
             Logs logs,
             Routing routes,
             Membership membership,
-            ReceiptTable table) {
+            ReceiptTable table,
+            Relay relay) {
+        this.relay = relay;
         this.context = context;
         this.directory = directory;
         this.logs = logs;
@@ -71,10 +81,48 @@ final class ReceiptSender {
 
     /// This node has stored more records of this log, or has lost some.
     void stored(OriginLog log) {
-        if (routes.receiptLink(log.origin) != null) {
+        if (routes.receiptLink(log.origin) == null) {
+            return;
+        }
+        if (routes.usesCheckpoints() && !log.isRecentlyUrgent(context.now())) {
+            deferred.add(log);
+        } else {
             unsent.add(log);
             schedule(log.isReceiptUrgent());
         }
+    }
+
+    /// This node confirms a checkpoint. Returns its receipts for the exceptions.
+    List<Receipt> confirmed(List<Origin> exceptions, Function<Origin, Message.@Nullable Mark> marks) {
+        deferred.removeIf(log -> {
+            Message.Mark mark = marks.apply(log.origin);
+            return mark == null
+                    ? !log.isInVector()
+                    : log.confirmed().number() <= mark.upTo().number();
+        });
+        bytesAtSend = logs.writtenBytes();
+        table.forgetForwarded(origin -> {
+            OriginLog log = logs.get(origin);
+            return log == null || !log.isRecentlyUrgent(context.now());
+        });
+        return ownReceipts(exceptions);
+    }
+
+    /// The receipt for a log that this node lacks has the start as its position.
+    List<Receipt> ownReceipts(List<Origin> origins) {
+        lastNumber++;
+        return origins.stream().map(this::ownReceipt).toList();
+    }
+
+    private Receipt ownReceipt(Origin origin) {
+        OriginLog log = logs.get(origin);
+        return new Receipt(
+                directory.origin(),
+                membership.versionOf(directory.origin()),
+                lastNumber,
+                origin,
+                log == null ? Position.START : log.confirmed(),
+                log == null ? Message.Skipped.NONE : log.memberGaps.own());
     }
 
     /// Sends the receipt of another member towards the collector.
@@ -124,7 +172,9 @@ final class ReceiptSender {
 
     /// Sends the receipts that are due. Called after each event.
     void finish() {
-        if (!unsent.isEmpty() && logs.hasGrownOneStep(bytesAtSend, routes.isForwarding())) {
+        if (!(unsent.isEmpty() && deferred.isEmpty()) && logs.hasGrownOneStep(bytesAtSend, routes.isForwarding())) {
+            unsent.addAll(deferred);
+            deferred.clear();
             schedule(true);
         }
         if (context.now() >= sendAt) {
@@ -136,8 +186,7 @@ final class ReceiptSender {
         sendAt = Context.NEVER;
         sentAt = context.now();
         bytesAtSend = logs.writtenBytes();
-        Member own = membership.get(directory.origin());
-        if (own == null) {
+        if (membership.get(directory.origin()) == null) {
             return;
         }
         lastNumber++;
@@ -147,14 +196,17 @@ final class ReceiptSender {
             if (link == null) {
                 continue;
             }
-            List<Receipt> message = messages.computeIfAbsent(link, any -> new ArrayList<>());
-            Position upTo = log.confirmed();
-            if (upTo.number() > 0) {
-                message.add(
-                        new Receipt(own.origin(), own.version(), lastNumber, log.origin, upTo, log.memberGaps.own()));
+            boolean isRelayed = routes.indirectMembers().contains(log.origin);
+            List<Receipt> message =
+                    isRelayed ? new ArrayList<>() : messages.computeIfAbsent(link, any -> new ArrayList<>());
+            if (log.confirmed().number() > 0) {
+                message.add(ownReceipt(log.origin));
             }
             if (routes.trustsForwardedReceipts()) {
                 table.takeUnsent(log, message);
+            }
+            if (isRelayed) {
+                relay.send(List.of(log.origin), new Message.Statements(message, List.of(), List.of()));
             }
         }
         unsent.clear();

@@ -4,7 +4,6 @@ import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.message.Message.Receipt;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -33,7 +32,7 @@ final class ReceiptTable {
         /// therefore reach the collector.
         private final Set<Origin> inferred = new LinkedHashSet<>();
 
-        /// The active member that had stored the fewest records when the log was last evaluated, or null.
+        /// The active member whose receipt had the fewest records when the log was last evaluated, or null.
         private @Nullable Member slowest;
 
         /// The number of receipts for records after [#counted]; outdated if [#counted] is negative.
@@ -75,10 +74,12 @@ final class ReceiptTable {
 
     private final Directory directory;
     private final Membership membership;
+    private final CheckpointTable checkpoints;
 
     private final Map<Origin, LogReceipts> receipts = new LinkedHashMap<>();
 
-    ReceiptTable(Directory directory, Membership membership) {
+    ReceiptTable(Directory directory, Membership membership, CheckpointTable checkpoints) {
+        this.checkpoints = checkpoints;
         this.directory = directory;
         this.membership = membership;
     }
@@ -113,9 +114,12 @@ final class ReceiptTable {
         return others.newest.size() <= limit;
     }
 
-    /// Whether the member has stored the log up to this position because the records are committed. This
-    /// says nothing about a member that is still joining.
+    /// Whether the member has stored the log up to this position because it has confirmed a checkpoint, or because
+    /// the records are committed. A commit says nothing about a member that is still joining.
     private boolean isImplied(Receipt receipt, OriginLog log) {
+        if (checkpoints.hasStored(receipt.member(), log, receipt.upTo().number())) {
+            return true;
+        }
         if (receipt.upTo().number() > log.committed
                 || membership.activeSince(receipt.member()) > log.committedVersion) {
             return false;
@@ -190,29 +194,57 @@ final class ReceiptTable {
         }
     }
 
+    /// The members confirm these records again with a checkpoint. Without this, a node would keep a receipt for each
+    /// member and log as long as one member is absent.
+    ///
+    /// @param isObsolete whether nobody waits for the receipts of this origin
+    void forgetForwarded(Predicate<Origin> isObsolete) {
+        receipts.entrySet().removeIf(each -> each.getValue().unsent.isEmpty() && isObsolete.test(each.getKey()));
+    }
+
     // --- counting
 
     void activeMembersChanged() {
         receipts.values().forEach(each -> each.slowest = null);
     }
 
-    List<Long> storedByActiveMembers(OriginLog log) {
+    /// Takes time for each group of [CheckpointTable] and for each receipt, but not for each member.
+    StoredCounts storedByActiveMembers(OriginLog log) {
+        StoredCounts counts = new StoredCounts();
+        Member own = membership.get(directory.origin());
+        if (own != null && own.isActive()) {
+            counts.add(log.confirmed().number(), 1);
+        }
+        for (CheckpointTable.Group group : checkpoints.groups()) {
+            long upTo = checkpoints.upTo(group.confirmed(), log);
+            if (upTo >= log.committed || group.activeSince() <= log.committedVersion) {
+                counts.add(Math.max(upTo, log.committed), group.members().size());
+            } else if (log.committedVersion < 0) {
+                counts.add(upTo, group.members().size());
+            } else {
+                group.members().forEach(member -> counts.add(storedBy(member, log, null), 1));
+            }
+        }
         LogReceipts others = receipts.get(log.origin);
-        List<Long> stored = new ArrayList<>(membership.activeMembers());
-        Member slowest = null;
+        if (others != null) {
+            addReceipts(log, others, counts);
+        }
+        return counts;
+    }
+
+    private void addReceipts(OriginLog log, LogReceipts others, StoredCounts counts) {
         long least = Long.MAX_VALUE;
-        for (Member member : membership.all()) {
-            if (member.isActive()) {
+        others.slowest = null;
+        for (Origin origin : others.newest.keySet()) {
+            Member member = membership.get(origin);
+            if (member != null && member.isActive() && !directory.isOwn(origin)) {
                 long number = storedBy(member, log, others);
-                stored.add(number);
-                slowest = number < least ? member : slowest;
+                counts.add(storedBy(member, log, null), -1);
+                counts.add(number, 1);
+                others.slowest = number < least ? member : others.slowest;
                 least = Math.min(least, number);
             }
         }
-        if (others != null) {
-            others.slowest = slowest;
-        }
-        return stored;
     }
 
     /// Whether more records can be committed now. In a large cluster, this is true for few of the receipts. The
@@ -244,6 +276,7 @@ final class ReceiptTable {
     boolean knowsGaps(Member member, OriginLog log, long number) {
         Origin origin = member.origin();
         if (directory.isOwn(origin)
+                || checkpoints.hasStored(origin, log, number)
                 || log.memberGaps.isKnown(origin, number, log.positions.begin().number())) {
             return true;
         }
@@ -267,9 +300,10 @@ final class ReceiptTable {
         }
         boolean isIncluded = member.isActive() && membership.activeSince(member.origin()) <= log.committedVersion;
         long committed = isIncluded ? log.committed : 0;
+        long known = Math.max(committed, checkpoints.upTo(checkpoints.of(member.origin()), log));
         Receipt receipt = others == null ? null : others.newest.get(member.origin());
         return receipt != null && log.positions.contains(receipt.upTo())
-                ? Math.max(committed, receipt.upTo().number())
-                : committed;
+                ? Math.max(known, receipt.upTo().number())
+                : known;
     }
 }

@@ -2,7 +2,7 @@ package dev.rumor.protocol;
 
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
-import dev.rumor.protocol.message.Message.TreeLink;
+import dev.rumor.protocol.message.Message;
 import java.util.List;
 
 /// Decides how records and receipts travel through the cluster. No other component knows the topology.
@@ -18,9 +18,6 @@ interface Routing {
 
         /// Receipts take another way now.
         void rerouted();
-
-        /// Whether a path is known to lead to this member, so that a visit would find nothing new.
-        boolean isReached(Member member);
 
         /// This node could not connect to the member for a visit.
         void visitFailed(Member member);
@@ -44,11 +41,11 @@ interface Routing {
     /// Whether this node receives the records of this origin without a request, because some link delivers them.
     boolean receives(Origin origin);
 
-    /// The links on which this node regularly sends the changes of its version vector.
-    List<Link> vectorLinks();
+    /// The links on which this node regularly sends how far it has stored this log.
+    List<Link> vectorLinks(OriginLog log);
 
-    /// Whether a peer on one of these links may need the new records of this log.
-    boolean announces(OriginLog log);
+    /// The links on which this node forwards the records of other origins.
+    List<Link> forwardLinks();
 
     /// The links on which this node sends and forwards changes of the member list.
     List<Link> memberLinks();
@@ -59,13 +56,26 @@ interface Routing {
     /// The link on which receipts for this origin leave; null if this node collects them, or has no such link.
     Link receiptLink(Origin origin);
 
+    /// The members whose receipts and commits need the [Relay].
+    List<Origin> indirectMembers();
+
     /// Whether this node collects the receipts for this origin, and announces which records are committed.
     boolean collects(Origin origin);
+
+    /// Whether [Checkpoints] replace most receipts.
+    boolean usesCheckpoints();
+
+    /// The link on which checkpoints arrive; null for the root.
+    Link parent();
+
+    /// Whether this node collects receipts only until it has found its way to the root.
+    boolean isDetached();
 
     /// Whether a member can pass on the receipts and commits of other members. It could forge them.
     boolean trustsForwardedReceipts();
 
-    /// Whether this node is the root of a second tree, because it cannot reach the first root although others can.
+    /// Only below the cluster version 0.4: whether this node is the root of a second tree,
+    /// because it cannot reach the first root although others can.
     /// If it joins again, it gets the highest rank, and with it many members that can be its parent.
     boolean isSecondRoot();
 
@@ -88,13 +98,13 @@ interface Routing {
     void unlinked(Link link);
 
     /// The peer describes how it uses this link in the tree.
-    void attached(Link link, TreeLink use);
+    void attached(Link link, Message.Attach attach);
 
     /// The peer has sent new records.
     ///
     /// @param isRequested whether this node has requested them, because the link that normally delivers them was
     ///     too slow
-    void recordsArrived(Link link, boolean isRequested);
+    void recordsArrived(Link link, OriginLog log, boolean isRequested);
 
     void expired();
 

@@ -105,9 +105,6 @@ final class Sender {
         if (from != null) {
             from.cursors.remove(log.origin);
         }
-        if (!isForwarded && !directory.isOwn(log.origin)) {
-            return;
-        }
         List<Cursor> cursors = new ArrayList<>();
         for (Link link : links.all()) {
             if (link != from && link.isPositionKnown && routes.sends(link, log.origin, isForwarded)) {
@@ -118,7 +115,7 @@ final class Sender {
                 cursors.add(cursor);
             }
         }
-        long time = cursors.isEmpty() || isStopping ? 0 : routes.collectNanos(log.origin);
+        long time = cursors.isEmpty() || isStopping || !isForwarded ? 0 : routes.collectNanos(log.origin);
         if (time == 0) {
             cursors.forEach(this::enqueue);
         } else {
@@ -160,6 +157,24 @@ final class Sender {
                 if (upTo.number() < available(log).number()) {
                     enqueue(replaceCursor(link, log, upTo, Long.MAX_VALUE));
                 }
+            }
+        }
+    }
+
+    /// The peer wants the new records of other logs from now on.
+    void subscribed(Link link, Message.Subscribe message) {
+        Set<Origin> before = link.subscribed == null ? Collections.singleton(directory.origin()) : link.subscribed;
+        Set<Origin> wanted = new LinkedHashSet<>();
+        message.logs().forEach(each -> wanted.add(each.origin()));
+        link.subscribed = message.isDefault() ? null : wanted;
+        if (routes.isForwarding() || !link.isPositionKnown) {
+            return;
+        }
+        link.cursors.keySet().removeIf(origin -> before.contains(origin) && !wanted.contains(origin));
+        for (Message.Wanted each : message.logs()) {
+            OriginLog log = logs.get(each.origin());
+            if (log != null && !before.contains(log.origin) && routes.sends(link, log.origin, false)) {
+                enqueue(replaceCursor(link, log, each.after(), Long.MAX_VALUE));
             }
         }
     }
@@ -267,7 +282,8 @@ final class Sender {
         context.add(new Effect.SendRuns(
                 reference,
                 receivers,
-                new Message.Delivery(chunk.isForwarded, chunk.log.isReceiptUrgent()),
+                new Message.Delivery(
+                        chunk.isForwarded, chunk.log.isReceiptUrgent() && chunk.log.urgentUpTo > chunk.after.number()),
                 chunk.log.origin,
                 chunk.after,
                 chunk.log.positions.atOrBefore(chunk.upTo),

@@ -4,6 +4,7 @@ import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,15 +30,22 @@ final class StatusQueries {
     /// @param number the number of the question at the peer or client
     private record Question(@Nullable Link from, long number, long deadline) {}
 
+    /// A question that waits until the members have confirmed a checkpoint.
+    private record Delayed(Question question, Origin origin, long record) {}
+
     private final Context context;
     private final Logs logs;
     private final Routing routes;
     private final Membership membership;
     private final ReceiptTable table;
+    private final Checkpoints checkpoints;
     private final Predicate<Member> isAwaited;
 
     private final Map<Long, Question> questions = new LinkedHashMap<>();
     private long lastQuestion;
+
+    /// Sorted by deadline.
+    private final ArrayDeque<Delayed> delayed = new ArrayDeque<>();
 
     StatusQueries(
             Context context,
@@ -45,12 +53,14 @@ final class StatusQueries {
             Routing routes,
             Membership membership,
             ReceiptTable table,
+            Checkpoints checkpoints,
             Predicate<Member> isAwaited) {
         this.context = context;
         this.logs = logs;
         this.routes = routes;
         this.membership = membership;
         this.table = table;
+        this.checkpoints = checkpoints;
         this.isAwaited = isAwaited;
     }
 
@@ -60,12 +70,22 @@ final class StatusQueries {
     void requested(@Nullable Link from, long number, Origin origin, long record) {
         Message.StatusAnswer answer = status(number, origin, record);
         Link next = routes.receiptLink(origin);
-        if (answer.isKnown() || next == null || next == from || questions.size() >= MAX_QUESTIONS) {
+        long confirmedAt = answer.missing().isEmpty() ? context.now() : confirmedAt(logs.get(origin), record);
+        if (confirmedAt > context.now() && delayed.size() < MAX_QUESTIONS) {
+            delayed.add(new Delayed(new Question(from, number, confirmedAt), origin, record));
+        } else if (answer.isKnown() || next == null || next == from || questions.size() >= MAX_QUESTIONS) {
             answer(from, answer);
         } else {
             questions.put(++lastQuestion, new Question(from, number, context.now() + ANSWER_NANOS));
             context.send(next, new Message.StatusQuery(lastQuestion, origin, record));
         }
+    }
+
+    /// The members send single receipts at once if a client waits for them.
+    private long confirmedAt(@Nullable OriginLog log, long record) {
+        return log == null || log.isRecentlyUrgent(context.now()) && record <= log.urgentUpTo
+                ? context.now()
+                : checkpoints.confirmedAt(log, record);
     }
 
     private void answer(@Nullable Link from, Message.StatusAnswer answer) {
@@ -88,7 +108,7 @@ final class StatusQueries {
     /// Which members have stored this record, as far as this node knows.
     Message.StatusAnswer status(long query, Origin origin, long number) {
         OriginLog log = logs.get(origin);
-        boolean isCollected = routes.collects(origin);
+        boolean isCollected = routes.collects(origin) && !routes.isDetached();
         if (log == null
                 || !isCollected && (!isCommittedByAll(log, number) || number <= log.memberGaps.skippedByAny())
                 || number
@@ -127,13 +147,19 @@ final class StatusQueries {
 
     /// Answers the questions to which the collector has not answered in time.
     void expired() {
+        while (!delayed.isEmpty() && context.now() >= delayed.getFirst().question.deadline) {
+            Delayed next = delayed.remove();
+            answer(next.question.from, status(next.question.number, next.origin, next.record));
+        }
         while (!questions.isEmpty() && context.now() >= firstQuestion().deadline) {
             received(new Message.StatusAnswer(questions.keySet().iterator().next(), false, 0, List.of()));
         }
     }
 
     long alarm() {
-        return questions.isEmpty() ? Context.NEVER : firstQuestion().deadline;
+        return Math.min(
+                questions.isEmpty() ? Context.NEVER : firstQuestion().deadline,
+                delayed.isEmpty() ? Context.NEVER : delayed.getFirst().question.deadline);
     }
 
     private Question firstQuestion() {

@@ -2,7 +2,7 @@ package dev.rumor.protocol;
 
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
-import dev.rumor.protocol.message.Message.TreeLink;
+import dev.rumor.protocol.message.Message;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
@@ -11,6 +11,8 @@ final class Topology implements Routing {
 
     private final Settings settings;
     private final Membership membership;
+    private final Links links;
+    private final Listener listener;
     private final Mesh mesh;
     private final Tree tree;
     private Routing current;
@@ -22,32 +24,49 @@ final class Topology implements Routing {
             RandomGenerator random,
             Directory directory,
             Links links,
+            Logs logs,
             Membership membership,
+            Paths paths,
             Listener listener) {
         this.settings = settings;
         this.membership = membership;
-        this.mesh = new Mesh(context, settings, random, directory, links, membership, listener);
-        this.tree = new Tree(context, settings, random, links, membership, listener);
+        this.links = links;
+        this.listener = listener;
+        this.mesh = new Mesh(context, settings, random, directory, links, logs, membership, paths, listener);
+        this.tree = new Tree(context, settings, random, links, membership, paths, listener);
         this.current = mesh;
     }
 
     @Override
     public void membersChanged() {
-        // The limits differ, so that a single member cannot make the whole cluster change back and forth.
-        int size = membership.all().size();
+        if (!choose()) {
+            current.membersChanged();
+        }
+    }
+
+    /// The limits differ, so that a single member cannot make the whole cluster change back and forth. Between them, a
+    /// node follows any peer that uses the tree, because a node that has just started knows no history.
+    ///
+    /// @return whether the topology has changed
+    private boolean choose() {
+        int size = membership.memberCount();
         int limit = settings.tree().minMembers();
-        if (current == mesh && size > limit && settings.hasConnections()) {
+        boolean isSmall = size <= limit - limit / 9 || !settings.hasConnections();
+        if (current == mesh && !isSmall && (size > limit || links.all().stream().anyMatch(link -> link.usesTree))) {
             mesh.stop();
             current = tree;
             tree.start();
             tree.stayConnected(kept);
-        } else if (current == tree && size <= limit - limit / 9) {
+            listener.rerouted();
+        } else if (current == tree && isSmall) {
+            links.all().forEach(link -> link.usesTree = false);
             tree.stop();
             current = mesh;
             mesh.start();
         } else {
-            current.membersChanged();
+            return false;
         }
+        return true;
     }
 
     @Override
@@ -66,8 +85,8 @@ final class Topology implements Routing {
     }
 
     @Override
-    public void recordsArrived(Link link, boolean isRequested) {
-        current.recordsArrived(link, isRequested);
+    public void recordsArrived(Link link, OriginLog log, boolean isRequested) {
+        current.recordsArrived(link, log, isRequested);
     }
 
     @Override
@@ -81,13 +100,33 @@ final class Topology implements Routing {
     }
 
     @Override
-    public List<Link> vectorLinks() {
-        return current.vectorLinks();
+    public List<Link> vectorLinks(OriginLog log) {
+        return current.vectorLinks(log);
     }
 
     @Override
-    public boolean announces(OriginLog log) {
-        return current.announces(log);
+    public List<Link> forwardLinks() {
+        return current.forwardLinks();
+    }
+
+    @Override
+    public List<Origin> indirectMembers() {
+        return current.indirectMembers();
+    }
+
+    @Override
+    public boolean usesCheckpoints() {
+        return current.usesCheckpoints();
+    }
+
+    @Override
+    public Link parent() {
+        return current.parent();
+    }
+
+    @Override
+    public boolean isDetached() {
+        return current.isDetached();
     }
 
     @Override
@@ -147,8 +186,10 @@ final class Topology implements Routing {
     }
 
     @Override
-    public void attached(Link link, TreeLink use) {
-        current.attached(link, use);
+    public void attached(Link link, Message.Attach attach) {
+        link.usesTree = true;
+        current.attached(link, attach);
+        choose();
     }
 
     @Override

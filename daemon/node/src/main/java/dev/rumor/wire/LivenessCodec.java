@@ -101,7 +101,7 @@ final class LivenessCodec {
                 checkDuration(message.getRoundTripUs()));
     }
 
-    private static <E> E constant(String subject, E[] values, int number) throws MalformedException {
+    static <E> E constant(String subject, E[] values, int number) throws MalformedException {
         if (number < 0 || number >= values.length) {
             throw unknown(subject, number);
         }

@@ -1,5 +1,7 @@
 package dev.rumor.wire;
 
+import dev.rumor.proto.peer.v2.Checkpoint;
+import dev.rumor.proto.peer.v2.CheckpointReceipts;
 import dev.rumor.proto.peer.v2.Commits;
 import dev.rumor.proto.peer.v2.Entries;
 import dev.rumor.proto.peer.v2.Entry;
@@ -8,10 +10,12 @@ import dev.rumor.proto.peer.v2.History;
 import dev.rumor.proto.peer.v2.Member;
 import dev.rumor.proto.peer.v2.PeerFrame;
 import dev.rumor.proto.peer.v2.Receipts;
+import dev.rumor.proto.peer.v2.Relayed;
 import dev.rumor.proto.peer.v2.Report;
 import dev.rumor.proto.peer.v2.Reports;
 import dev.rumor.proto.peer.v2.Runs;
 import dev.rumor.proto.peer.v2.StatusAnswer;
+import dev.rumor.proto.peer.v2.Subscribe;
 import dev.rumor.proto.peer.v2.Vector;
 import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.message.Message;
@@ -32,6 +36,9 @@ public final class PeerCodec {
     /// A frame with this number of receipts is smaller than 9 MiB, even if all names are long.
     private static final int MAX_PART = 32_768;
 
+    /// A mesh has far fewer members.
+    private static final int MAX_SUBSCRIBED = 1_024;
+
     private static final FieldLimits LIMITS = new FieldLimits(PeerFrame.getDescriptor())
             .with(PeerFrame.getDescriptor(), PeerFrame.ORIGINS_FIELD_NUMBER, MAX_ENTRIES)
             .with(Entries.getDescriptor(), Entries.ENTRIES_FIELD_NUMBER, MAX_ENTRIES)
@@ -42,6 +49,10 @@ public final class PeerCodec {
             .with(Reports.getDescriptor(), Reports.COUNTDOWNS_FIELD_NUMBER, MAX_ENTRIES)
             .with(Reports.getDescriptor(), Reports.SUSPECTS_FIELD_NUMBER, MAX_ENTRIES)
             .with(Report.getDescriptor(), Report.CONTACTS_FIELD_NUMBER, dev.rumor.protocol.cluster.Report.MAX_CONTACTS)
+            .with(Subscribe.getDescriptor(), Subscribe.LOGS_FIELD_NUMBER, MAX_SUBSCRIBED)
+            .with(Relayed.getDescriptor(), Relayed.QUERIED_FIELD_NUMBER, MAX_ENTRIES)
+            .with(Checkpoint.getDescriptor(), Checkpoint.MARKS_FIELD_NUMBER, MAX_ENTRIES)
+            .with(CheckpointReceipts.getDescriptor(), CheckpointReceipts.RECEIPTS_FIELD_NUMBER, MAX_ENTRIES)
             .with(Runs.getDescriptor(), Runs.RUNS_FIELD_NUMBER, MAX_ENTRIES)
             .with(Fetch.getDescriptor(), Fetch.MISSING_FIELD_NUMBER, MAX_ENTRIES)
             .with(Vector.getDescriptor(), Vector.STORED_FIELD_NUMBER, MAX_ENTRIES)

@@ -99,15 +99,13 @@ final class PeerDecoder {
                 new Message.Entries(
                         decodeAll(frame.getEntries().getEntriesList(), this::entry),
                         frame.getEntries().getComplete());
-            case ATTACH ->
-                new Message.Attach(
-                        switch (frame.getAttach().getUse()) {
-                            case USE_CHILD -> Message.TreeLink.CHILD;
-                            case USE_BACKUP -> Message.TreeLink.BACKUP;
-                            case USE_NONE -> Message.TreeLink.NONE;
-                            case UNRECOGNIZED ->
-                                throw unknown("use", frame.getAttach().getUseValue());
-                        });
+            case ATTACH -> RouteCodec.decode(frame.getAttach());
+            case SUBSCRIBE -> RouteCodec.decode(frame.getSubscribe(), this);
+            case IN_TRANSIT -> new Message.InTransit();
+            case RELAYED -> RouteCodec.decode(frame.getRelayed(), this);
+            case CHECKPOINT -> RouteCodec.decode(frame.getCheckpoint(), this);
+            case CHECKPOINT_RECEIPTS -> RouteCodec.decode(frame.getCheckpointReceipts(), this);
+            case SUMMARY -> RouteCodec.decode(frame.getSummary());
             case RUNS -> runs(frame.getRuns());
             case FETCH -> new Message.Fetch(decodeAll(frame.getFetch().getMissingList(), this::missing));
             case UNAVAILABLE -> unavailable(frame.getUnavailable());
@@ -317,7 +315,7 @@ final class PeerDecoder {
 
     // --- receipts
 
-    private Message.Receipt receipt(Receipt message) throws MalformedException {
+    Message.Receipt receipt(Receipt message) throws MalformedException {
         boolean isRepeated = !message.hasUpTo() && lastReceipt != null;
         lastReceipt = new Message.Receipt(
                 origin(message.getMember()),
@@ -329,7 +327,7 @@ final class PeerDecoder {
         return lastReceipt;
     }
 
-    private Message.Commit commit(Commit message) throws MalformedException {
+    Message.Commit commit(Commit message) throws MalformedException {
         return new Message.Commit(
                 origin(message.getOrigin()),
                 position(message.getUpTo()),
@@ -363,7 +361,7 @@ final class PeerDecoder {
         return origins.get(index);
     }
 
-    private static Position position(dev.rumor.proto.peer.v2.Position message) throws MalformedException {
+    static Position position(dev.rumor.proto.peer.v2.Position message) throws MalformedException {
         long number = checkNumber(message.getNumber());
         return number == 0 && message.getHash() == 0 ? Position.START : new Position(number, message.getHash());
     }
@@ -374,7 +372,7 @@ final class PeerDecoder {
         }
     }
 
-    private static long checkNumber(long number) throws MalformedException {
+    static long checkNumber(long number) throws MalformedException {
         return checkRange("a record number", number, 0, Position.MAX_NUMBER);
     }
 

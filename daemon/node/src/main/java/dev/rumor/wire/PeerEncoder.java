@@ -13,6 +13,7 @@ import dev.rumor.proto.peer.v2.Entry;
 import dev.rumor.proto.peer.v2.Fetch;
 import dev.rumor.proto.peer.v2.Hello;
 import dev.rumor.proto.peer.v2.History;
+import dev.rumor.proto.peer.v2.InTransit;
 import dev.rumor.proto.peer.v2.Missing;
 import dev.rumor.proto.peer.v2.PeerFrame;
 import dev.rumor.proto.peer.v2.Ping;
@@ -72,6 +73,12 @@ final class PeerEncoder {
             case Message.Reports message -> frame.setReports(LivenessCodec.encode(message, this::index));
             case Message.Entries message -> frame.setEntries(entries(message));
             case Message.Attach message -> frame.setAttach(attach(message));
+            case Message.Subscribe message -> frame.setSubscribe(RouteCodec.encode(message, this));
+            case Message.InTransit _ -> frame.setInTransit(InTransit.getDefaultInstance());
+            case Message.Relayed message -> frame.setRelayed(RouteCodec.encode(message, this));
+            case Message.Checkpoint message -> frame.setCheckpoint(RouteCodec.encode(message, this));
+            case Message.CheckpointReceipts message -> frame.setCheckpointReceipts(RouteCodec.encode(message, this));
+            case Message.Summary message -> frame.setSummary(RouteCodec.encode(message));
             case Message.Runs message -> frame.setRuns(runs(message));
             case Message.Fetch message -> frame.setFetch(fetch(message));
             case Message.Unavailable message -> frame.setUnavailable(unavailable(message));
@@ -90,7 +97,7 @@ final class PeerEncoder {
     }
 
     /// Returns the index of an origin, and adds it to the frame if necessary.
-    private int index(Origin origin) {
+    int index(Origin origin) {
         if (!origin.equals(lastOrigin)) {
             lastOrigin = origin;
             lastIndex = origins.computeIfAbsent(origin, this::add);
@@ -105,7 +112,7 @@ final class PeerEncoder {
         return origins.size();
     }
 
-    private static dev.rumor.proto.peer.v2.Position position(Position position) {
+    static dev.rumor.proto.peer.v2.Position position(Position position) {
         return dev.rumor.proto.peer.v2.Position.newBuilder()
                 .setNumber(position.number())
                 .setHash(position.hash())
@@ -220,6 +227,7 @@ final class PeerEncoder {
 
     private static Attach.Builder attach(Message.Attach message) {
         return Attach.newBuilder()
+                .setDetour(message.isDetour())
                 .setUse(
                         switch (message.use()) {
                             case CHILD -> Attach.Use.USE_CHILD;
@@ -316,7 +324,7 @@ final class PeerEncoder {
 
     // --- receipts
 
-    private Receipts.Builder receipts(Message.Receipts message) {
+    Receipts.Builder receipts(Message.Receipts message) {
         Receipts.Builder receipts = Receipts.newBuilder();
         Message.Receipt last = null;
         for (Message.Receipt each : message.receipts()) {
@@ -337,7 +345,7 @@ final class PeerEncoder {
         return receipts;
     }
 
-    private Commits.Builder commits(Message.Commits message) {
+    Commits.Builder commits(Message.Commits message) {
         Commits.Builder commits = Commits.newBuilder();
         for (Message.Commit each : message.commits()) {
             commits.addCommits(Commit.newBuilder()

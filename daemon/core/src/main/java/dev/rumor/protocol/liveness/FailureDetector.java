@@ -9,6 +9,7 @@ import dev.rumor.protocol.message.Message;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
@@ -392,6 +393,18 @@ public final class FailureDetector {
     /// Whether a path leads to this member at the moment.
     public boolean isReachable(Origin member) {
         return graph.isReachable(member);
+    }
+
+    /// The number of links between this member and each other reachable one. Only reports count, so all nodes compute
+    /// the same.
+    public Map<Origin, Integer> distancesFrom(Origin member) {
+        return graph.distancesFrom(member);
+    }
+
+    /// Whether this node expects heartbeats from the member, and has not received any data for too long.
+    public boolean isSilent(Origin member) {
+        Watch watch = watches.get(member);
+        return watch != null && watch.isSilent();
     }
 
     /// False after the start, until a peer has named the members that it misses, or no member is in question.

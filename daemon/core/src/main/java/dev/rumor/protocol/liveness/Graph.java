@@ -242,6 +242,23 @@ final class Graph {
                 .contains(vertices.get(member));
     }
 
+    Map<Origin, Integer> distancesFrom(Origin source) {
+        Map<Origin, Integer> distances = new LinkedHashMap<>();
+        List<Vertex> found = new ArrayList<>(List.of(vertex(source)));
+        distances.put(source, 0);
+        for (int k = 0; k < found.size(); k++) {
+            Vertex from = found.get(k);
+            int next = distances.getOrDefault(from.origin, 0) + 1;
+            for (Contact contact : from.contacts()) {
+                Vertex to = heard(contact);
+                if (to != null && to.confirms(from) && distances.putIfAbsent(to.origin, next) == null) {
+                    found.add(to);
+                }
+            }
+        }
+        return distances;
+    }
+
     // --- old reports
 
     /// Lets the reports expire that have been unreachable since this time. Only a member keeps its version.

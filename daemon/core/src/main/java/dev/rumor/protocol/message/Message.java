@@ -133,7 +133,14 @@ public sealed interface Message {
     record Entries(List<Entry> entries, boolean isComplete) implements Message {}
 
     /// How the sender uses this connection, if the cluster forms a tree.
-    record Attach(TreeLink use) implements Message {}
+    ///
+    /// @param isDetour whether the sender follows the shortest path to the root; its parent must do the same
+    record Attach(TreeLink use, boolean isDetour) implements Message {
+
+        public Attach(TreeLink use) {
+            this(use, false);
+        }
+    }
 
     enum TreeLink {
         /// The sender is a child of the receiver: both send each other all records.
@@ -141,6 +148,101 @@ public sealed interface Message {
         /// The receiver replaces the parent if it fails: both send each other their version vectors.
         BACKUP,
         NONE
+    }
+
+    // --- routes, from the cluster version 0.4 on
+
+    /// In a mesh: the logs whose new records the receiver sends on this link. Replaces the previous subscription.
+    ///
+    /// @param isDefault whether the link works as if it had no subscription: the receiver sends its own records
+    record Subscribe(List<Wanted> logs, boolean isDefault) implements Message {}
+
+    /// @param after the sender has received all records up to this position
+    record Wanted(Origin origin, Position after) {}
+
+    /// Records are crossing a slow link from another zone, so the receiver should not fetch them from there.
+    record InTransit() implements Message {}
+
+    /// In a mesh: a message between two members that have no link.
+    ///
+    /// @param hops how many members have forwarded it
+    /// @param signature of [Statements#text], in Base64; empty without security
+    record Relayed(Origin from, Origin to, int hops, Statements statements, String signature) implements Message {
+
+        public static final int MAX_HOPS = 72;
+
+        public Relayed afterHop() {
+            return new Relayed(from, to, hops + 1, statements, signature);
+        }
+    }
+
+    /// @param queried the receiver answers with its receipts for these logs, and with the commits of its own one
+    record Statements(List<Receipt> receipts, List<Commit> commits, List<Origin> queried) {
+
+        public boolean isEmpty() {
+            return receipts.isEmpty() && commits.isEmpty() && queried.isEmpty();
+        }
+
+        /// Whether these are only the receipts of this member, and the commits of its log.
+        public boolean areAbout(Origin member) {
+            return receipts.stream().allMatch(each -> each.member().equals(member))
+                    && commits.stream().allMatch(each -> each.origin().equals(member));
+        }
+
+        /// The text that the sender signs. Different statements never have the same text.
+        public String text(String cluster, Origin sender) {
+            StringBuilder text = new StringBuilder("relayed " + cluster + " " + sender);
+            for (Receipt each : receipts) {
+                text.append(" receipt " + each.member() + " " + each.version() + " " + each.number() + " "
+                        + each.origin() + " " + each.upTo().number() + " "
+                        + each.upTo().hash() + " "
+                        + each.skipped().after() + " " + each.skipped().upTo());
+            }
+            for (Commit each : commits) {
+                text.append(" commit " + each.origin() + " " + each.upTo().number() + " "
+                        + each.upTo().hash() + " "
+                        + each.members() + " " + each.activeHash() + " " + each.isComplete() + " "
+                        + each.skippedByAny());
+            }
+            queried.forEach(each -> text.append(" query " + each));
+            return text.toString();
+        }
+    }
+
+    /// In a tree: the version vector of the root. The receiver forwards it to its children, and confirms it.
+    ///
+    /// @param id increases by one with each checkpoint of a root, from a random number
+    /// @param isComplete whether these are all marks; otherwise, they change the previous checkpoint on this link
+    record Checkpoint(long id, boolean isComplete, List<Mark> marks) implements Message {}
+
+    /// @param upTo [Position#START] removes the log from the checkpoint
+    /// @param gapsUpTo the root does not need to know the gaps of members up to this number
+    record Mark(Origin origin, Position upTo, long gapsUpTo) {
+
+        public boolean isRemoval() {
+            return upTo.number() == 0;
+        }
+    }
+
+    record CheckpointReceipts(List<CheckpointReceipt> receipts) implements Message {}
+
+    /// Members have stored all records of a checkpoint.
+    ///
+    /// @param members the [hashes][dev.rumor.protocol.log.Hash#of(Origin)] of their origins
+    /// @param exceptions the logs for which this is not true, and how far one member has stored them
+    record CheckpointReceipt(long id, List<Long> members, List<Receipt> exceptions) {}
+
+    /// In a tree: the hashes of the buckets of a list. The receiver sends its entries of the buckets that differ.
+    ///
+    /// @param hashes at least one
+    /// @param isAnswerRequired whether the receiver also sends its own summary
+    record Summary(Subject subject, List<Long> hashes, boolean isAnswerRequired) implements Message {}
+
+    enum Subject {
+        VECTOR,
+        /// The version vector, and the committed positions.
+        COMMITS,
+        MEMBERS
     }
 
     // --- records

@@ -42,9 +42,17 @@ final class StabilityCheck {
         return switch (message) {
             case Message.Heartbeat _, Message.Ping _, Message.Pong _, Message.Digest _ -> true;
             case Message.Hello _, Message.Refusal _, Message.Attach _, Message.Vector _ -> true;
-            case Message.StateSync _, Message.Entries _ -> true;
+            case Message.StateSync _, Message.Entries _, Message.Summary _ -> true;
+            // Like a vector that asks for receipts, a relayed query repeats while a majority is absent.
+            case Message.Relayed relayed ->
+                relayed.statements().receipts().stream()
+                        .allMatch(each -> each.member().equals(each.origin()));
             case Message.Commits commits -> commits.commits().stream().noneMatch(Commit::isComplete);
             case Message.DirectoryQuery _,
+                    Message.Subscribe _,
+                    Message.InTransit _,
+                    Message.Checkpoint _,
+                    Message.CheckpointReceipts _,
                     Message.DirectoryStatus _,
                     Message.Fetch _,
                     Message.History _,

@@ -20,9 +20,17 @@ public enum TrafficKind {
         return switch (message) {
             case Message.Runs _ -> wasRequested ? REPAIR : PUSH;
             case Message.Fetch _, Message.Unavailable _, Message.StateSync _ -> REPAIR;
-            case Message.Digest _, Message.Vector _, Message.History _ -> GOSSIP;
-            case Message.Receipts _, Message.Commits _, Message.StatusQuery _, Message.StatusAnswer _ -> RECEIPTS;
+            case Message.Digest _, Message.Vector _, Message.History _, Message.Summary _, Message.InTransit _ ->
+                GOSSIP;
+            case Message.Receipts _,
+                    Message.Commits _,
+                    Message.StatusQuery _,
+                    Message.StatusAnswer _,
+                    Message.Relayed _,
+                    Message.Checkpoint _,
+                    Message.CheckpointReceipts _ -> RECEIPTS;
             case Message.Attach _,
+                    Message.Subscribe _,
                     Message.DirectoryQuery _,
                     Message.DirectoryStatus _,
                     Message.Hello _,

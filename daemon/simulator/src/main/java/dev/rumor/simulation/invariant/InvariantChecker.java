@@ -146,12 +146,27 @@ public final class InvariantChecker implements SimulationObserver {
             case Message.Vector vector -> vectorsAreCorrect(process, vector);
             case Message.Commits commits ->
                 commits.commits().forEach(each -> committedRecords.commitsAreCorrect(process, each));
+            case Message.Relayed relayed
+            when relayed.hops() == 0 -> {
+                checkMessage(process, new Message.Receipts(relayed.statements().receipts()));
+                checkMessage(process, new Message.Commits(relayed.statements().commits()));
+            }
+            case Message.CheckpointReceipts confirmations ->
+                confirmations.receipts().stream()
+                        .flatMap(each -> each.exceptions().stream())
+                        .filter(each -> each.upTo().number() > 0)
+                        .forEach(each -> receiptsAreCorrect(process, each));
             case Message.Attach _,
+                    Message.Relayed _,
                     Message.DirectoryQuery _,
                     Message.DirectoryStatus _,
                     Message.Hello _,
                     Message.Refusal _,
                     Message.Heartbeat _,
+                    Message.Subscribe _,
+                    Message.InTransit _,
+                    Message.Checkpoint _,
+                    Message.Summary _,
                     Message.Reports _,
                     Message.Ping _,
                     Message.Pong _,

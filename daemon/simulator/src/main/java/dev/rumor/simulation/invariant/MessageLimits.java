@@ -44,7 +44,16 @@ final class MessageLimits {
             case Message.Receipts it -> it.receipts().size();
             case Message.Commits it -> it.commits().size();
             case Message.StatusAnswer it -> it.missing().size();
+            case Message.Subscribe it -> it.logs().size();
+            case Message.Relayed it ->
+                Math.max(
+                        it.statements().receipts().size(),
+                        it.statements().queried().size());
+            case Message.Checkpoint it -> it.marks().size();
+            case Message.CheckpointReceipts it -> it.receipts().size();
+            case Message.Summary it -> it.hashes().size();
             case Message.Attach _,
+                    Message.InTransit _,
                     Message.DirectoryQuery _,
                     Message.DirectoryStatus _,
                     Message.Hello _,

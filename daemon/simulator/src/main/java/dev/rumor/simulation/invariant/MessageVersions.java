@@ -20,7 +20,14 @@ final class MessageVersions {
 
     private static ClusterVersion firstVersion(Message message) {
         return switch (message) {
-            case Message.Heartbeat _, Message.Reports _ -> ClusterVersion.V0_4;
+            case Message.Heartbeat _,
+                    Message.Reports _,
+                    Message.Subscribe _,
+                    Message.InTransit _,
+                    Message.Relayed _,
+                    Message.Checkpoint _,
+                    Message.CheckpointReceipts _,
+                    Message.Summary _ -> ClusterVersion.V0_4;
             case Message.Attach _,
                     Message.Commits _,
                     Message.Digest _,

@@ -13,6 +13,7 @@ import dev.rumor.protocol.message.Message;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.ToIntFunction;
 
 /// Estimates the size of an encoded message in bytes, including the length prefix. It does not encode the
 /// message, because the simulator does not depend on protobuf.
@@ -39,6 +40,9 @@ public final class MessageSize {
 
     private static final int ORIGIN_REFERENCE = 4;
 
+    /// An Ed25519 signature in Base64.
+    private static final int SIGNATURE = NESTED + 88;
+
     private MessageSize() {}
 
     public static int of(Message message) {
@@ -60,7 +64,12 @@ public final class MessageSize {
                         + BOOL;
             case Message.Refusal it ->
                 2 * NESTED + it.text().length() + it.name().length() + 2;
-            case Message.Ping _, Message.Pong _, Message.Attach _ -> 2;
+            case Message.Ping _, Message.Pong _, Message.Attach _, Message.InTransit _ -> 2;
+            case Message.Subscribe _,
+                    Message.Relayed _,
+                    Message.Checkpoint _,
+                    Message.CheckpointReceipts _,
+                    Message.Summary _ -> routes(message);
             case Message.Entries it -> BOOL + entries(it.entries());
             case Message.Heartbeat _ -> 3 * FIXED32 + 2 * BOOL + 3 + FIXED64;
             case Message.Reports it -> reports(it);
@@ -94,6 +103,36 @@ public final class MessageSize {
             }
             case Message.StateSync it -> NESTED + it.content().length;
         };
+    }
+
+    private static int routes(Message message) {
+        return switch (message) {
+            case Message.Subscribe it -> BOOL + sum(it.logs(), each -> NESTED + origin(each.origin()) + POSITION);
+            case Message.Relayed it ->
+                origin(it.from())
+                        + origin(it.to())
+                        + BOOL
+                        + receipts(it.statements().receipts())
+                        + commits(it.statements().commits())
+                        + sum(it.statements().queried(), MessageSize::origin)
+                        + (it.signature().isEmpty() ? 0 : SIGNATURE);
+            case Message.Checkpoint it ->
+                FIXED64 + BOOL + sum(it.marks(), each -> NESTED + origin(each.origin()) + POSITION);
+            case Message.CheckpointReceipts it ->
+                sum(
+                        it.receipts(),
+                        each -> 2 * NESTED
+                                + FIXED64
+                                + Long.BYTES * each.members().size()
+                                + receipts(each.exceptions()));
+            case Message.Summary it ->
+                2 * BOOL + NESTED + Long.BYTES * it.hashes().size();
+            default -> throw new IllegalArgumentException("not a message about routes: " + message);
+        };
+    }
+
+    private static <T> int sum(List<T> items, ToIntFunction<T> size) {
+        return items.stream().mapToInt(size).sum();
     }
 
     private static int entries(List<Entry> entries) {

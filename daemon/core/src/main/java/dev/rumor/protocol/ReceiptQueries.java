@@ -1,0 +1,96 @@
+package dev.rumor.protocol;
+
+import dev.rumor.protocol.cluster.Member;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.message.Message;
+import dev.rumor.protocol.message.Message.Statements;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+
+/// Asks for receipts and commits that have not arrived for a long time, because they can be lost. With [Checkpoints],
+/// the next checkpoint does this.
+@NullMarked
+final class ReceiptQueries {
+
+    private static final long QUERY_NANOS = Duration.ofSeconds(10).toNanos();
+
+    private final Context context;
+    private final Logs logs;
+    private final Routing routes;
+    private final Membership membership;
+    private final ReceiptTable table;
+    private final Relay relay;
+
+    private long queryAt = Context.NEVER;
+
+    ReceiptQueries(Context context, Logs logs, Routing routes, Membership membership, ReceiptTable table, Relay relay) {
+        this.context = context;
+        this.logs = logs;
+        this.routes = routes;
+        this.membership = membership;
+        this.table = table;
+        this.relay = relay;
+    }
+
+    void schedule(OriginLog log) {
+        if (queryAt == Context.NEVER && !routes.usesCheckpoints() && log.needsReceipts(membership.activeHash())) {
+            queryAt = context.now() + QUERY_NANOS;
+        }
+    }
+
+    void expired() {
+        if (context.now() < queryAt) {
+            return;
+        }
+        queryAt = Context.NEVER;
+        if (routes.usesCheckpoints()) {
+            return;
+        }
+        List<OriginLog> overdue = logs.all().stream()
+                .filter(log -> log.committedBy(membership.activeHash()) < log.expected)
+                .toList();
+        askPeers(overdue);
+        for (Origin member : routes.indirectMembers()) {
+            List<Origin> queried = overdue.stream()
+                    .filter(log -> lacksReceipt(log, member) || log.origin.equals(member) && lacksCommit(log))
+                    .map(log -> log.origin)
+                    .toList();
+            relay.send(List.of(member), new Statements(List.of(), List.of(), queried));
+        }
+        for (OriginLog log : logs.all()) {
+            log.expected = log.stored().number();
+            schedule(log);
+        }
+    }
+
+    private void askPeers(List<OriginLog> overdue) {
+        Map<Link, List<Message.Stored>> messages = new LinkedHashMap<>();
+        for (OriginLog log : overdue) {
+            for (Link link : routes.commitLinks()) {
+                if (lacksReceipt(log, link.origin())) {
+                    messages.computeIfAbsent(link, any -> new ArrayList<>())
+                            .add(log.toStored().withoutCommit());
+                }
+            }
+        }
+        messages.forEach((link, stored) -> context.send(link, new Message.Vector(stored, false, true, false)));
+    }
+
+    private boolean lacksReceipt(OriginLog log, Origin peer) {
+        Member member = membership.get(peer);
+        return routes.collects(log.origin) && (member == null || table.storedBy(member, log) < log.expected);
+    }
+
+    /// While a member is missing, the origin can only announce a majority.
+    private boolean lacksCommit(OriginLog log) {
+        return log.majority < log.expected || membership.verdicts().missing().isEmpty();
+    }
+
+    long alarm() {
+        return queryAt;
+    }
+}

@@ -1,0 +1,90 @@
+package dev.rumor.protocol;
+
+import dev.rumor.protocol.cluster.Entry;
+import dev.rumor.protocol.log.Hash;
+import dev.rumor.protocol.message.Message;
+import dev.rumor.protocol.message.Message.Subject;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.NullMarked;
+
+/// Finds the differences between the version vectors or the member lists of two nodes in a large cluster.
+///
+/// A node divides its list into buckets by origin, and sends one hash for each bucket. The peer answers with its
+/// entries
+/// of the buckets that differ. With about 4√n buckets, a few differences cost O(√n) bytes instead of O(n).
+@NullMarked
+final class Summaries {
+
+    /// @param bucket depends only on the origin of an item
+    /// @param content 0 for an item that does not count
+    private record Items<T>(Collection<T> all, ToLongFunction<T> bucket, ToLongFunction<T> content) {
+
+        long[] hashes(int buckets) {
+            long[] hashes = new long[buckets];
+            all.forEach(each -> hashes[Math.floorMod(bucket.applyAsLong(each), buckets)] += content.applyAsLong(each));
+            return hashes;
+        }
+
+        List<T> differing(List<Long> theirs) {
+            long[] own = hashes(theirs.size());
+            return all.stream()
+                    .filter(each -> {
+                        int index = Math.floorMod(bucket.applyAsLong(each), own.length);
+                        return own[index] != theirs.get(index);
+                    })
+                    .toList();
+        }
+    }
+
+    private final Context context;
+    private final Logs logs;
+    private final Membership membership;
+
+    Summaries(Context context, Logs logs, Membership membership) {
+        this.context = context;
+        this.logs = logs;
+        this.membership = membership;
+    }
+
+    void send(Link link, Subject subject, boolean isAnswerRequired) {
+        Items<?> items = subject == Subject.MEMBERS ? entries() : logs(subject);
+        long[] hashes = items.hashes(1 + (int) (4 * Math.sqrt(items.all.size())));
+        context.send(
+                link, new Message.Summary(subject, Arrays.stream(hashes).boxed().toList(), isAnswerRequired));
+    }
+
+    void received(Link link, Message.Summary summary) {
+        if (summary.subject() == Subject.MEMBERS) {
+            List<Entry> entries = entries().differing(summary.hashes());
+            if (!entries.isEmpty()) {
+                context.send(link, new Message.Entries(entries, false));
+            }
+        } else {
+            List<Message.Stored> stored = logs(summary.subject()).differing(summary.hashes()).stream()
+                    .filter(OriginLog::isInVector)
+                    .map(OriginLog::toStored)
+                    .toList();
+            if (!stored.isEmpty()) {
+                context.send(link, new Message.Vector(stored, false, false, false));
+            }
+        }
+        if (summary.isAnswerRequired()) {
+            send(link, summary.subject(), false);
+        }
+    }
+
+    private Items<Entry> entries() {
+        return new Items<>(membership.entries(), entry -> Hash.of(entry.origin()), Entry::contentHash);
+    }
+
+    private Items<OriginLog> logs(Subject subject) {
+        int activeHash = membership.activeHash();
+        return new Items<>(
+                logs.all(),
+                log -> log.originHash,
+                log -> log.hashInVector + (subject == Subject.COMMITS ? log.commitHash(activeHash) : 0));
+    }
+}

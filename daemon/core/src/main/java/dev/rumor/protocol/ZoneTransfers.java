@@ -1,0 +1,59 @@
+package dev.rumor.protocol;
+
+import dev.rumor.protocol.message.Message;
+import java.time.Duration;
+import org.jspecify.annotations.NullMarked;
+
+/// Knows whether records are crossing a slow link between two zones. The members behind this link see the records in
+/// the vectors of other zones long before they arrive, and each of them would fetch a copy of its own.
+@NullMarked
+final class ZoneTransfers {
+
+    /// How long records usually take to arrive from another zone, including a change of their way.
+    static final long PATIENCE_NANOS = Duration.ofSeconds(2).toNanos();
+
+    /// A transfer is slow after this time, and causes a notice each time that it passes again.
+    private static final long NOTICE_NANOS = Duration.ofMillis(500).toNanos();
+
+    private final Context context;
+    private final Paths paths;
+    private final Routing routes;
+
+    private long busyUntil = Long.MIN_VALUE;
+    private long nextNotice = Long.MIN_VALUE;
+
+    ZoneTransfers(Context context, Paths paths, Routing routes) {
+        this.context = context;
+        this.paths = paths;
+        this.routes = routes;
+    }
+
+    /// A part of a message has arrived.
+    void receiving(Link link) {
+        if (context.now() - link.partsSince >= NOTICE_NANOS && paths.isInOtherZone(link.origin())) {
+            busy(link, true);
+        }
+    }
+
+    /// The peer has sent a notice. Only a tree passes it on, because the links of a mesh form cycles.
+    void noticed(Link link) {
+        busy(link, routes.isForwarding());
+    }
+
+    private void busy(Link from, boolean isPassedOn) {
+        busyUntil = context.now() + PATIENCE_NANOS;
+        if (isPassedOn && context.now() >= nextNotice) {
+            nextNotice = context.now() + NOTICE_NANOS;
+            context.send(
+                    routes.forwardLinks().stream().filter(each -> each != from).toList(), new Message.InTransit());
+        }
+    }
+
+    boolean isBusy() {
+        return context.now() < busyUntil;
+    }
+
+    boolean crossesZones(Link link) {
+        return paths.isInOtherZone(link.origin());
+    }
+}
