@@ -21,6 +21,13 @@ final class Observers implements SimulationObserver {
     }
 
     @Override
+    public void storedBeforeStart(Run run) {
+        for (SimulationObserver observer : observers) {
+            observer.storedBeforeStart(run);
+        }
+    }
+
+    @Override
     public void processStarted(SimulatedHost host) {
         for (SimulationObserver observer : observers) {
             observer.processStarted(host);

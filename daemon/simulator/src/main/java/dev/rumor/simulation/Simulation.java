@@ -8,6 +8,8 @@ import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.cluster.Proof;
 import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.log.Position;
+import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.simulation.disk.InitialEntries;
 import dev.rumor.simulation.disk.SimulatedDisk;
@@ -117,6 +119,20 @@ public final class Simulation {
             members.add(member.withProof(new SimulatedSignatures(name).sign(member.statement(settings.cluster()))));
         }
         return members;
+    }
+
+    /// Puts one record of each member on all disks, as if an existing cluster had exchanged them a minute ago. Call
+    /// this
+    /// after the observers were added, and before the start.
+    public void storeFirstRecords(int bytesEach) {
+        long clock = START_MILLIS - Duration.ofMinutes(1).toMillis() << Run.CLOCK_COUNTER_BITS;
+        List<Run.Draft> drafts = List.of(encoder.draft(1, bytesEach));
+        List<Run> runs = hosts.stream()
+                .map(host ->
+                        encoder.encode(new Effect.AppendOwn(host.disk().origin(), Position.START, 1, clock, drafts)))
+                .toList();
+        runs.forEach(observers::storedBeforeStart);
+        hosts.forEach(host -> runs.forEach(run -> host.disk().prepare(new Effect.Append(run))));
     }
 
     /// Lets the maps forget removed origins earlier than those of a daemon.

@@ -14,6 +14,9 @@ import java.util.List;
 /// The simulation calls these methods for each event and each message, so they must be fast.
 public interface SimulationObserver {
 
+    /// All disks contain this run before the first process starts.
+    default void storedBeforeStart(Run run) {}
+
     default void processStarted(SimulatedHost host) {}
 
     /// @param reason why the process stopped; empty if it was killed

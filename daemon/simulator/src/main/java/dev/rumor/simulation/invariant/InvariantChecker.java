@@ -426,6 +426,12 @@ public final class InvariantChecker implements SimulationObserver {
     // --- events of the simulation
 
     @Override
+    public void storedBeforeStart(Run run) {
+        model.addBroadcast(run, simulation.now(), false);
+        model.addAcknowledged(model.run(run.end()));
+    }
+
+    @Override
     public void processStarted(SimulatedHost host) {
         SimulatedDisk previous = disks.put(host, host.disk());
         if (previous != null && previous != host.disk()) {

@@ -174,7 +174,7 @@ public final class LivenessCheck {
 
     private String findProblemOfLogs(
             SimulatedHost host, Status status, Map<Origin, Position> logs, Map<Origin, Position> expected) {
-        if (!canTrim(host) && !withoutClosed(logs).equals(withoutClosed(expected))) {
+        if (!canTrim(host) && !logs.equals(expected) && !withoutClosed(logs).equals(withoutClosed(expected))) {
             return "has stored " + logs + " instead of " + expected;
         }
         if (host.disk().pendingWrites() > 0) {
