@@ -45,6 +45,7 @@ public final class Node implements Links.Listener, Routing.Listener {
     private final CommitAnnouncer announcer;
     private final QuorumWaits waits;
     private final StatusQueries statusQueries;
+    private final WaitPolls polls;
     private final AntiEntropy antiEntropy;
     private final Branches branches;
     private final Publisher publisher;
@@ -92,6 +93,7 @@ public final class Node implements Links.Listener, Routing.Listener {
                 context, logs, routes, membership, table, receiptSender, announcer, waits, receiptQueries);
         this.statusQueries =
                 new StatusQueries(context, logs, routes, membership, table, checkpoints, liveness::isAwaited);
+        this.polls = new WaitPolls(context, routes, membership, waits, statusQueries);
         this.antiEntropy = new AntiEntropy(context, settings, random, logs, membership, fetcher, routes);
         this.branches = new Branches(context, directory, logs, membership, waits);
         this.retention = new Retention(context, settings, logs, membership, liveness::unreachable);
@@ -518,6 +520,7 @@ public final class Node implements Links.Listener, Routing.Listener {
         }
         checkpoints.finish();
         receipts.finish();
+        polls.finish();
         announcer.finish();
         receiptSender.finish();
         Set<Link> receivers = sender.send();
@@ -540,7 +543,7 @@ public final class Node implements Links.Listener, Routing.Listener {
         next = Math.min(next, Math.min(departures.alarm(), routes.alarm()));
         next = Math.min(next, Math.min(membership.alarm(), sender.alarm()));
         next = Math.min(next, Math.min(checkpoints.alarm(), checkpointSender.alarm()));
-        next = Math.min(next, receiptQueries.alarm());
+        next = Math.min(next, Math.min(receiptQueries.alarm(), polls.alarm()));
         if (next != alarm && next != Context.NEVER) {
             context.add(new Effect.SetAlarm(next));
         }

@@ -3,6 +3,7 @@ package dev.rumor.protocol;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +21,7 @@ final class QuorumWaits {
     ///
     /// @param known the member list at the time of the request, with the origins if it waits for all. Those that
     ///     join later do not count, because some member of a large cluster may always be joining
-    private record Wait(long request, OriginLog log, long number, Quorum quorum, Members known) {}
+    record Wait(long request, OriginLog log, long number, Quorum quorum, Members known) {}
 
     /// The member list at one time.
     private record Members(Set<Origin> origins, int activeHash, int activeVersion) {}
@@ -36,6 +37,11 @@ final class QuorumWaits {
     private Set<Origin> members = Collections.emptySet();
 
     private int listVersion = -1;
+
+    /// The last request that [#nextCounts] has returned.
+    private long lastPolled;
+
+    private long added;
 
     QuorumWaits(Context context, Membership membership, ReceiptTable table, Predicate<Member> isAwaited) {
         this.table = table;
@@ -56,6 +62,7 @@ final class QuorumWaits {
                 ? currentMembers()
                 : new Members(Collections.emptySet(), membership.activeHash(), membership.activeVersion());
         waits.put(request, new Wait(request, log, number, quorum, known));
+        added++;
         log.waits++;
         log.markUrgent(number, context.now());
         return true;
@@ -101,16 +108,45 @@ final class QuorumWaits {
         return waits.size();
     }
 
+    /// The number of waits since the start.
+    long added() {
+        return added;
+    }
+
+    /// Some waits for a number of members. Successive calls return all of them in turn.
+    List<Wait> nextCounts(int limit) {
+        List<Wait> next = waits.values().stream()
+                .filter(wait -> wait.quorum.kind() == Quorum.Kind.COUNT)
+                .sorted(Comparator.<Wait, Boolean>comparing(wait -> wait.request <= lastPolled)
+                        .thenComparing(Wait::request))
+                .limit(limit)
+                .toList();
+        lastPolled = next.isEmpty() ? lastPolled : next.getLast().request;
+        return next;
+    }
+
+    /// The collector has answered that this number of members has stored the record of the wait.
+    void counted(Wait wait, int members) {
+        if (members >= wait.quorum.count() && isProvable(wait) && waits.remove(wait.request, wait)) {
+            wait.log.waits--;
+            context.add(new Effect.Confirm(wait.request));
+        }
+    }
+
+    /// Release 0.2 does not report its gaps, and this node forgets those of others when it trims its log.
+    private static boolean isProvable(Wait wait) {
+        return wait.number
+                > Math.max(wait.log.lastBeforeGap, wait.log.positions.begin().number());
+    }
+
     /// @param stored null if another node collects the receipts
     void confirm(OriginLog log, @Nullable StoredCounts stored) {
         if (log.waits == 0) {
             return;
         }
-        // Release 0.2 does not report its gaps, and this node forgets those of others when it trims its log.
-        long unprovable = Math.max(log.lastBeforeGap, log.positions.begin().number());
         waits.values().removeIf(wait -> {
             boolean isConfirmed = wait.log == log
-                    && wait.number > unprovable
+                    && isProvable(wait)
                     && isReached(wait, stored)
                     && isReachedWithoutGaps(wait, stored != null)
                     && isReachedByJoining(wait);

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -25,10 +26,7 @@ final class StatusQueries {
     private static final int MAX_QUESTIONS = 1_000;
 
     /// A question that was forwarded towards the collector.
-    ///
-    /// @param from the peer that has asked; null for a client of this node
-    /// @param number the number of the question at the peer or client
-    private record Question(@Nullable Link from, long number, long deadline) {}
+    private record Question(Consumer<Message.StatusAnswer> asker, long deadline) {}
 
     /// A question that waits until the members have confirmed a checkpoint.
     private record Delayed(Question question, Origin origin, long record) {}
@@ -67,16 +65,34 @@ final class StatusQueries {
     /// Finds out which members have stored a record. If this node does not know it, it asks the collector.
     ///
     /// @param from the peer that has asked; null for a client of this node
+    /// @param number the number of the question at the peer or client
     void requested(@Nullable Link from, long number, Origin origin, long record) {
-        Message.StatusAnswer answer = status(number, origin, record);
+        ask(from, origin, record, answer -> {
+            Message.StatusAnswer numbered =
+                    new Message.StatusAnswer(number, answer.isKnown(), answer.stored(), answer.missing());
+            if (from == null) {
+                context.add(new Effect.ReportStatus(number, numbered));
+            } else {
+                context.send(from, numbered);
+            }
+        });
+    }
+
+    /// The same for a component of this node.
+    void ask(Origin origin, long record, Consumer<Message.StatusAnswer> asker) {
+        ask(null, origin, record, asker);
+    }
+
+    private void ask(@Nullable Link from, Origin origin, long record, Consumer<Message.StatusAnswer> asker) {
+        Message.StatusAnswer answer = status(0, origin, record);
         Link next = routes.receiptLink(origin);
         long confirmedAt = answer.missing().isEmpty() ? context.now() : confirmedAt(logs.get(origin), record);
         if (confirmedAt > context.now() && delayed.size() < MAX_QUESTIONS) {
-            delayed.add(new Delayed(new Question(from, number, confirmedAt), origin, record));
+            delayed.add(new Delayed(new Question(asker, confirmedAt), origin, record));
         } else if (answer.isKnown() || next == null || next == from || questions.size() >= MAX_QUESTIONS) {
-            answer(from, answer);
+            asker.accept(answer);
         } else {
-            questions.put(++lastQuestion, new Question(from, number, context.now() + ANSWER_NANOS));
+            questions.put(++lastQuestion, new Question(asker, context.now() + ANSWER_NANOS));
             context.send(next, new Message.StatusQuery(lastQuestion, origin, record));
         }
     }
@@ -88,20 +104,10 @@ final class StatusQueries {
                 : checkpoints.confirmedAt(log, record);
     }
 
-    private void answer(@Nullable Link from, Message.StatusAnswer answer) {
-        if (from == null) {
-            context.add(new Effect.ReportStatus(answer.number(), answer));
-        } else {
-            context.send(from, answer);
-        }
-    }
-
     void received(Message.StatusAnswer answer) {
         Question question = questions.remove(answer.number());
         if (question != null) {
-            answer(
-                    question.from,
-                    new Message.StatusAnswer(question.number, answer.isKnown(), answer.stored(), answer.missing()));
+            question.asker.accept(answer);
         }
     }
 
@@ -149,7 +155,7 @@ final class StatusQueries {
     void expired() {
         while (!delayed.isEmpty() && context.now() >= delayed.getFirst().question.deadline) {
             Delayed next = delayed.remove();
-            answer(next.question.from, status(next.question.number, next.origin, next.record));
+            next.question.asker.accept(status(0, next.origin, next.record));
         }
         while (!questions.isEmpty() && context.now() >= firstQuestion().deadline) {
             received(new Message.StatusAnswer(questions.keySet().iterator().next(), false, 0, List.of()));

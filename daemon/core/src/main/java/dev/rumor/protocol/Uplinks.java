@@ -89,12 +89,11 @@ final class Uplinks {
     List<String> update(boolean hasDetourChild) {
         rank();
         boolean isStable = context.now() >= firstSince + STABLE_NANOS;
-        boolean isSearching = first == null || second == null || isMakeshift || isStable;
+        boolean isSearching =
+                first == null || second == null || isMakeshift || isStable || paths.isInOtherZone(first.origin());
         List<String> wanted =
                 new ArrayList<>(isSearching ? candidates.best(first == null || second == null) : List.of());
-        List<Link> connected =
-                wanted.stream().map(links::to).filter(Objects::nonNull).toList();
-        choose(connected, isStable);
+        choose(wanted, isStable);
         boolean isOrphan = first == null && context.now() >= firstSince + LAST_RESORT_NANOS;
         detour = isOrphan || hasDetourChild ? towardsRoot() : null;
         for (Link link : new Link[] {first, second}) {
@@ -139,19 +138,23 @@ final class Uplinks {
         return link != null && older.stream().anyMatch(member -> member.name().equals(link.name()));
     }
 
-    /// @param connected the links to the best candidates
-    private void choose(List<Link> connected, boolean isStable) {
-        Link best = connected.isEmpty() ? null : connected.getFirst();
+    /// @param wanted the best candidates
+    private void choose(List<String> wanted, boolean isStable) {
+        List<Link> connected =
+                wanted.stream().map(links::to).filter(Objects::nonNull).toList();
+        Link best = wanted.isEmpty() ? null : links.to(wanted.getFirst());
         Link next = first == null ? second : first;
         if (best != null && (next == null || first != null && isStable || isMakeshift || savesCrossing(best, next))) {
             next = best;
             isMakeshift = false;
-        } else if (next == null && context.now() >= firstSince + LAST_RESORT_NANOS) {
-            next = linkToOlderMember();
+        } else if (next == null) {
+            boolean isLastResort = context.now() >= firstSince + LAST_RESORT_NANOS;
+            next = !connected.isEmpty() ? connected.getFirst() : isLastResort ? linkToOlderMember() : null;
             isMakeshift = next != null;
         }
         setFirst(next);
-        second = connected.stream().filter(link -> link != first).findFirst().orElse(second == first ? null : second);
+        Link kept = second == first ? null : second;
+        second = connected.stream().filter(link -> link != first).findFirst().orElse(kept);
     }
 
     private boolean savesCrossing(Link best, Link current) {

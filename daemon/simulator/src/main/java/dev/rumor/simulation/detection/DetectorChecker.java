@@ -2,7 +2,6 @@ package dev.rumor.simulation.detection;
 
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
-import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.simulation.SimulatedHost;
@@ -35,6 +34,7 @@ public final class DetectorChecker implements SimulationObserver {
     private final CompletenessCheck completeness;
     private final StabilityCheck stability;
     private final IdleCostCheck idleCost;
+    private final RemovalCheck removals;
 
     private BiConsumer<Property, String> violations = (property, text) -> {
         throw new Violation(property.name().toLowerCase(Locale.ROOT).replace('_', ' ') + ": " + text);
@@ -50,6 +50,8 @@ public final class DetectorChecker implements SimulationObserver {
         this.accuracy = new AccuracyCheck(processes, text -> report(Property.ACCURACY, text));
         this.completeness = new CompletenessCheck(simulation.hosts(), text -> report(Property.COMPLETENESS, text));
         this.stability = new StabilityCheck(text -> report(Property.STABILITY, text));
+        this.removals =
+                new RemovalCheck(simulation.hosts(), completeness.contacts(), text -> report(Property.MAJORITY, text));
         this.idleCost = new IdleCostCheck(text -> report(Property.BOUNDED_COST, text));
     }
 
@@ -196,9 +198,8 @@ public final class DetectorChecker implements SimulationObserver {
             process.raised(save.version());
             processesChanged();
         } else if (effect instanceof Effect.SaveEntry(Removal removal) && removal.reason() == Removal.Reason.ABSENT) {
+            removals.removed(process, removal.origin(), simulation.now());
             steadyState.removed(process.host, removal.origin().name());
-        } else if (effect instanceof Effect.SaveEntry(Member member) && process.isNewRank(member)) {
-            steadyState.becameYoungest(process.host);
         } else if (effect instanceof Effect.Accept accept) {
             SimulatedHost peer = process.host.peer(accept.link());
             if (peer != null) {

@@ -97,12 +97,6 @@ final class ProcessView {
         return verdicts.values();
     }
 
-    /// Whether this is the entry of the process itself, with another position in the tree than before.
-    boolean isNewRank(Member entry) {
-        Verdict before = entry.origin().equals(host.origin()) ? verdicts.get(entry.origin()) : null;
-        return before != null && before.member.joinedMillis() != entry.joinedMillis();
-    }
-
     boolean considersAbsent(ProcessView other) {
         Origin origin = other.host.origin();
         Verdict verdict = origin == null ? null : verdicts.get(origin);

@@ -9,5 +9,8 @@ public enum Property {
     /// See [StabilityCheck].
     STABILITY,
     /// See [IdleCostCheck].
-    BOUNDED_COST
+    BOUNDED_COST,
+
+    /// See [RemovalCheck].
+    MAJORITY
 }

@@ -4,21 +4,17 @@ import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.network.SimulatedConnection;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Map;
 import java.util.Set;
 
 /// Determines whether the network, the processes and the clients have been constant for [#SETTLE].
 ///
-/// Three things that nodes do by themselves also start this time again. Each can happen only a limited number of
+/// Two things that nodes do by themselves also start this time again. Each can happen only a limited number of
 /// times after a change, so a cluster that never settles cannot escape the checks:
 ///
 /// - Two groups of hosts connect for the first time. In an incomplete network, the random dials of a tree have no
 ///   time limit for finding a link.
 /// - A node removes an absent member for the first time.
-/// - A member of a tree reaches no older member, and becomes the youngest. Its children may have to follow it, so this
-///   can happen to each member once for each other one.
 final class SteadyState {
 
     /// A member that has flapped needs up to 45 s to return, and idle members compare their lists within 16 s.
@@ -29,11 +25,10 @@ final class SteadyState {
     private final Simulation simulation;
     private final Groups groups;
     private final Set<Removal> removals = new HashSet<>();
-    private final Map<SimulatedHost, Integer> moves = new HashMap<>();
     private long changedAt;
     private long progressedAt;
 
-    /// The time of the change after which [#groups], [#removals] and [#moves] were collected.
+    /// The time of the change after which [#groups] and [#removals] were collected.
     private long collectedSince;
 
     SteadyState(Simulation simulation) {
@@ -69,19 +64,11 @@ final class SteadyState {
         }
     }
 
-    void becameYoungest(SimulatedHost host) {
-        forgetEarlierProgress();
-        if (moves.merge(host, 1, Integer::sum) < simulation.hosts().size()) {
-            progressedAt = simulation.now();
-        }
-    }
-
     private void forgetEarlierProgress() {
         if (collectedSince != lastChange()) {
             collectedSince = lastChange();
             groups.separateAll();
             removals.clear();
-            moves.clear();
         }
     }
 

@@ -22,6 +22,10 @@ enum Feature {
     CLOCKS(Fault.CHANGE_CLOCK),
     /// Small clusters use the tree.
     TREE,
+    /// Most clusters use the mesh. Without this feature, all clusters with connections are larger, and use the tree.
+    MESH,
+    /// The hosts are in two or three zones.
+    ZONES,
     /// Nodes collect records before they send them.
     BUDGET,
     /// Hosts have no connections, and messages can be lost.

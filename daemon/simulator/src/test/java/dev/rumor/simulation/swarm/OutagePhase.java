@@ -39,7 +39,7 @@ final class OutagePhase {
         this.checker = checker;
     }
 
-    void run() {
+    void run(boolean checksRoutes) {
         Duration maxDelay = Duration.ofMillis(1 + random.nextInt(random.nextBoolean() ? 5 : 95));
         simulation.changeNetwork(NetworkConditions.GOOD.withDelay(Delay.uniform(Duration.ZERO, maxDelay)));
         await(checker::isActive, MAX_UPGRADE, "the cluster version 0.4");
@@ -55,6 +55,12 @@ final class OutagePhase {
         simulation.run(UNSTEADY);
         if (isConstant && checker.isUpgraded()) {
             await(() -> checker.hasCheckedIdleCluster(IDLE), MAX_SETTLE, "a steady state");
+            if (checksRoutes) {
+                RouteCheck.run(
+                        simulation,
+                        simulation.host(random.nextInt(simulation.hosts().size())),
+                        outages.isComplete());
+            }
         }
     }
 

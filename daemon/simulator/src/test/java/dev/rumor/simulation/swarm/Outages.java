@@ -44,6 +44,9 @@ final class Outages {
     private final Set<SimulatedHost> down = new HashSet<>();
     private final Set<SimulatedHost> late = new HashSet<>();
 
+    /// Whether no link is missing. Only the kinds up to [Kind#PARTITION] remove links.
+    private boolean isComplete = true;
+
     Outages(Simulation simulation, SplittableRandom random) {
         this.simulation = simulation;
         this.random = random;
@@ -60,7 +63,9 @@ final class Outages {
         SimulatedHost host = simulation.host(random.nextInt(hosts));
         SimulatedHost other = simulation.host((host.number() + 1 + random.nextInt(hosts - 1)) % hosts);
         int site = 1 + random.nextInt(hosts - 1);
-        switch (Kind.values()[random.nextInt(Kind.values().length)]) {
+        Kind kind = Kind.values()[random.nextInt(Kind.values().length)];
+        isComplete &= kind.compareTo(Kind.PARTITION) > 0;
+        switch (kind) {
             case BROKEN_LINK -> simulation.breakLink(host, other);
             case ONE_WAY_LOSS -> simulation.loseMessages(host, other, random.nextBoolean() ? 1 : randomLoss());
             case DIAL_ONLY -> simulation.allowOnlyDialling(host);
@@ -124,6 +129,10 @@ final class Outages {
         return down.contains(host);
     }
 
+    boolean isComplete() {
+        return isComplete;
+    }
+
     // --- repair
 
     /// Leaves only links that are good or dead, and processes that run or are down.
@@ -134,6 +143,7 @@ final class Outages {
 
     private void repairNetworkAndLoops() {
         makeConstant();
+        isComplete = true;
         simulation.repairLinks();
         simulation.healPartition();
     }

@@ -43,13 +43,17 @@ record Scenario(
 
     private static final Duration LONG_FORGET_AFTER = Duration.ofHours(72);
 
+    /// With these, a tree has at least three levels.
+    private static final int EXTRA_HOSTS = 8;
+
     /// @param without features that the scenario does not use. Apart from them, the scenario of a seed remains
     ///     the same.
     static Scenario of(long seed, Set<Feature> without) {
         SplittableRandom random = new SplittableRandom(seed);
         boolean usesConnections =
                 random.nextInt(6) > 0 || without.contains(Feature.DATAGRAMS) || without.contains(Feature.UNSTAGED);
-        int hosts = 2 + random.nextInt(random.nextInt(4) == 0 ? 9 : 4);
+        boolean isLarge = usesConnections && without.contains(Feature.MESH);
+        int hosts = 2 + random.nextInt(random.nextInt(4) == 0 ? 9 : 4) + (isLarge ? EXTRA_HOSTS : 0);
         boolean isExisting = random.nextInt(3) > 0 || without.contains(Feature.JOINING);
         int ephemeralHosts = random.nextInt(6) == 0 ? random.nextInt(hosts) : 0;
         Duration forgetAfter = Duration.ofSeconds(5 + random.nextInt(56));
@@ -62,7 +66,7 @@ record Scenario(
                 isExisting,
                 usesConnections,
                 gossip(random),
-                tree(random, !without.contains(Feature.TREE)),
+                tree(random, !without.contains(Feature.TREE), isLarge),
                 deliveryBudget(random, !without.contains(Feature.BUDGET)),
                 canRemoveMembers && (removesAbsentMembers || ephemeralHosts > 0) ? forgetAfter : LONG_FORGET_AFTER,
                 retention(random, usesConnections && !without.contains(Feature.RETENTION)),
@@ -84,8 +88,8 @@ record Scenario(
                 Duration.ofMillis(100 + random.nextInt(1_900)), 1 + random.nextInt(4), random.nextInt(4) > 0);
     }
 
-    private static Settings.Tree tree(SplittableRandom random, boolean isAllowed) {
-        boolean isSmall = random.nextInt(3) == 0;
+    private static Settings.Tree tree(SplittableRandom random, boolean isAllowed, boolean isRequired) {
+        boolean isSmall = random.nextInt(3) == 0 || isRequired;
         Settings.Tree small = new Settings.Tree(2 + random.nextInt(5), 2 + random.nextInt(3));
         return isSmall && isAllowed ? small : Settings.Tree.DEFAULT;
     }
@@ -203,6 +207,15 @@ record Scenario(
         return forgetAfter != LONG_FORGET_AFTER || faults.keySet().stream().anyMatch(Fault::removesMember);
     }
 
+    /// Empty if the host has none. In some clusters, only a part of the hosts has a zone.
+    String zone(int host) {
+        if (!usesConnections || seed % 13 >= 5 || without.contains(Feature.ZONES)) {
+            return "";
+        }
+        int zone = seed % 13 < 3 ? host % 2 : host * 3 / hosts;
+        return zone == 0 && seed % 13 == 0 ? "" : "z" + zone;
+    }
+
     boolean isEphemeral(int host) {
         return host >= hosts - ephemeralHosts;
     }
@@ -243,7 +256,8 @@ record Scenario(
                 hosts + " hosts, " + (ephemeralHosts > 0 ? ephemeralHosts + " of them ephemeral, " : "")
                         + (existingCluster ? "existing cluster" : "joining") + ", "
                         + (usesConnections ? "connections" : "datagrams") + (hasSecurity() ? ", security" : "")
-                        + (hasUpgrades() ? ", upgrades" : "") + (isTransient(1) ? ", transient members" : ""),
+                        + (hasUpgrades() ? ", upgrades" : "") + (zone(hosts - 1).isEmpty() ? "" : ", zones")
+                        + (isTransient(1) ? ", transient members" : ""),
                 gossip + ", " + tree + ", delivery budget " + deliveryBudget + ", forget after " + forgetAfter,
                 retention.equals(Settings.Retention.DEFAULT) ? "unlimited retention" : retention.toString(),
                 network.toString(),

@@ -101,6 +101,7 @@ final class ScenarioRun {
         simulation.hosts().stream()
                 .filter(host -> scenario.isTransient(host.number()))
                 .forEach(SimulatedHost::makeTransient);
+        simulation.hosts().forEach(host -> host.setZone(scenario.zone(host.number())));
         this.statusRequests =
                 new StatusRequests(simulation, new SplittableRandom(Long.rotateLeft(scenario.seed(), 32)));
         simulation.observe(statusRequests);
@@ -183,7 +184,9 @@ final class ScenarioRun {
 
     private void runOutagePhase() {
         simulation.healPartition();
-        new OutagePhase(simulation, outageRandom, outages, detectorChecker).run();
+        // Damage that a node has not noticed yet would delay its receipts until it can fetch the records again.
+        boolean checksRoutes = scenario.hasDetector() && !scenario.faults().containsKey(Fault.CORRUPT_DISK);
+        new OutagePhase(simulation, outageRandom, outages, detectorChecker).run(checksRoutes);
         repairEverything();
         LivenessCheck.run(simulation, checker);
     }
