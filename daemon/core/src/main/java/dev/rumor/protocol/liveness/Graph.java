@@ -4,6 +4,8 @@ import dev.rumor.protocol.cluster.Report;
 import dev.rumor.protocol.cluster.Report.Contact;
 import dev.rumor.protocol.log.Origin;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -31,9 +33,17 @@ final class Graph {
 
     private static final class Vertex {
         private final Origin origin;
+
+        /// The vertices are numbered in the order of their creation.
+        private final long number;
+
         private @Nullable Report report;
         private Validity validity = Validity.CURRENT;
         private boolean isReachable;
+
+        /// The previous vertex on a path from this node; null if there is no path. These edges form a spanning tree,
+        /// so a lost edge needs a search only of the branch behind it.
+        private @Nullable Vertex parent;
 
         /// When the report has arrived, or the reachability has changed.
         private long changedAt;
@@ -41,8 +51,15 @@ final class Graph {
         /// The number of the last search that has found this vertex.
         private int foundBy;
 
-        private Vertex(Origin origin) {
+        private Vertex(Origin origin, long number) {
             this.origin = origin;
+            this.number = number;
+        }
+
+        /// The share of this vertex in [Graph#hash].
+        private long hash() {
+            Report current = current();
+            return isReachable && current != null ? current.versionHash() : 0;
         }
 
         private @Nullable Report current() {
@@ -77,23 +94,29 @@ final class Graph {
     /// The unreachable vertices whose reports have not expired.
     private final Set<Vertex> detached = new LinkedHashSet<>();
 
-    /// New edges only extend the reachable part. Only a lost edge needs a search of the whole graph.
-    private boolean hasLostEdge;
+    /// The vertices that can have lost the edge to their parent since the last [#update].
+    private final List<Vertex> endangered = new ArrayList<>();
 
+    private boolean hasLostEdge;
+    private long created;
     private int searches;
     private int reachable = 1;
     private int version;
     private int hashVersion = -1;
     private long hash;
 
+    /// The sum of the hashes of all vertices.
+    private long hashSum;
+
     Graph(Origin origin, Clock clock) {
         this.clock = clock;
         this.self = vertex(origin);
         self.isReachable = true;
+        self.parent = self;
     }
 
     private Vertex vertex(Origin origin) {
-        return vertices.computeIfAbsent(origin, Vertex::new);
+        return vertices.computeIfAbsent(origin, _ -> new Vertex(origin, created++));
     }
 
     // --- changes, which take effect with the next update
@@ -103,8 +126,8 @@ final class Graph {
         if (isNeighbour) {
             neighbours.add(vertex);
             pending.add(vertex);
-        } else {
-            hasLostEdge |= neighbours.remove(vertex);
+        } else if (neighbours.remove(vertex)) {
+            endanger(vertex);
         }
     }
 
@@ -119,26 +142,50 @@ final class Graph {
 
     void put(Report report) {
         Vertex vertex = vertex(report.origin());
-        if (vertex.isReachable && vertex != self) {
-            hasLostEdge |= report.phase() == Report.Phase.ENDING
-                    || vertex.contacts().stream()
-                            .anyMatch(each -> each.state() == Report.State.HEARD && !report.hears(each.member()));
+        if (vertex.isReachable && vertex != self && removesEdge(report, vertex.contacts())) {
+            endanger(vertex);
         }
-        vertex.report = report;
-        vertex.validity = Validity.CURRENT;
+        replace(vertex, report, Validity.CURRENT);
         vertex.changedAt = clock.now();
         pending.add(vertex);
     }
 
+    private static boolean removesEdge(Report report, List<Contact> before) {
+        for (Contact each : before) {
+            if (each.state() == Report.State.HEARD && !report.hears(each.member())) {
+                return true;
+            }
+        }
+        return report.phase() == Report.Phase.ENDING;
+    }
+
+    /// Call this before the vertex loses an edge, while its report still names its children.
+    private void endanger(Vertex vertex) {
+        hasLostEdge = true;
+        if (vertex != self) {
+            endangered.add(vertex);
+            endangered.addAll(children(vertex));
+        }
+    }
+
+    private void replace(Vertex vertex, @Nullable Report report, Validity validity) {
+        hashSum -= vertex.hash();
+        vertex.report = report;
+        vertex.validity = validity;
+        hashSum += vertex.hash();
+    }
+
     /// The report was forged, so its version does not count either.
     void discard(Origin origin) {
-        vertex(origin).report = null;
-        hasLostEdge = true;
+        Vertex vertex = vertex(origin);
+        endanger(vertex);
+        replace(vertex, null, vertex.validity);
     }
 
     void overrule(Origin origin) {
-        vertex(origin).validity = Validity.OVERRULED;
-        hasLostEdge = true;
+        Vertex vertex = vertex(origin);
+        endanger(vertex);
+        replace(vertex, vertex.report, Validity.OVERRULED);
     }
 
     boolean needsUpdate() {
@@ -152,17 +199,12 @@ final class Graph {
         // The last report of a member that has just become unreachable can say why.
         pending.stream().filter(each -> each.isReachable).forEach(news::add);
         Changes changes = new Changes(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        List<Vertex> examined = detachBranches();
+        examined.addAll(attach(examined));
         if (hasLostEdge) {
-            search(List.of(self), (from, to) -> true);
-            for (Vertex vertex : vertices.values()) {
-                setReachable(vertex, vertex.foundBy == searches, changes, news);
-            }
-        } else {
-            List<Vertex> starts = pending.stream().filter(this::isAttached).toList();
-            for (Vertex vertex : search(starts, (from, to) -> !to.isReachable)) {
-                setReachable(vertex, true, changes, news);
-            }
+            examined.sort(Comparator.comparingLong(each -> each.number));
         }
+        examined.forEach(vertex -> setReachable(vertex, vertex.parent != null, changes, news));
         pending.stream().filter(each -> !each.isReachable).forEach(detached::add);
         for (Vertex vertex : news) {
             Report report = vertex.current();
@@ -171,6 +213,7 @@ final class Graph {
             }
         }
         pending.clear();
+        endangered.clear();
         hasLostEdge = false;
         version++;
         return changes;
@@ -180,7 +223,9 @@ final class Graph {
         if (vertex.isReachable == isReachable) {
             return;
         }
+        hashSum -= vertex.hash();
         vertex.isReachable = isReachable;
+        hashSum += vertex.hash();
         vertex.changedAt = clock.now();
         reachable += isReachable ? 1 : -1;
         if (isReachable) {
@@ -193,14 +238,73 @@ final class Graph {
         }
     }
 
-    private boolean isAttached(Vertex vertex) {
-        if (vertex.isReachable || vertex.hasEnded()) {
-            return vertex.isReachable;
+    /// Takes the vertices out of the spanning tree whose paths in it have lost an edge, and returns them.
+    private List<Vertex> detachBranches() {
+        List<Vertex> branches = new ArrayList<>();
+        for (Vertex vertex : endangered) {
+            if (vertex.parent != null && !hasEdge(vertex.parent, vertex)) {
+                vertex.parent = null;
+                branches.add(vertex);
+            }
         }
-        return neighbours.contains(vertex)
-                || vertex.contacts().stream()
-                        .map(this::heard)
-                        .anyMatch(each -> each != null && each.isReachable && each != self && each.confirms(vertex));
+        for (int k = 0; k < branches.size(); k++) {
+            for (Vertex child : children(branches.get(k))) {
+                child.parent = null;
+                branches.add(child);
+            }
+        }
+        return branches;
+    }
+
+    private List<Vertex> children(Vertex parent) {
+        List<Vertex> children = new ArrayList<>();
+        for (Contact contact : parent.contacts()) {
+            Vertex other = heard(contact);
+            if (other != null && other != self && other.parent == parent && !children.contains(other)) {
+                children.add(other);
+            }
+        }
+        return children;
+    }
+
+    private boolean hasEdge(Vertex from, Vertex to) {
+        return from == self ? neighbours.contains(to) && !to.hasEnded() : from.confirms(to) && to.confirms(from);
+    }
+
+    /// Adds to the spanning tree what it reaches of these branches and of the changed vertices. Returns the
+    /// vertices that the search has visited.
+    private List<Vertex> attach(List<Vertex> branches) {
+        Map<Vertex, Vertex> parents = new LinkedHashMap<>();
+        for (Collection<Vertex> candidates : List.of(pending, endangered, branches)) {
+            for (Vertex vertex : candidates) {
+                Vertex parent = vertex.parent == null ? findParent(vertex) : vertex.parent;
+                if (parent != null) {
+                    parents.put(vertex, parent);
+                }
+            }
+        }
+        parents.forEach((vertex, parent) -> vertex.parent = parent);
+        return search(List.copyOf(parents.keySet()), Graph::adopt);
+    }
+
+    /// Returns false if the child is in the spanning tree already.
+    private static boolean adopt(Vertex parent, Vertex child) {
+        boolean isNew = child.parent == null;
+        child.parent = isNew ? parent : child.parent;
+        return isNew;
+    }
+
+    private @Nullable Vertex findParent(Vertex vertex) {
+        if (hasEdge(self, vertex)) {
+            return self;
+        }
+        for (Contact contact : vertex.contacts()) {
+            Vertex other = heard(contact);
+            if (other != null && other != self && other.parent != null && hasEdge(other, vertex)) {
+                return other;
+            }
+        }
+        return null;
     }
 
     /// Returns the starts and the vertices that are connected to them, and marks them with the number of this search.
@@ -211,9 +315,11 @@ final class Graph {
         for (int k = 0; k < found.size(); k++) {
             Vertex from = found.get(k);
             if (from == self) {
-                neighbours.stream()
-                        .filter(to -> to.foundBy != searches && !to.hasEnded() && mayUse.test(from, to))
-                        .forEach(to -> add(to, found));
+                for (Vertex to : neighbours) {
+                    if (to.foundBy != searches && !to.hasEnded() && mayUse.test(from, to)) {
+                        add(to, found);
+                    }
+                }
                 continue;
             }
             for (Contact contact : from.contacts()) {
@@ -325,7 +431,7 @@ final class Graph {
     long hash() {
         if (hashVersion != version) {
             hashVersion = version;
-            hash = reports().stream().mapToLong(Report::versionHash).sum();
+            hash = hashSum;
         }
         return hash;
     }

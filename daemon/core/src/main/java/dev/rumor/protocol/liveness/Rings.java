@@ -28,33 +28,57 @@ final class Rings {
             others.forEach(each -> directions.add(List.of(each.origin())));
             return directions;
         }
+        List<Nearest> searches = new ArrayList<>();
         for (int ring = 0; ring < RINGS; ring++) {
-            directions.add(nearest(self, others, isAbsent, ring, 1));
-            directions.add(nearest(self, others, isAbsent, ring, -1));
+            searches.add(new Nearest(self, ring, 1));
+            searches.add(new Nearest(self, ring, -1));
         }
+        for (Member each : others) {
+            long hash = Hash.of(each.origin());
+            for (Nearest search : searches) {
+                search.consider(each.origin(), hash, isAbsent);
+            }
+        }
+        searches.forEach(search -> directions.add(search.result()));
         return directions;
     }
 
-    private static List<Origin> nearest(
-            Origin self, List<Member> others, Predicate<Origin> isAbsent, int ring, int sign) {
-        long own = position(self, ring);
-        TreeMap<Long, Origin> best = new TreeMap<>(Long::compareUnsigned);
-        TreeMap<Long, Origin> bestAbsent = new TreeMap<>(Long::compareUnsigned);
-        for (Member each : others) {
-            TreeMap<Long, Origin> kind = isAbsent.test(each.origin()) ? bestAbsent : best;
-            long distance = sign * (position(each.origin(), ring) - own);
-            if (kind.size() < CANDIDATES || Long.compareUnsigned(distance, kind.lastKey()) < 0) {
-                kind.put(distance, each.origin());
+    /// Finds the nearest members in one direction.
+    private static final class Nearest {
+        private final int ring;
+        private final int sign;
+        private final long own;
+        private final TreeMap<Long, Origin> present = new TreeMap<>(Long::compareUnsigned);
+        private final TreeMap<Long, Origin> absent = new TreeMap<>(Long::compareUnsigned);
+
+        /// A member beyond this unsigned distance cannot be a candidate.
+        private long limit = -1;
+
+        private Nearest(Origin self, int ring, int sign) {
+            this.ring = ring;
+            this.sign = sign;
+            this.own = position(self, ring);
+        }
+
+        private void consider(Origin member, long hash, Predicate<Origin> isAbsent) {
+            long distance = sign * (Hash.combine(hash, ring) - own);
+            if (Long.compareUnsigned(distance, limit) > 0) {
+                return;
             }
-            if (kind.size() > CANDIDATES) {
-                kind.pollLastEntry();
+            (isAbsent.test(member) ? absent : present).put(distance, member);
+            if (present.size() > CANDIDATES) {
+                present.pollLastEntry();
+                limit = present.lastKey();
             }
         }
-        List<Origin> nearest = new ArrayList<>(best.values());
-        if (!bestAbsent.isEmpty() && best.floorKey(bestAbsent.firstKey()) == null) {
-            nearest.addFirst(bestAbsent.firstEntry().getValue());
+
+        private List<Origin> result() {
+            List<Origin> nearest = new ArrayList<>(present.values());
+            if (!absent.isEmpty() && present.floorKey(absent.firstKey()) == null) {
+                nearest.addFirst(absent.firstEntry().getValue());
+            }
+            return nearest;
         }
-        return nearest;
     }
 
     /// The distance of two members on the ring on which they are closer. All nodes compute the same value.

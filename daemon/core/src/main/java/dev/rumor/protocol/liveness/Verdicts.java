@@ -6,11 +6,13 @@ import dev.rumor.protocol.message.Message.Countdown;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 
 /// Answers for the whole node whether a member is absent. A suspicion changes no answer.
 ///
@@ -42,6 +44,11 @@ public final class Verdicts {
     }
 
     private static final class Missing {
+        private final Origin member;
+
+        /// Its place in the order of [Verdicts#missing].
+        private final long number;
+
         private State state = State.SUSPECTED;
         private Cause cause;
         private long unreachableAt;
@@ -53,7 +60,9 @@ public final class Verdicts {
         /// The version of the member's entry when it became absent. A restart changes it.
         private long memberVersion;
 
-        private Missing(Cause cause, long unreachableAt, long deadline) {
+        private Missing(Origin member, long number, Cause cause, long unreachableAt, long deadline) {
+            this.member = member;
+            this.number = number;
             this.cause = cause;
             this.unreachableAt = unreachableAt;
             this.deadline = deadline;
@@ -74,8 +83,13 @@ public final class Verdicts {
     private final Timing timing;
     private final Roster roster;
     private final Map<Origin, Missing> missing = new LinkedHashMap<>();
+
+    /// The suspected and the held members. They are examined often, and in a partition thousands can be absent.
+    private final Set<Missing> withDeadline = new TreeSet<>(Comparator.comparingLong(each -> each.number));
+
     private final Map<Origin, History> histories = new LinkedHashMap<>();
     private final Set<Origin> changed = new LinkedHashSet<>();
+    private long added;
     private int version;
 
     public Verdicts(Clock clock, Timing timing, Roster roster) {
@@ -84,17 +98,40 @@ public final class Verdicts {
         this.roster = roster;
     }
 
+    private Missing add(Origin member, Cause cause, long unreachableAt, long deadline) {
+        Missing known = new Missing(member, added++, cause, unreachableAt, deadline);
+        missing.put(member, known);
+        withDeadline.add(known);
+        return known;
+    }
+
+    private void remove(Origin member) {
+        Missing known = missing.remove(member);
+        if (known != null) {
+            withDeadline.remove(known);
+        }
+    }
+
+    private void setState(Missing known, State state) {
+        known.state = state;
+        if (state == State.ABSENT) {
+            withDeadline.remove(known);
+        } else {
+            withDeadline.add(known);
+        }
+    }
+
     // --- evidence
 
     void suspect(Origin member, Cause cause, long nanos) {
         Missing known = missing.get(member);
         if (known == null && roster.isMember(member)) {
-            missing.put(member, new Missing(cause, clock.now(), clock.now() + nanos));
+            add(member, cause, clock.now(), clock.now() + nanos);
             if (cause != Cause.NEVER_REACHED) {
                 note(member, cause == Cause.STOPPED ? Change.Kind.STOPPED : Change.Kind.UNREACHABLE);
             }
         } else if (known != null && known.state == State.HELD) {
-            known.state = State.ABSENT;
+            setState(known, State.ABSENT);
             known.unreachableAt = clock.now();
         }
     }
@@ -104,7 +141,7 @@ public final class Verdicts {
     /// finds no further ones. Call this after each change of the reachable members.
     void adjustDeadlines(int reachable) {
         List<Missing> lost =
-                missing.values().stream().filter(Missing::isLostSuspect).toList();
+                withDeadline.stream().filter(Missing::isLostSuspect).toList();
         for (Missing each : lost) {
             long endOfDoubt = each.unreachableAt + timing.suspicionInDoubt();
             if (lost.size() > reachable) {
@@ -130,10 +167,10 @@ public final class Verdicts {
     void reached(Origin member) {
         Missing known = missing.get(member);
         if (known != null && known.state == State.ABSENT) {
-            known.state = State.HELD;
+            setState(known, State.HELD);
             known.deadline = clock.now() + hold(member, known);
         } else if (known != null && known.state == State.SUSPECTED) {
-            missing.remove(member);
+            remove(member);
             if (known.cause != Cause.NEVER_REACHED) {
                 note(member, Change.Kind.REACHABLE);
             }
@@ -145,7 +182,7 @@ public final class Verdicts {
         Missing known = missing.get(member);
         if (known != null && known.state == State.ABSENT && hold(member, known) == 0) {
             returned(member);
-            missing.put(member, new Missing(Cause.NEVER_REACHED, clock.now(), clock.now() + timing.timeout()));
+            add(member, Cause.NEVER_REACHED, clock.now(), clock.now() + timing.timeout());
         } else if (known != null && known.state == State.SUSPECTED) {
             known.deadline = Math.max(known.deadline, clock.now() + timing.suspicion());
         }
@@ -165,8 +202,7 @@ public final class Verdicts {
         }
         for (Origin member : absent) {
             if (!missing.containsKey(member) && roster.isMember(member)) {
-                Missing known = new Missing(Cause.NEVER_REACHED, clock.now() - Timing.SILENCE_BEFORE_REMOVAL, 0);
-                missing.put(member, known);
+                Missing known = add(member, Cause.NEVER_REACHED, clock.now() - Timing.SILENCE_BEFORE_REMOVAL, 0);
                 declareAbsent(member, known);
             }
         }
@@ -188,20 +224,19 @@ public final class Verdicts {
     ///
     /// @param heardUntil see [Watches#heardUntil]
     void expire(long heardUntil) {
-        for (Map.Entry<Origin, Missing> each : List.copyOf(missing.entrySet())) {
-            Missing known = each.getValue();
+        for (Missing known : List.copyOf(withDeadline)) {
             boolean isDue = clock.now() >= known.deadline;
             boolean isInformed = known.cause != Cause.LOST || heardUntil + timing.overdue() >= known.deadline;
             if (known.state == State.SUSPECTED && isDue && isInformed) {
-                declareAbsent(each.getKey(), known);
-            } else if (known.state == State.HELD && (isDue || hold(each.getKey(), known) == 0)) {
-                returned(each.getKey());
+                declareAbsent(known.member, known);
+            } else if (known.state == State.HELD && (isDue || hold(known.member, known) == 0)) {
+                returned(known.member);
             }
         }
     }
 
     private void declareAbsent(Origin member, Missing known) {
-        known.state = State.ABSENT;
+        setState(known, State.ABSENT);
         known.absentAt = clock.now();
         known.memberVersion = roster.versionOf(member);
         History history = note(member, Change.Kind.ABSENT);
@@ -213,7 +248,7 @@ public final class Verdicts {
     }
 
     private void returned(Origin member) {
-        missing.remove(member);
+        remove(member);
         note(member, Change.Kind.PRESENT);
         verdictChanged(member);
     }
@@ -234,8 +269,8 @@ public final class Verdicts {
 
     long alarm() {
         long first = Timing.NEVER;
-        for (Missing each : missing.values()) {
-            first = each.state == State.ABSENT ? first : Math.min(first, each.deadline);
+        for (Missing each : withDeadline) {
+            first = Math.min(first, each.deadline);
         }
         return first;
     }
@@ -243,6 +278,7 @@ public final class Verdicts {
     public void forgetRemovedMembers() {
         missing.keySet().stream().filter(each -> !roster.isMember(each)).forEach(changed::add);
         missing.keySet().removeIf(each -> !roster.isMember(each));
+        withDeadline.removeIf(each -> !roster.isMember(each.member));
         histories.keySet().removeIf(each -> !roster.isMember(each));
     }
 
@@ -272,9 +308,9 @@ public final class Verdicts {
 
     /// The lost members that are absent by this time, unless they become reachable.
     List<Origin> suspectsUntil(long time) {
-        return missing.entrySet().stream()
-                .filter(each -> each.getValue().isLostSuspect() && each.getValue().deadline <= time)
-                .map(Map.Entry::getKey)
+        return withDeadline.stream()
+                .filter(each -> each.isLostSuspect() && each.deadline <= time)
+                .map(each -> each.member)
                 .toList();
     }
 
