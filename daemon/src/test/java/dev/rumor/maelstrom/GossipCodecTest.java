@@ -59,6 +59,12 @@ class GossipCodecTest {
             Message.Hello.class,
             Message.Refusal.class,
             Message.Attach.class,
+            Message.Subscribe.class,
+            Message.InTransit.class,
+            Message.Relayed.class,
+            Message.Checkpoint.class,
+            Message.CheckpointReceipts.class,
+            Message.Summary.class,
             Message.Heartbeat.class,
             Message.Reports.class,
             Message.StateSync.class);

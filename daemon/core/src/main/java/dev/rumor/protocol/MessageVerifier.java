@@ -2,6 +2,7 @@ package dev.rumor.protocol;
 
 import dev.rumor.protocol.Effect.Warn;
 import dev.rumor.protocol.cluster.Entry;
+import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
@@ -120,13 +121,15 @@ final class MessageVerifier implements Verifier {
         return isAllowed;
     }
 
-    /// A member whose log has two continuations first replaces its origin, see [#isPossible].
+    /// A member whose log has two continuations first replaces its origin, see [#isPossible]. This node may be the only
+    /// one with the other continuation, so it visits that member.
     private boolean canDivide(Link link, Origin origin) {
-        boolean isFormer = membership.get(origin) == null;
-        if (!isFormer) {
+        Member member = membership.get(origin);
+        if (member != null) {
+            routes.visit(member);
             context.refuse(Warn.Kind.UNCONFIRMED, link, "the claim that the directory " + origin + " was copied");
         }
-        return isFormer;
+        return member == null;
     }
 
     /// If the first runs are invalid, the peer cannot provide these records. Their origin may have sent them to

@@ -383,7 +383,7 @@ public final class Node implements Links.Listener, Routing.Listener {
             case REPAIRED -> fetcher.progressed(run.origin(), true);
             case EARLY, DISCARDED -> fetcher.notStored(link, run);
             case DIVERGED -> {
-                branches.diverged(link, run.origin());
+                diverged(link, run.origin());
                 fetcher.contradicted(link, run);
             }
             case KNOWN -> {}
@@ -397,10 +397,19 @@ public final class Node implements Links.Listener, Routing.Listener {
         }
     }
 
+    /// With security, only the origin can resolve this, and it must first see the other continuation.
+    private void diverged(Link link, Origin origin) {
+        branches.diverged(link, origin);
+        Member member = membership.get(origin);
+        if (member != null && context.hasSecurity()) {
+            routes.visit(member);
+        }
+    }
+
     private void requested(Link link, Message.Missing missing) {
         OriginLog log = logs.get(missing.origin());
         if (log != null && log.contradicts(missing.after())) {
-            branches.diverged(link, missing.origin());
+            diverged(link, missing.origin());
         } else {
             sender.requested(link, missing);
         }
@@ -410,7 +419,7 @@ public final class Node implements Links.Listener, Routing.Listener {
         for (Message.Stored each : vector.stored()) {
             OriginLog log = logs.get(each.origin());
             if (log != null && log.contradicts(each.upTo())) {
-                branches.diverged(link, each.origin());
+                diverged(link, each.origin());
             } else {
                 checkOwn(each.origin(), each.upTo());
             }

@@ -109,6 +109,27 @@ class CompromisedMemberTest {
 
     // --- records
 
+    private Message relayed(TestHost from, TestHost signer, Message.Receipt receipt) {
+        Message.Statements statements = new Message.Statements(List.of(receipt), List.of(), List.of());
+        String signature =
+                signer.signatures.sign(statements.text("test", from.origin())).signature();
+        return new Message.Relayed(from.origin(), victim.origin(), 1, statements, signature);
+    }
+
+    @Test
+    void it_can_relay_only_the_receipts_that_their_member_has_signed() {
+        Run run = broadcast(victim);
+        Message.Receipt receipt = new Message.Receipt(stopped.origin(), Member.MAX_VERSION, 1, run.origin(), run.end());
+        assertRefused(Warn.Kind.FORGED, relayed(stopped, attacker, receipt));
+        assertRefused(Warn.Kind.FORGED, relayed(attacker, attacker, receipt));
+        send(new Message.CheckpointReceipts(List.of(new Message.CheckpointReceipt(1, List.of(1L), List.of(receipt)))));
+        pass(2);
+        assertThat(victim.effects(Effect.Confirm.class)).isEmpty();
+
+        send(relayed(stopped, stopped, receipt));
+        assertThat(victim.effects(Effect.Confirm.class)).hasSize(1);
+    }
+
     @Test
     void it_cannot_commit_records_for_another_member() {
         Run run = broadcast(victim);

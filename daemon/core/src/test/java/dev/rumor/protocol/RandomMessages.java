@@ -151,14 +151,14 @@ final class RandomMessages {
     }
 
     Message next() {
-        return switch (random.nextInt(19)) {
+        return switch (random.nextInt(26)) {
             case 0 -> new Message.DirectoryQuery(target.settings.cluster(), Message.PROTOCOL, origin());
             case 1 -> new Message.DirectoryStatus(position(), random.nextBoolean());
             case 2 -> hello();
             case 3 -> new Message.Ping(number());
             case 4 -> new Message.Pong(number());
             case 5 -> new Message.Entries(some(this::entry), random.nextBoolean());
-            case 6 -> new Message.Attach(oneOf(List.of(TreeLink.values())));
+            case 6 -> new Message.Attach(oneOf(List.of(TreeLink.values())), random.nextBoolean());
             case 7, 8 ->
                 new Message.Runs(new Message.Delivery(random.nextBoolean(), random.nextBoolean()), some(this::run));
             case 9 -> new Message.Fetch(some(this::missing));
@@ -178,6 +178,25 @@ final class RandomMessages {
             case 16 -> new Message.Commits(some(this::commit));
             case 17 -> new Message.StatusQuery(number(), origin(), number());
             case 18 -> new Message.StateSync(new byte[random.nextInt(9)]);
+            case 19 ->
+                new Message.Subscribe(some(() -> new Message.Wanted(origin(), position())), random.nextBoolean());
+            case 20 -> new Message.InTransit();
+            case 21 ->
+                new Message.Relayed(
+                        origin(),
+                        origin(),
+                        (int) number(),
+                        new Message.Statements(some(this::receipt), some(this::commit), some(this::origin)),
+                        "");
+            case 22 ->
+                new Message.Checkpoint(
+                        number(), random.nextBoolean(), some(() -> new Message.Mark(origin(), position(), number())));
+            case 23 ->
+                new Message.CheckpointReceipts(
+                        some(() -> new Message.CheckpointReceipt(number(), some(this::number), some(this::receipt))));
+            case 24 ->
+                new Message.Summary(
+                        oneOf(List.of(Message.Subject.values())), List.of(number(), number()), random.nextBoolean());
             default -> new Message.StatusAnswer(number(), random.nextBoolean(), (int) number(), List.of());
         };
     }

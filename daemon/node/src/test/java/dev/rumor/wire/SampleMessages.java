@@ -76,6 +76,26 @@ public final class SampleMessages {
                     true,
                     List.of(new Message.Countdown(new Origin("db", 3), 1_750)),
                     List.of(new Origin("db", 3))),
+            new Message.Subscribe(List.of(new Message.Wanted(ORIGIN, LATE)), true),
+            new Message.InTransit(),
+            new Message.Relayed(
+                    OTHER,
+                    ORIGIN,
+                    1,
+                    new Message.Statements(
+                            List.of(new Message.Receipt(OTHER, 3, 1, ORIGIN, LATE)),
+                            List.of(new Message.Commit(OTHER, EARLY, 3, -7, true)),
+                            List.of(ORIGIN)),
+                    "c2lnbmF0dXJl"),
+            new Message.Checkpoint(
+                    41,
+                    true,
+                    List.of(new Message.Mark(ORIGIN, LATE, FIRST), new Message.Mark(OTHER, Position.START, 0))),
+            new Message.CheckpointReceipts(List.of(
+                    new Message.CheckpointReceipt(41, List.of(-5L, 6L), List.of()),
+                    new Message.CheckpointReceipt(
+                            40, List.of(7L), List.of(new Message.Receipt(OTHER, 3, 1, ORIGIN, Position.START))))),
+            new Message.Summary(Message.Subject.MEMBERS, List.of(-1L, 0L, 2L), true),
             new Message.StatusAnswer(9, true, 2, List.of("db", "web-2")),
             new Message.StateSync(new byte[] {1, 2, 3}));
 

@@ -236,7 +236,14 @@ public sealed interface Message {
     ///
     /// @param hashes at least one
     /// @param isAnswerRequired whether the receiver also sends its own summary
-    record Summary(Subject subject, List<Long> hashes, boolean isAnswerRequired) implements Message {}
+    record Summary(Subject subject, List<Long> hashes, boolean isAnswerRequired) implements Message {
+
+        public Summary {
+            if (hashes.isEmpty()) {
+                throw new IllegalArgumentException("a summary has at least one hash");
+            }
+        }
+    }
 
     enum Subject {
         VECTOR,

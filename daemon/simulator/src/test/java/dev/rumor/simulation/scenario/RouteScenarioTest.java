@@ -1,0 +1,296 @@
+package dev.rumor.simulation.scenario;
+
+import static dev.rumor.simulation.scenario.TestCluster.records;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rumor.protocol.Effect;
+import dev.rumor.protocol.Event;
+import dev.rumor.protocol.Quorum;
+import dev.rumor.protocol.Settings;
+import dev.rumor.protocol.Status;
+import dev.rumor.protocol.cluster.Removal;
+import dev.rumor.protocol.message.Message;
+import dev.rumor.simulation.SimulatedHost;
+import dev.rumor.simulation.SimulationObserver;
+import dev.rumor.simulation.SimulationOptions;
+import dev.rumor.simulation.benchmark.WritersBenchmark;
+import dev.rumor.simulation.experiment.ZoneTraffic;
+import dev.rumor.simulation.network.NetworkConditions;
+import dev.rumor.simulation.network.Partition;
+import dev.rumor.simulation.network.Zones;
+import dev.rumor.simulation.time.Delay;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Records and receipts take short ways around dead hosts and missing links, and enter each zone once.
+class RouteScenarioTest {
+
+    private static final Duration HOP = Duration.ofMillis(10);
+
+    private static SimulationOptions options(int hosts) {
+        return SimulationOptions.of(hosts, 1).withNetwork(NetworkConditions.GOOD.withDelay(Delay.constant(HOP)));
+    }
+
+    /// A tree from 19 members on, and a mesh up to 16.
+    private static SimulationOptions smallTree(int hosts) {
+        return options(hosts).withSettings(settings -> settings.withTree(new Settings.Tree(18, 4)));
+    }
+
+    private static TestCluster settled(SimulationOptions options) {
+        TestCluster cluster = TestCluster.started(options);
+        cluster.run(8);
+        return cluster;
+    }
+
+    private static List<SimulatedHost> hosts(TestCluster cluster, int first, int end) {
+        return cluster.simulation.hosts().subList(first, end);
+    }
+
+    /// Broadcasts a record, and returns the time until all these hosts have stored it.
+    private static Duration delivery(TestCluster cluster, SimulatedHost writer, List<SimulatedHost> readers) {
+        int before = records(writer).size();
+        writer.broadcast(1, 100);
+        Duration time = Duration.ZERO;
+        while (readers.stream().anyMatch(each -> records(each).size() <= before)) {
+            assertThat(time).isLessThan(Duration.ofSeconds(5));
+            cluster.simulation.run(Duration.ofMillis(5));
+            time = time.plusMillis(5);
+        }
+        return time;
+    }
+
+    private static Duration confirmation(TestCluster cluster, SimulatedHost writer, Quorum quorum) {
+        long request = writer.broadcast(1, 100, quorum);
+        cluster.run(2);
+        assertThat(cluster.confirmedAfter(request))
+                .as("confirmation of %s", quorum)
+                .isNotNull();
+        return cluster.confirmedAfter(request);
+    }
+
+    // --- the tree
+
+    /// @param oldest how many of the 30 hosts are the oldest ones; the others are random
+    @ParameterizedTest
+    @ValueSource(ints = {0, 9, 30})
+    void theLatencyIsNormalSoonAfterThirtyPercentHaveLostPower(int oldest) {
+        TestCluster cluster = settled(options(100));
+        List<SimulatedHost> running = new ArrayList<>(cluster.simulation.hosts());
+        SplittableRandom random = new SplittableRandom(oldest);
+        for (int k = 0; k < 30; k++) {
+            running.remove(k < oldest ? 0 : random.nextInt(running.size())).powerOff();
+        }
+        cluster.run(6 + 5);
+
+        assertThat(delivery(cluster, running.getLast(), running)).isLessThan(HOP.multipliedBy(7));
+        assertThat(confirmation(cluster, running.getLast(), Quorum.MAJORITY)).isLessThan(HOP.multipliedBy(14));
+    }
+
+    @Test
+    void eachSideOfAPartitionHasATreeButOnlyTheMajorityRemovesMembers() {
+        TestCluster cluster =
+                settled(options(80).withSettings(it -> it.withForgetAfter(false, Duration.ofSeconds(20))));
+        cluster.simulation.partition(Partition.sites(57), "57 and 23");
+        cluster.run(15);
+
+        assertThat(delivery(cluster, cluster.host(79), hosts(cluster, 57, 80))).isLessThan(HOP.multipliedBy(7));
+        assertThat(delivery(cluster, cluster.host(56), hosts(cluster, 0, 57))).isLessThan(HOP.multipliedBy(7));
+        confirmation(cluster, cluster.host(79), Quorum.of(23));
+        cluster.run(45);
+        assertThat(cluster.removed(Removal.Reason.ABSENT)).hasSize(23);
+        assertThat(hosts(cluster, 57, 80))
+                .allSatisfy(host -> assertThat(TestCluster.members(host)).hasSize(80));
+    }
+
+    @Test
+    void theOldestMembersCanBeBehindNat() {
+        TestCluster cluster = new TestCluster(smallTree(30));
+        hosts(cluster, 0, 8).forEach(cluster.simulation::allowOnlyDialling);
+        cluster.simulation.start();
+        cluster.run(25);
+
+        assertThat(delivery(cluster, cluster.host(0), cluster.simulation.hosts()))
+                .isLessThan(HOP.multipliedBy(12));
+        assertThat(confirmation(cluster, cluster.host(5), Quorum.ALL)).isLessThan(HOP.multipliedBy(24));
+    }
+
+    @Test
+    void aTreeUsesTheYoungestMemberIfItIsTheOnlyGateway() {
+        TestCluster cluster = settled(smallTree(30));
+        cluster.simulation.partition(Partition.sites(15).withGateway(29), "two sites");
+        cluster.run(40);
+
+        assertThat(confirmation(cluster, cluster.host(20), Quorum.ALL)).isLessThan(HOP.multipliedBy(24));
+    }
+
+    /// The size alone does not tell the new process which topology the others use.
+    @Test
+    void aMemberThatStartsBetweenTheTwoLimitsUsesTheTreeOfTheOthers() {
+        TestCluster cluster = settled(smallTree(19));
+        cluster.host(18).kill();
+        cluster.host(0).evict(cluster.host(18), false);
+        cluster.run(2);
+        cluster.host(10).kill();
+        cluster.host(10).start();
+        cluster.run(5);
+
+        assertThat(delivery(cluster, cluster.host(17), hosts(cluster, 0, 18))).isLessThan(HOP.multipliedBy(8));
+        assertThat(confirmation(cluster, cluster.host(10), Quorum.ALL)).isLessThan(HOP.multipliedBy(14));
+    }
+
+    @Test
+    void aSeedKeepsOnlyTheLinksThatItUses() {
+        TestCluster cluster = new TestCluster(smallTree(50).joining());
+        cluster.simulation.start(Duration.ofMillis(100));
+        cluster.run(22);
+
+        assertThat(cluster.simulation.hosts())
+                .allSatisfy(host -> assertThat(host.connections()).hasSizeLessThan(30));
+    }
+
+    // --- detours
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void recordsAndReceiptsTakeADetourAroundAMissingLink(boolean hasSecurity) {
+        TestCluster cluster = new TestCluster(options(5));
+        if (hasSecurity) {
+            cluster.simulation.useSecurity();
+        }
+        cluster.disconnect(1, 3);
+        cluster.simulation.start();
+        cluster.run(10);
+
+        Duration direct = delivery(cluster, cluster.host(0), List.of(cluster.host(3)));
+        cluster.run(1);
+        assertThat(delivery(cluster, cluster.host(1), List.of(cluster.host(3)))).isLessThan(direct.multipliedBy(2));
+        assertThat(confirmation(cluster, cluster.host(1), Quorum.ALL)).isLessThan(HOP.multipliedBy(6));
+        cluster.run(6);
+        assertAllIsCommitted(cluster.simulation.hosts());
+    }
+
+    /// Each node then collects the receipts for this log itself, and one of them needs a detour.
+    @Test
+    void theRecordsOfARemovedMemberAreCommittedAcrossAMissingLink() {
+        TestCluster cluster = new TestCluster(options(5));
+        cluster.simulation.useSecurity();
+        cluster.disconnect(1, 3);
+        cluster.simulation.start();
+        cluster.run(5);
+        cluster.host(4).broadcast(1, 100);
+        cluster.run(1);
+        cluster.host(4).kill();
+        cluster.host(0).evict(cluster.host(4), false);
+        cluster.run(30);
+
+        assertAllIsCommitted(hosts(cluster, 0, 4));
+    }
+
+    private static void assertAllIsCommitted(List<SimulatedHost> hosts) {
+        for (SimulatedHost host : hosts) {
+            List<Status.LogStatus> logs = host.status().logs();
+            assertThat(logs)
+                    .as("logs of %s", host)
+                    .isNotEmpty()
+                    .allMatch(log -> log.committed() == log.stored().number());
+        }
+    }
+
+    // --- zones
+
+    /// A record needs eight seconds to cross, so gossip shows it long before it arrives.
+    @ParameterizedTest
+    @ValueSource(ints = {6, 30})
+    void aLargeRecordEntersEachZoneOnceOnASlowLink(int hosts) {
+        TestCluster cluster = settled(smallTree(hosts)
+                .withZones(Zones.of(2, Delay.constant(Duration.ofMillis(40))).withBandwidth(125_000)));
+        ZoneTraffic traffic = ZoneTraffic.of(cluster.simulation);
+        long request = cluster.host(hosts - 1).broadcast(1, 1_000_000, Quorum.ALL);
+        cluster.run(12);
+
+        assertThat(cluster.confirmedAfter(request)).isGreaterThan(Duration.ofSeconds(8));
+        assertThat(traffic.result()).extracting(ZoneTraffic.Zone::copies).containsExactly(1L, 0L);
+        assertThat(traffic.result().getFirst().receivedBytes()).isLessThan(1_200_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {9, 30})
+    void aZoneThatWasCutOffCatchesUpWithOneCopy(int hosts) {
+        TestCluster cluster = settled(smallTree(hosts).withZones(Zones.of(3, Delay.constant(Duration.ofMillis(40)))));
+        ZoneTraffic traffic = ZoneTraffic.of(cluster.simulation);
+        cluster.simulation.setZoneCutOff("z2", true);
+        cluster.run(25);
+        cluster.broadcastEach(cluster.host(0), 20, Quorum.ONE);
+        cluster.run(5);
+        cluster.simulation.setZoneCutOff("z2", false);
+        cluster.run(15);
+
+        cluster.assertAllHave(20);
+        assertThat(traffic.result()).extracting(ZoneTraffic.Zone::copies).containsExactly(0L, 20L, 20L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 4, 5})
+    void aZoneDoesNotDependOnOneOfItsMembers(int dead) {
+        TestCluster cluster =
+                settled(options(6).withZones(Zones.of(List.of("a", "a", "a", "b", "b", "b"), Delay.constant(HOP))));
+        cluster.host(dead).powerOff();
+        cluster.run(4);
+        List<SimulatedHost> running =
+                cluster.simulation.hosts().stream().filter(SimulatedHost::isUp).toList();
+
+        for (SimulatedHost writer : running) {
+            assertThat(delivery(cluster, writer, running)).isLessThan(HOP.multipliedBy(3));
+        }
+    }
+
+    // --- the cost of receipts
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void noMemberReceivesMuchMoreThanTheOthersIfAllWrite(boolean hasDeadMember) {
+        WritersBenchmark.Result result = WritersBenchmark.run(SimulationOptions.of(100, 1), hasDeadMember);
+
+        assertThat(result.writes().received().ratio()).isLessThan(3);
+        assertThat(result.removal().received().ratio()).isLessThan(3);
+    }
+
+    /// No client waits, so only checkpoints tell the root who has the record.
+    @Test
+    void theStatusCountsAMemberThatHasDiedAfterItHadStoredTheRecord() {
+        TestCluster cluster = settled(smallTree(30));
+        List<Message.StatusAnswer> answers = new ArrayList<>();
+        cluster.simulation.observe(new SimulationObserver() {
+            @Override
+            public void eventHandled(SimulatedHost host, Event event, List<Effect> effects) {
+                effects.stream()
+                        .filter(Effect.ReportStatus.class::isInstance)
+                        .forEach(each -> answers.add(((Effect.ReportStatus) each).status()));
+            }
+        });
+        SimulatedHost writer = cluster.host(29);
+        cluster.host(20).kill();
+        writer.broadcast(1, 100);
+        cluster.simulation.run(Duration.ofMillis(100));
+        long number = TestCluster.lastOwnNumber(writer);
+        cluster.host(28).requestStatus(writer.origin(), number);
+        cluster.run(2);
+        cluster.host(21).kill();
+        cluster.broadcastEach(writer, 500, Quorum.ONE);
+        cluster.host(28).requestStatus(writer.origin(), number);
+        cluster.run(2);
+
+        assertThat(answers).hasSize(2).allSatisfy(answer -> {
+            assertThat(answer.stored()).isEqualTo(29);
+            assertThat(answer.missing()).containsExactly(cluster.host(20).name());
+        });
+        cluster.host(20).start();
+        cluster.run(20);
+        assertThat(writer.status().logs().getFirst().committed()).isEqualTo(number);
+    }
+}
