@@ -32,6 +32,9 @@ final class AntiEntropy {
 
     private static final long CHANGES_NANOS = Duration.ofMillis(200).toNanos();
 
+    /// When the active members change, the root of a tree commits all logs again within this time.
+    private static final long RECOMMIT_NANOS = Duration.ofSeconds(10).toNanos();
+
     /// When nothing changes, the interval grows up to this factor.
     private static final int MAX_BACKOFF = 8;
 
@@ -83,7 +86,8 @@ final class AntiEntropy {
             Logs logs,
             Membership membership,
             Fetcher fetcher,
-            Routing routes) {
+            Routing routes,
+            Summaries summaries) {
         this.context = context;
         this.settings = settings;
         this.random = random;
@@ -91,7 +95,7 @@ final class AntiEntropy {
         this.membership = membership;
         this.fetcher = fetcher;
         this.routes = routes;
-        this.summaries = new Summaries(context, logs, membership);
+        this.summaries = summaries;
     }
 
     void start() {
@@ -137,7 +141,20 @@ final class AntiEntropy {
         context.send(link, vector(true));
     }
 
-    void sendVector(Link link) {
+    /// The two nodes begin to send each other records. In a tree, this happens for each move of a member, so a node
+    /// that has caught up only looks for the differences.
+    void start(Link link) {
+        if (!routes.usesCheckpoints()) {
+            sendVector(link);
+        } else if (isCaughtUp()) {
+            link.awaitsDifferences = routes.forwardLinks().contains(link);
+            summaries.send(link, Message.Subject.COMMITS, false);
+        } else {
+            requestVector(link);
+        }
+    }
+
+    private void sendVector(Link link) {
         context.send(link, vector(false));
     }
 
@@ -267,7 +284,9 @@ final class AntiEntropy {
 
     /// After a quiet time, all members know the same commits, unless an announcement was lost.
     private long commitHash() {
-        return backoff < MAX_BACKOFF ? 0 : logs.commitHash(membership.activeHash());
+        boolean isCommitting =
+                routes.usesCheckpoints() && context.now() < membership.activeChangedAt() + RECOMMIT_NANOS;
+        return backoff < MAX_BACKOFF || isCommitting ? 0 : logs.commitHash(membership.activeHash());
     }
 
     /// Returns whether the peer has stored the same records as this node.
@@ -301,7 +320,7 @@ final class AntiEntropy {
     }
 
     void received(Link link, Message.Summary summary) {
-        equalBackoff = summary.subject() == Message.Subject.MEMBERS ? equalBackoff : 1;
+        equalBackoff = summary.subject() == Message.Subject.VECTOR ? 1 : equalBackoff;
         summaries.received(link, summary);
     }
 
@@ -338,7 +357,11 @@ final class AntiEntropy {
                 closed.add(log.toStored());
             }
             fetcher.offered(link, each);
+            if (link.awaitsDifferences) {
+                fetcher.missed(each.origin());
+            }
         }
+        link.awaitsDifferences = false;
         if (!closed.isEmpty()) {
             // The peer was removed before it had received all records of these logs, and has returned.
             context.send(link, new Message.Vector(closed, false, false, false));

@@ -6,6 +6,7 @@ import dev.rumor.protocol.message.Message;
 import dev.rumor.protocol.message.Message.Commit;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -16,6 +17,9 @@ import org.jspecify.annotations.NullMarked;
 final class CommitAnnouncer {
 
     private static final long COMMIT_NANOS = Duration.ofSeconds(5).toNanos();
+
+    private static final long ROOT_NANOS = Duration.ofSeconds(2).toNanos();
+    private static final long FORWARD_NANOS = Duration.ofMillis(100).toNanos();
 
     /// Each level of a tree adds its delay, and the logs are still full when a flood ends.
     private static final long AFTER_FLOOD_NANOS = Duration.ofMillis(500).toNanos();
@@ -70,10 +74,16 @@ final class CommitAnnouncer {
         bytesAtCommit = unannounced.isEmpty() ? logs.writtenBytes() : bytesAtCommit;
         unannounced.add(log);
         boolean followsFlood = isForwarding && context.now() < floodUntil;
-        announceAt = Math.min(announceAt, context.now() + (followsFlood ? AFTER_FLOOD_NANOS : COMMIT_NANOS));
+        announceAt =
+                Math.min(announceAt, context.now() + (followsFlood ? Math.min(AFTER_FLOOD_NANOS, delay()) : delay()));
         if (log.isReceiptUrgent() && log.linkToOrigin != null && receivers.contains(log.linkToOrigin)) {
             awaited.add(log);
         }
+    }
+
+    /// Checkpoints collect the receipts already, and the levels below the root would only add to its delay.
+    private long delay() {
+        return !routes.usesCheckpoints() ? COMMIT_NANOS : routes.parent() == null ? ROOT_NANOS : FORWARD_NANOS;
     }
 
     /// Sends the commits that clients wait for, and shortens the delay of the others in a flood. Called after each
@@ -130,9 +140,9 @@ final class CommitAnnouncer {
 
     /// Version vectors do not say what a majority has stored, and a node forgets it when it stops. While a member
     /// is absent, the peer cannot trim its full log without this.
-    void sendMajorities(Link link) {
+    void sendMajorities(Link link, Collection<OriginLog> of) {
         List<Commit> commits = new ArrayList<>();
-        for (OriginLog log : logs.all()) {
+        for (OriginLog log : of) {
             if (canAnnounce(log)) {
                 addIncomplete(log, commits);
             }

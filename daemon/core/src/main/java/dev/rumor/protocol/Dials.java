@@ -64,7 +64,11 @@ final class Dials {
     /// The failure detector also dials, so one visit at a time is enough. More would overload the smaller side of a
     /// partition when it heals.
     boolean canVisit() {
-        return watched.isEmpty() || visits.keySet().stream().allMatch(name -> links.to(name) != null);
+        return watched.isEmpty() || pendingVisits() == 0;
+    }
+
+    long pendingVisits() {
+        return visits.keySet().stream().filter(name -> links.to(name) == null).count();
     }
 
     /// Lets the host connect to the current addresses of the wanted members, and to no others.

@@ -73,8 +73,7 @@ final class Fetcher {
         /// When the request was created, or records have last arrived.
         private long waitingSince;
 
-        /// Whether a peer has pushed later records, or some for which there was no room. The missing ones are then
-        /// not on their way.
+        /// Whether the missing records have passed this node, so that no peer sends them without a request.
         private boolean wasPassed;
 
         private long timeout = MIN_TIMEOUT_NANOS;
@@ -157,6 +156,15 @@ final class Fetcher {
         Request request = requests.get(new Key(run.origin(), false));
         if (request != null) {
             request.wasPassed = true;
+        }
+    }
+
+    /// The records that a peer has just offered have passed it before it became a neighbour of this node.
+    void missed(Origin origin) {
+        Request request = requests.get(new Key(origin, false));
+        if (request != null && request.source == null) {
+            request.wasPassed = true;
+            retryNow(request);
         }
     }
 

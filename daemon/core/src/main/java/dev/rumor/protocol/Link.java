@@ -59,6 +59,9 @@ final class Link implements Peer {
     /// When this node can send its member list again.
     long nextEntries;
 
+    /// Whether the next vector of the peer names the records that this node has missed before it used the link.
+    boolean awaitsDifferences;
+
     // --- Routing
 
     /// The logs that this node has subscribed to; null without a subscription.

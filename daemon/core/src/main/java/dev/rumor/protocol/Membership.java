@@ -93,6 +93,7 @@ final class Membership implements Roster {
     private int activeMembers;
     private int activeHash;
     private int activeVersion;
+    private long activeChangedAt;
     private int version;
     private int listVersion;
     private boolean isFull;
@@ -240,6 +241,7 @@ final class Membership implements Roster {
         activeMembers += change;
         activeHash += change * (int) Hash.of(after == null ? before.origin() : after.origin());
         activeVersion += Math.abs(change);
+        activeChangedAt = change == 0 ? activeChangedAt : context.now();
         if (change > 0) {
             activeSince.put(after.origin(), activeVersion);
         } else if (change < 0) {
@@ -446,6 +448,10 @@ final class Membership implements Roster {
     /// Changes when a member becomes active or is removed.
     int activeVersion() {
         return activeVersion;
+    }
+
+    long activeChangedAt() {
+        return activeChangedAt;
     }
 
     /// The [#activeVersion] at which this member has become active, or 0.

@@ -94,7 +94,15 @@ public final class Node implements Links.Listener, Routing.Listener {
         this.statusQueries =
                 new StatusQueries(context, logs, routes, membership, table, checkpoints, liveness::isAwaited);
         this.polls = new WaitPolls(context, routes, membership, waits, statusQueries);
-        this.antiEntropy = new AntiEntropy(context, settings, random, logs, membership, fetcher, routes);
+        this.antiEntropy = new AntiEntropy(
+                context,
+                settings,
+                random,
+                logs,
+                membership,
+                fetcher,
+                routes,
+                new Summaries(context, logs, membership, announcer));
         this.branches = new Branches(context, directory, logs, membership, waits);
         this.retention = new Retention(context, settings, logs, membership, liveness::unreachable);
         WriteThrottle throttle =
@@ -245,7 +253,7 @@ public final class Node implements Links.Listener, Routing.Listener {
     public void vectorDue(Link link) {
         if (settings.hasConnections()) {
             antiEntropy.sendRecentEntries(link);
-            antiEntropy.sendVector(link);
+            antiEntropy.start(link);
         }
     }
 
@@ -284,7 +292,7 @@ public final class Node implements Links.Listener, Routing.Listener {
                 }
             }
             case Message.CheckpointReceipts message -> message.receipts().forEach(each -> received(link, each));
-            case Message.Summary summary -> antiEntropy.received(link, summary);
+            case Message.Summary summary -> received(link, summary);
             case Message.Runs runs -> runs.runs().forEach(run -> received(link, runs.delivery(), run));
             case Message.Fetch fetch -> fetch.missing().forEach(missing -> requested(link, missing));
             case Message.Unavailable unavailable -> {
@@ -431,12 +439,19 @@ public final class Node implements Links.Listener, Routing.Listener {
         receipts.receivedVector(link.hello.origin(), vector.stored());
         announcer.sendCommits(link, vector.stored());
         if (vector.isComplete() && (vector.isAnswerRequired() || !link.isPositionKnown)) {
-            announcer.sendMajorities(link);
+            announcer.sendMajorities(link, logs.all());
         }
         if (vector.isComplete() && !link.isPositionKnown) {
             sender.positionsKnown(link, vector.stored());
         }
         departures.received(link, vector);
+    }
+
+    private void received(Link link, Message.Summary summary) {
+        antiEntropy.received(link, summary);
+        if (summary.subject() == Message.Subject.COMMITS && !link.isPositionKnown) {
+            sender.startAfterStored(link);
+        }
     }
 
     private void stored(Event.Stored stored) {

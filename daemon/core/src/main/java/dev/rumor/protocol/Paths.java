@@ -63,6 +63,11 @@ final class Paths {
         return detector != null && detector.isReachable(member);
     }
 
+    /// The number of reachable nodes, including this one.
+    int reachable() {
+        return detector == null ? 1 : detector.reachable();
+    }
+
     /// The host needs much longer to close a silent link than the detector needs to notice the silence.
     boolean works(Link link) {
         return detector == null || !detector.isSilent(link.origin());

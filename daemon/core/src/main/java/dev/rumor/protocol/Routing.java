@@ -10,7 +10,7 @@ interface Routing {
 
     interface Listener {
 
-        /// This node has to send its version vector on this link, so that the peer can send the missing records.
+        /// This node has to describe its records on this link, so that the two nodes can send each other records.
         void vectorDue(Link link);
 
         /// This node has to compare its records with the peer.

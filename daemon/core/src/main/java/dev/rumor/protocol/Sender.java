@@ -161,6 +161,16 @@ final class Sender {
         }
     }
 
+    /// The peer fetches the stored records that it lacks. From now on, this node sends it all later ones.
+    void startAfterStored(Link link) {
+        link.isPositionKnown = true;
+        for (OriginLog log : logs.all()) {
+            if (log.written().number() < available(log).number() && routes.sends(link, log.origin, true)) {
+                enqueue(replaceCursor(link, log, log.written(), Long.MAX_VALUE));
+            }
+        }
+    }
+
     /// The peer wants the new records of other logs from now on.
     void subscribed(Link link, Message.Subscribe message) {
         Set<Origin> before = link.subscribed == null ? Collections.singleton(directory.origin()) : link.subscribed;

@@ -42,8 +42,10 @@ final class Summaries {
     private final Context context;
     private final Logs logs;
     private final Membership membership;
+    private final CommitAnnouncer announcer;
 
-    Summaries(Context context, Logs logs, Membership membership) {
+    Summaries(Context context, Logs logs, Membership membership, CommitAnnouncer announcer) {
+        this.announcer = announcer;
         this.context = context;
         this.logs = logs;
         this.membership = membership;
@@ -63,17 +65,26 @@ final class Summaries {
                 context.send(link, new Message.Entries(entries, false));
             }
         } else {
-            List<Message.Stored> stored = logs(summary.subject()).differing(summary.hashes()).stream()
+            List<OriginLog> differing = logs(summary.subject()).differing(summary.hashes());
+            List<Message.Stored> stored = differing.stream()
                     .filter(OriginLog::isInVector)
                     .map(OriginLog::toStored)
                     .toList();
-            if (!stored.isEmpty()) {
-                context.send(link, new Message.Vector(stored, false, false, false));
+            context.send(link, new Message.Vector(stored, false, false, false));
+            if (summary.subject() == Subject.COMMITS) {
+                announcer.sendMajorities(link, differing);
             }
         }
         if (summary.isAnswerRequired()) {
             send(link, summary.subject(), false);
         }
+    }
+
+    private static long incompleteCommits(OriginLog log) {
+        long upTo = Math.max(log.majority, log.committed);
+        long withoutSmall =
+                log.withoutSmall == null ? 0 : log.withoutSmall.upTo().number();
+        return log.isInVector() ? Hash.combine(log.originHash + upTo, Math.max(withoutSmall, log.committed)) : 0;
     }
 
     private Items<Entry> entries() {
@@ -85,6 +96,7 @@ final class Summaries {
         return new Items<>(
                 logs.all(),
                 log -> log.originHash,
-                log -> log.hashInVector + (subject == Subject.COMMITS ? log.commitHash(activeHash) : 0));
+                log -> log.hashInVector
+                        + (subject == Subject.COMMITS ? log.commitHash(activeHash) + incompleteCommits(log) : 0));
     }
 }

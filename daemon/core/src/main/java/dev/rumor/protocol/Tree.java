@@ -19,6 +19,9 @@ final class Tree implements Routing {
 
     private static final long CHECK_NANOS = Duration.ofMillis(200).toNanos();
 
+    /// The number of concurrent dials with which a small group of members searches for others.
+    private static final int SEARCHES = 8;
+
     private final Context context;
     private final Settings settings;
     private final RandomGenerator random;
@@ -42,6 +45,10 @@ final class Tree implements Routing {
     private List<Link> backupChildren = List.of();
 
     private boolean hasDetourChild;
+
+    /// Whether this process has ever reached most members.
+    private boolean hadMajority;
+
     private long nextCheck = Context.NEVER;
 
     Tree(
@@ -309,6 +316,18 @@ final class Tree implements Routing {
         }
     }
 
+    /// A partition can put all neighbours of a few members on the other side. Only random dials then find the members
+    /// of their own side. A node that starts does not search, because the whole fleet may be starting.
+    private void searchOwnSide() {
+        hadMajority |= 2 * paths.reachable() > membership.memberCount();
+        if (hadMajority && dials.pendingVisits() < SEARCHES / paths.reachable()) {
+            Member member = membership.all().get(random.nextInt(membership.memberCount()));
+            if (!paths.isReached(member.origin())) {
+                visit(member);
+            }
+        }
+    }
+
     @Override
     public void stayConnected(List<String> names) {
         dials.keepWatched(names);
@@ -331,6 +350,7 @@ final class Tree implements Routing {
         long lateNanos = context.now() - nextCheck;
         nextCheck = context.now() + CHECK_NANOS;
         dials.expire(listener::visitFailed);
+        searchOwnSide();
         uplinks.expire(lateNanos > CHECK_NANOS ? lateNanos : 0);
         update();
     }

@@ -395,6 +395,11 @@ public final class FailureDetector {
         return graph.isReachable(member);
     }
 
+    /// The number of reachable nodes, including this one.
+    public int reachable() {
+        return graph.reachable();
+    }
+
     /// The number of links between this member and each other reachable one. Only reports count, so all nodes compute
     /// the same.
     public Map<Origin, Integer> distancesFrom(Origin member) {
