@@ -97,6 +97,11 @@ final class PeerConnection {
         return !member.isEmpty();
     }
 
+    /// Whether this node has dialled, and has neither accepted nor closed the connection.
+    boolean isUndecidedDial() {
+        return target != null && !isAccepted() && !isClosing();
+    }
+
     void dataReceived() {
         silentChecks = 0;
     }
@@ -129,8 +134,10 @@ final class PeerConnection {
         return !closeReason.isEmpty();
     }
 
-    /// Has no effect if a reason is already set.
+    /// Keeps an earlier reason. A peer that has accepted the connection sends large frames until it learns of the
+    /// end, so the remaining bytes are not checked.
     void setCloseReason(String reason) {
+        framing.discard();
         closeReason = closeReason.isEmpty() ? reason : closeReason;
     }
 

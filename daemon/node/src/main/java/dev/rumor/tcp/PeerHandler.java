@@ -60,7 +60,9 @@ final class PeerHandler extends SimpleChannelInboundHandler<ByteBuf> {
                 connection.expectedByPeer = ExpectedMember.decode(frame.nioBuffer());
             }
             events.received(connection, message, Framing.LENGTH_BYTES + frame.readableBytes());
-            if (connection.limits().hasReachedFrameLimit()) {
+            // The hello of a dialled peer says that it has accepted, so any message of any size can follow.
+            boolean isAhead = message instanceof Message.Hello && connection.isUndecidedDial();
+            if (isAhead || connection.limits().hasReachedFrameLimit()) {
                 connection.framing().pause();
             }
         }
@@ -96,7 +98,8 @@ final class PeerHandler extends SimpleChannelInboundHandler<ByteBuf> {
         connection.limits().resetFrameCount(this::resume);
     }
 
-    private void resume() {
+    /// Decodes the frames that have waited, and continues to read.
+    void resume() {
         connection.framing().resume();
         readCompleted();
     }

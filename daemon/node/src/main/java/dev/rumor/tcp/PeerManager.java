@@ -113,6 +113,9 @@ final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
             return;
         }
         connection.accept(effect.name());
+        if (connection.framing().isPaused()) {
+            host.post(() -> resume(connection));
+        }
         channels.handshakeCompleted(connection.channel);
         addressCheck.accepted(connection);
         if (dialer.connected(effect.name())) {
@@ -120,6 +123,13 @@ final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
         }
         if (connection.target != null) {
             identified(connection.target, effect.name());
+        }
+    }
+
+    private static void resume(PeerConnection connection) {
+        PeerHandler handler = connection.channel.pipeline().get(PeerHandler.class);
+        if (handler != null) {
+            handler.resume();
         }
     }
 

@@ -45,7 +45,7 @@ public final class Framing {
     public static final class Decoder extends ByteToMessageDecoder {
         private final Backpressure backpressure;
         private int maxFrameBytes;
-        private boolean invalid;
+        private boolean discards;
         private boolean paused;
         private boolean waitsForBackpressure;
         private ChannelHandlerContext context;
@@ -67,6 +67,11 @@ public final class Framing {
                         "the maximum size of a frame must be 1 to " + MAX_FRAME_BYTES + " bytes, not " + bytes);
             }
             maxFrameBytes = bytes;
+        }
+
+        /// Ignores all further bytes, including the buffered ones.
+        public void discard() {
+            discards = true;
         }
 
         /// Stops reading and decoding until [#resume] is called.
@@ -165,7 +170,7 @@ public final class Framing {
         @Override
         protected void decode(ChannelHandlerContext ignored, ByteBuf in, List<Object> out) throws MalformedException {
             missingBytes = 0;
-            if (invalid) {
+            if (discards) {
                 in.skipBytes(in.readableBytes());
                 return;
             }
@@ -178,7 +183,7 @@ public final class Framing {
             }
             long length = in.getUnsignedInt(in.readerIndex());
             if (length == 0 || length > maxFrameBytes) {
-                invalid = true;
+                discards = true;
                 in.skipBytes(in.readableBytes());
                 throw new MalformedException(
                         "the length of a frame must be 1 to " + maxFrameBytes + " bytes, not " + length);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.rumor.client.Address;
+import dev.rumor.host.DropReason;
 import dev.rumor.host.KeyValues;
 import dev.rumor.host.LinkedHostContract;
 import dev.rumor.host.NodeObserver;
@@ -12,24 +13,40 @@ import dev.rumor.host.ProtocolNode;
 import dev.rumor.host.ScriptedNode;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
+import dev.rumor.protocol.cluster.Absence;
+import dev.rumor.protocol.cluster.Entry;
+import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.storage.MemoryStore;
 import dev.rumor.wire.PeerCodec;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class TcpHostTest extends LinkedHostContract {
 
     private static final byte[] PEER = "RUMP".getBytes(StandardCharsets.US_ASCII);
+
+    private static final Message HELLO =
+            new Message.Hello("default", Message.PROTOCOL, new Origin("peer", 1), 1, 1, true, 0, "0.3.0");
+
+    /// Exceeds the limit for the frames of a handshake, as the member list of a few dozen members does.
+    private static final Message LARGE = new Message.Entries(
+            IntStream.range(0, 1_000)
+                    .<Entry>mapToObj(k -> new Absence(new Origin("n" + k, 1), 1))
+                    .toList(),
+            true);
 
     private final List<TcpHost> hosts = new ArrayList<>();
 
@@ -92,6 +109,44 @@ class TcpHostTest extends LinkedHostContract {
         }
         await().until(() -> node.events(Event.Disconnected.class).size() == 1);
         assertThat(node.events(Event.Received.class)).isEmpty();
+    }
+
+    /// Two nodes have dialled each other, and only this one knows it yet.
+    @Test
+    void largeFramesBehindARefusedHelloAreNoError() throws IOException {
+        ScriptedNode node = ScriptedNode.of(event -> event instanceof Event.Received received
+                ? List.of(new Effect.Close(received.link(), "peer", "another connection exists"))
+                : List.of());
+        try (ServerSocket seed = listen()) {
+            TcpHost host = host(node, List.of(addressOf(seed)));
+            try (Socket socket = seed.accept()) {
+                write(socket, HELLO, LARGE);
+                await().until(() -> !node.events(Event.Disconnected.class).isEmpty());
+            }
+            assertThat(host.dropCount(DropReason.INVALID_PEER_MESSAGE)).isZero();
+        }
+    }
+
+    /// The node first asks whether a former process of the peer still runs.
+    @Test
+    void framesBehindAHelloWaitUntilTheNodeAcceptsIt() throws IOException {
+        ScriptedNode node = new ScriptedNode((event, now) -> switch (event) {
+            case Event.Received(long _, Message.Hello _) -> List.of(new Effect.SetAlarm(now + 1_000_000));
+            case Event.AlarmExpired _ -> List.of(new Effect.Accept(1, "peer"));
+            default -> List.of();
+        });
+        try (ServerSocket seed = listen()) {
+            TcpHost host = host(node, List.of(addressOf(seed)));
+            try (Socket socket = seed.accept()) {
+                write(socket, HELLO, LARGE);
+                await().until(() -> node.events(Event.Received.class).size() == 2
+                        || !node.events(Event.Disconnected.class).isEmpty());
+                assertThat(host.dropCount(DropReason.INVALID_PEER_MESSAGE)).isZero();
+                assertThat(node.events(Event.Received.class))
+                        .extracting(Event.Received::message)
+                        .containsExactly(HELLO, LARGE);
+            }
+        }
     }
 
     @Test
@@ -185,9 +240,20 @@ class TcpHostTest extends LinkedHostContract {
         return new Socket(InetAddress.getLoopbackAddress(), host.address().getPort());
     }
 
-    private static void write(Socket socket, Message message) throws IOException {
-        OutputStream out = socket.getOutputStream();
-        out.write(PeerCodec.encode(message));
+    private static ServerSocket listen() throws IOException {
+        return new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
+    }
+
+    private static Address addressOf(ServerSocket socket) {
+        return new Address("127.0.0.1", socket.getLocalPort());
+    }
+
+    /// The messages arrive together.
+    private static void write(Socket socket, Message... messages) throws IOException {
+        OutputStream out = new BufferedOutputStream(socket.getOutputStream(), 1 << 16);
+        for (Message message : messages) {
+            out.write(PeerCodec.encode(message));
+        }
         out.flush();
     }
 
