@@ -10,6 +10,7 @@ import java.util.List;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSessionContext;
 import javax.net.ssl.TrustManager;
 
@@ -62,6 +63,12 @@ final class TlsContext extends SslContext {
         engine.setEnabledProtocols(new String[] {Handshake.TLS_VERSION});
         engine.setEnabledCipherSuites(CIPHER_SUITES.toArray(String[]::new));
         engine.setWantClientAuth(role == Role.SERVER_WITH_CLIENT_CERTIFICATES);
+        if (isClient()) {
+            // By default, the JDK also generates a key for P-256, which no node chooses.
+            SSLParameters parameters = engine.getSSLParameters();
+            parameters.setNamedGroups(new String[] {"x25519"});
+            engine.setSSLParameters(parameters);
+        }
         return engine;
     }
 
