@@ -50,6 +50,7 @@ final class AuthenticationHandler extends ChannelDuplexHandler {
     static void addTo(Channel channel, NodeSecurity security, boolean isServer, Executor cryptography) {
         // The handler gets no host name, because TLS would send it without encryption.
         SslHandler tls = security.tcpContext(isServer).newHandler(channel.alloc(), cryptography);
+        tls.setHandshakeTimeoutMillis(0); // PendingConnections has the only timeout
         channel.pipeline().addLast(tls, new AuthenticationHandler(security, tls, isServer));
     }
 

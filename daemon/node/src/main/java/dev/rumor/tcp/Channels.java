@@ -62,7 +62,7 @@ final class Channels {
         this.security = security;
         this.flushQueue = new FlushQueue(loop);
         this.pendingAccepted = new PendingConnections(PendingConnections.MAX_PENDING, drops);
-        this.pendingConnected = new PendingConnections(Integer.MAX_VALUE, drops);
+        this.pendingConnected = PendingConnections.ofDialled(drops);
         this.all = new DefaultChannelGroup(loop);
     }
 
@@ -94,12 +94,6 @@ final class Channels {
     /// Number of accepted connections that have not completed their handshake.
     int pendingCount() {
         return pendingAccepted.size();
-    }
-
-    /// Whether a further connection would only make the current handshakes of this node slower. One handshake is
-    /// always allowed, so that the connections of others cannot stop this node's own.
-    boolean hasTooManyHandshakes() {
-        return HandshakeThread.isOverloaded() && pendingConnected.size() > 0;
     }
 
     /// Adds an accepted connection, and closes it if it does not complete its handshake in time.
@@ -138,7 +132,7 @@ final class Channels {
                 .handler(initializer(channel -> {
                     configure(channel);
                     if (security != null) {
-                        AuthenticationHandler.addTo(channel, security, false, HandshakeThread.of(channel));
+                        AuthenticationHandler.addTo(channel, security, false, HandshakeThread.ofDialled(channel));
                     }
                 }));
         ChannelFuture connecting = bootstrap.connect(address);

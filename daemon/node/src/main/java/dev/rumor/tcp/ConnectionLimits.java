@@ -169,7 +169,7 @@ final class ConnectionLimits {
             }
         }
 
-        private long idleNanos() {
+        long idleNanos() {
             return hasSentFrame ? System.nanoTime() - lastActive : Long.MAX_VALUE;
         }
 

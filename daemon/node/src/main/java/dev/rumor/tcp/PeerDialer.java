@@ -17,7 +17,7 @@ import java.util.random.RandomGenerator;
 /// - A *seed* is an address from the configuration. The node connects to all IP addresses of its host name.
 /// - A *member* is a node name with one or more addresses. One connection is sufficient.
 ///
-/// Failed attempts are repeated without limit.
+/// Failed attempts are repeated without limit. [DialQueue] and [BusyAddresses] can delay an attempt.
 ///
 /// The dialer remembers which member it found at each address, to avoid a second connection to a member or a
 /// connection to this node itself. It forgets a member after its last connection is closed, because another
@@ -25,7 +25,7 @@ import java.util.random.RandomGenerator;
 ///
 /// In a large cluster, the node closes its connection to a seed when it has enough other connections. It then
 /// contacts the seed again at long intervals, in case the cluster has split, and immediately if no connection is
-/// left.
+/// left. The members share this task, so that the load of a seed does not grow with their number.
 ///
 /// Runs on the node's event loop.
 final class PeerDialer {
@@ -36,15 +36,28 @@ final class PeerDialer {
     /// The host name of a connected seed is resolved at this interval, because it may have new addresses.
     static final Duration SEED_REFRESH_INTERVAL = Duration.ofSeconds(30);
 
+    /// About this number of members contact each seed in a [#SEED_REFRESH_INTERVAL]. Each side of a split cluster
+    /// counts only its own members, so a small side finds the seeds as soon as a large one.
+    static final int SEED_CONTACTS = 30;
+
     /// The timers and connections that this class uses. Tests simulate them.
     interface Network {
+        /// Monotonic time.
+        long nanos();
+
         void schedule(Duration delay, Runnable task);
+
+        /// Whether handshakes wait for the CPU of this process.
+        boolean isOverloaded();
+
+        /// The number of members that are not absent, or 0 while this node needs its seeds to find its cluster.
+        int presentMembers();
 
         /// @param callback receives all addresses of the host, or an empty list; runs later on the event loop
         void resolve(Address address, Consumer<List<InetSocketAddress>> callback);
 
         /// Connects, and calls [PeerDialer#connectionClosed] after the attempt failed or the connection was
-        /// closed.
+        /// closed. Calls [PeerDialer#established] when the handshake begins.
         ///
         /// @param member the member that has advertised the address; empty for a seed
         void connect(InetSocketAddress address, String member);
@@ -63,7 +76,11 @@ final class PeerDialer {
     /// Members that the node has disconnected because it does not need a connection to them.
     private final Set<String> notNeeded = new HashSet<>();
 
+    /// The addresses with an attempt or a connection of this node.
     private final Set<InetSocketAddress> connecting = new HashSet<>();
+
+    private final DialQueue queue;
+    private final BusyAddresses busy;
     private final List<Target> seeds;
     private final Map<String, Target> members = new TreeMap<>();
 
@@ -71,6 +88,8 @@ final class PeerDialer {
         this.self = self;
         this.network = network;
         this.random = random;
+        this.queue = new DialQueue(network);
+        this.busy = new BusyAddresses(random);
         this.seeds = seeds.stream().map(Target::seed).toList();
     }
 
@@ -99,6 +118,27 @@ final class PeerDialer {
     boolean connected(String name) {
         notNeeded.remove(name);
         return connections.merge(name, 1, Integer::sum) == 1;
+    }
+
+    /// Called when the TCP connection to this address exists.
+    void established(InetSocketAddress address) {
+        queue.established(address);
+    }
+
+    /// Called when the node accepts the connection that it has opened to this address.
+    void handshakeCompleted(InetSocketAddress address) {
+        busy.remove(address);
+        queue.finished(address);
+    }
+
+    /// Called if the connection to this address has ended before the node has accepted it.
+    void handshakeFailed(InetSocketAddress address) {
+        busy.handshakeFailed(address, network.nanos());
+    }
+
+    /// The peers that have refused this node may accept it now.
+    void credentialsChanged() {
+        busy.clear();
     }
 
     /// Called when the node closes its connection to a peer.
@@ -145,7 +185,9 @@ final class PeerDialer {
         if (!notNeeded.contains(name)) {
             membersByAddress.values().removeIf(name::equals);
         }
-        seeds.forEach(this::retryIfDisconnected);
+        if (!sharesSeeds()) {
+            seeds.forEach(this::retryIfDisconnected);
+        }
         if (members.containsKey(name)) {
             retryIfDisconnected(members.get(name));
         }
@@ -156,6 +198,7 @@ final class PeerDialer {
     ///
     /// @return whether to log the failure: only the first failure of a seed, until the seed has been reached
     boolean connectFailed(InetSocketAddress address) {
+        busy.remove(address);
         boolean report = false;
         for (Target seed : seeds) {
             report |= !seed.failureReported && seed.resolved.contains(address);
@@ -167,6 +210,7 @@ final class PeerDialer {
     /// Called when the attempt to connect to this address failed, or when the connection was closed.
     void connectionClosed(InetSocketAddress address) {
         connecting.remove(address);
+        queue.finished(address);
     }
 
     void close() {
@@ -195,17 +239,44 @@ final class PeerDialer {
         if (target.removed) {
             return;
         }
+        if (target.isSeed() && sharesSeeds()) {
+            attemptByLot(target);
+            return;
+        }
         boolean connected = isConnected(target);
         if (connected && target.isSeed()) {
-            // Contact these addresses again, because a load balancer may now forward them to another node.
-            membersByAddress.values().removeIf(name -> name.equals(self) || notNeeded.contains(name));
-            notNeeded.retainAll(membersByAddress.values());
+            forgetUnusedSeeds();
         }
         target.attempts = connected ? 0 : target.attempts + 1;
         if (connected && !target.isSeed()) {
             return; // disconnected() starts the next timer
         }
         schedule(target, connected ? SEED_REFRESH_INTERVAL : backoff(target.attempts));
+        resolve(target);
+    }
+
+    private boolean sharesSeeds() {
+        return !seeds.isEmpty() && !connections.isEmpty() && network.presentMembers() > SEED_CONTACTS;
+    }
+
+    /// A failure is not repeated, because other members try the seed too.
+    private void attemptByLot(Target seed) {
+        seed.attempts = 0;
+        long interval = SEED_REFRESH_INTERVAL.toNanos();
+        schedule(seed, Duration.ofNanos(interval / 2 + random.nextLong(interval)));
+        if (random.nextInt(network.presentMembers()) < SEED_CONTACTS) {
+            forgetUnusedSeeds();
+            resolve(seed);
+        }
+    }
+
+    /// Lets the node contact these addresses again, because a load balancer may now forward them to another node.
+    private void forgetUnusedSeeds() {
+        membersByAddress.values().removeIf(name -> name.equals(self) || notNeeded.contains(name));
+        notNeeded.retainAll(membersByAddress.values());
+    }
+
+    private void resolve(Target target) {
         if (target.resolving || target.addresses.isEmpty()) {
             return;
         }
@@ -227,9 +298,27 @@ final class PeerDialer {
     }
 
     private void connect(InetSocketAddress address, Target target) {
-        if (needsConnection(address) && connecting.add(address)) {
-            network.connect(address, target.member);
+        if (isDue(address, target)) {
+            queue.add(address, () -> dial(address, target));
         }
+    }
+
+    /// The peer can have connected while the attempt was waiting.
+    private boolean dial(InetSocketAddress address, Target target) {
+        if (!isDue(address, target)) {
+            return false;
+        }
+        connecting.add(address);
+        network.connect(address, target.member);
+        return true;
+    }
+
+    private boolean isDue(InetSocketAddress address, Target target) {
+        return !target.removed
+                && !connections.containsKey(target.member)
+                && needsConnection(address)
+                && !connecting.contains(address)
+                && !busy.isPaused(address, network.nanos());
     }
 
     private boolean isConnected(Target target) {

@@ -46,6 +46,7 @@ final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
     private final RateLimitedLog info;
     private final RateLimitedLog warnings;
     private final AddressCheck addressCheck;
+    private final SeedVisitors visitors = new SeedVisitors(SeedVisitors.LIMIT, System::nanoTime);
     private long startNanos;
     private Future<?> silenceCheck;
     private boolean hasReachedSeeds;
@@ -100,6 +101,12 @@ final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
         }
     }
 
+    /// Applies changed secrets and authorities.
+    void credentialsChanged() {
+        channels.closeRevoked();
+        dialer.credentialsChanged();
+    }
+
     /// Sets the reason that is logged when the connections are closed.
     void setStopReason() {
         connections.all().forEach(each -> each.setCloseReason("this node is stopping"));
@@ -123,6 +130,7 @@ final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
         }
         if (connection.target != null) {
             identified(connection.target, effect.name());
+            dialer.handshakeCompleted(connection.target);
         }
     }
 
@@ -186,15 +194,17 @@ final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
         connections.limits().makeRoomFor(channel);
         if (connections.limits().isFull()) {
             String why = "too many peers are connected: the limit is " + PeerConnections.MAX_PEERS;
-            channels.drops()
-                    .add(
-                            DropReason.TOO_MANY_PEERS,
-                            "refused peer " + Sockets.text(channel.remoteAddress()) + ": " + why);
-            Message refusal = new Message.Refusal(Message.Refusal.Reason.UNEXPECTED_MESSAGE, why, options.name());
-            Channels.closeWithMessage(channel, Unpooled.wrappedBuffer(PeerCodec.encode(refusal)));
+            Channels.closeWithMessage(channel, Unpooled.wrappedBuffer(PeerCodec.encode(refusalAtLimit(channel, why))));
             return;
         }
         opened(channel, null, null);
+    }
+
+    /// Counts the refusal, and returns the message for the peer.
+    private Message refusalAtLimit(Channel channel, String why) {
+        String peer = Sockets.text(channel.remoteAddress());
+        channels.drops().add(DropReason.TOO_MANY_PEERS, "refused peer " + peer + ": " + why);
+        return new Message.Refusal(Message.Refusal.Reason.UNEXPECTED_MESSAGE, why, options.name());
     }
 
     private void opened(Channel channel, InetSocketAddress target, Origin expected) {
@@ -217,7 +227,7 @@ final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
         }
         if (!connection.isAccepted()) {
             channels.dataReceived(connection.channel);
-            if (!admit(connection, message)) {
+            if (!admit(connection, message) || !admitVisitor(connection, message)) {
                 return;
             }
         }
@@ -290,6 +300,19 @@ final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
         return !connection.isClosing();
     }
 
+    /// Applies the limit of [SeedVisitors]. Returns false if it has closed the connection.
+    private boolean admitVisitor(PeerConnection connection, Message message) {
+        boolean isVisitor =
+                message instanceof Message.Hello && connection.target == null && connection.expectedByPeer == null;
+        if (!isVisitor || visitors.admit(connection)) {
+            return true;
+        }
+        String why = "too many peers use this node as their seed: the limit is " + SeedVisitors.LIMIT;
+        connections.send(List.of(connection.number), refusalAtLimit(connection.channel, why));
+        close(connection, why);
+        return false;
+    }
+
     private boolean isJoining() {
         return !options.seeds().isEmpty() && !hasReachedSeeds && System.nanoTime() - startNanos < JOIN_TIME.toNanos()
                 || connections.all().stream().anyMatch(PeerConnection::isAccepted);
@@ -348,8 +371,12 @@ final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
     @Override
     public void closed(PeerConnection connection) {
         connections.remove(connection);
+        visitors.remove(connection);
         addressCheck.finished(connection, false);
         if (connection.target != null) {
+            if (!connection.isAccepted()) {
+                dialer.handshakeFailed(connection.target);
+            }
             dialer.connectionClosed(connection.target);
         }
         String reason = connection.isClosing() ? connection.closeReason() : "the peer closed the connection";
@@ -365,6 +392,21 @@ final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
     // --- for the dialer
 
     @Override
+    public long nanos() {
+        return System.nanoTime();
+    }
+
+    @Override
+    public boolean isOverloaded() {
+        return options.security() != null && HandshakeThread.isOverloaded();
+    }
+
+    @Override
+    public int presentMembers() {
+        return host.presentMembers();
+    }
+
+    @Override
     public void schedule(Duration delay, Runnable task) {
         channels.loop().schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
     }
@@ -376,14 +418,11 @@ final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
 
     @Override
     public void connect(InetSocketAddress address, String member) {
-        if (channels.hasTooManyHandshakes()) {
-            dialer.connectionClosed(address); // the dialer tries again
-            return;
-        }
         Origin expected = member.isEmpty() ? null : originOf(member);
         ChannelFuture connecting = channels.connect(address);
         connecting.addListener(done -> {
             if (done.isSuccess()) {
+                dialer.established(address);
                 opened(connecting.channel(), address, expected);
             } else {
                 if (dialer.connectFailed(address)) {

@@ -5,14 +5,16 @@ import dev.rumor.host.DropReason;
 import dev.rumor.net.Sockets;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /// Connections that have not completed their handshake. They are closed after five seconds. If there are too
-/// many, the address with the most connections loses the one that has been silent for longest. A host that opens
-/// many connections therefore loses its own.
+/// many, the address with the most connections loses the one that has been silent for longest, if possible one that
+/// has cost no CPU time yet. A host that opens many connections therefore loses its own.
 final class PendingConnections {
 
     /// Maximum number of accepted connections without a handshake.
@@ -21,6 +23,7 @@ final class PendingConnections {
     private static final int HANDSHAKE_SECONDS = 5;
 
     private final int limit;
+    private final int seconds;
     private final DropCounter drops;
     private final AddressShares shares = new AddressShares();
 
@@ -30,8 +33,19 @@ final class PendingConnections {
     private final ChannelFutureListener onClose = closed -> remove(closed.channel());
 
     PendingConnections(int limit, DropCounter drops) {
+        this(limit, HANDSHAKE_SECONDS, drops);
+    }
+
+    private PendingConnections(int limit, int seconds, DropCounter drops) {
         this.limit = limit;
+        this.seconds = seconds;
         this.drops = drops;
+    }
+
+    /// The accepting node has one timeout for the authentication, and a second one for the hello. The dialling node
+    /// waits for both, because it would otherwise abandon a handshake that its peer is about to complete.
+    static PendingConnections ofDialled(DropCounter drops) {
+        return new PendingConnections(Integer.MAX_VALUE, 2 * HANDSHAKE_SECONDS, drops);
     }
 
     void add(Channel channel) {
@@ -40,7 +54,7 @@ final class PendingConnections {
             close(
                     timeouts.keySet().stream()
                             .filter(each -> shares.count(each) == largest)
-                            .findFirst()
+                            .min(Comparator.comparing(HandshakeThread::hasBegun))
                             .orElseThrow(),
                     DropReason.TOO_MANY_HANDSHAKES,
                     "too many connections without a handshake: the limit is " + limit);
@@ -52,8 +66,8 @@ final class PendingConnections {
                                 () -> close(
                                         channel,
                                         DropReason.HANDSHAKE_TIMEOUT,
-                                        "no handshake within " + HANDSHAKE_SECONDS + " s"),
-                                HANDSHAKE_SECONDS,
+                                        "no handshake within " + seconds + " s"),
+ seconds,
                                 TimeUnit.SECONDS));
         shares.add(channel);
         channel.closeFuture().addListener(onClose);
@@ -78,9 +92,11 @@ final class PendingConnections {
 
     private void close(Channel channel, DropReason reason, String why) {
         drops.add(reason, "closed the connection to " + Sockets.text(channel.remoteAddress()) + ": " + why);
-        // A TLS connection can take a moment to close.
         remove(channel);
-        channel.close();
+        // This skips the TLS handler. It would send an alert without encryption, which a peer that has the keys
+        // already reports as a failed authentication.
+        ChannelHandlerContext first = channel.pipeline().firstContext();
+        (first == null ? channel : first).close();
     }
 
     int size() {

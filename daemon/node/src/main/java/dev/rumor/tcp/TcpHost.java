@@ -139,6 +139,11 @@ public final class TcpHost implements NodeLoop {
     private boolean versionsMayHaveChanged = true;
     private boolean areClientsPaused;
 
+    /// The version of the member list in which [#presentMembers] were counted.
+    private long countedVersion = -1;
+
+    private int presentMembers;
+
     /// Belongs to the event loop of the clients.
     private boolean isWakeScheduled;
 
@@ -303,7 +308,7 @@ public final class TcpHost implements NodeLoop {
         if (options.security() != null) {
             options.security().onChange(() -> {
                 clients.closeRevoked();
-                post(channels::closeRevoked);
+                post(peers::credentialsChanged);
             });
             Runnable refresh =
                     () -> Thread.startVirtualThread(() -> options.security().refresh(log));
@@ -665,6 +670,17 @@ public final class TcpHost implements NodeLoop {
 
     Optional<KnownMembers> knownMembers() {
         return node.knownMembers();
+    }
+
+    /// See [PeerDialer.Network#presentMembers].
+    int presentMembers() {
+        if (countedVersion != node.membersVersion()) {
+            countedVersion = node.membersVersion();
+            presentMembers = (int) node.status().members().stream()
+                    .filter(each -> each.reachability() != Status.Reachability.ABSENT)
+                    .count();
+        }
+        return keys.whyNotReady().isPresent() ? 0 : presentMembers;
     }
 
     @Override

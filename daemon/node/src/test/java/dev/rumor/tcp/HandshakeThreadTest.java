@@ -11,7 +11,10 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -32,7 +35,7 @@ class HandshakeThreadTest {
 
     private void overload() {
         for (int k = 0; k < 10; k++) {
-            HandshakeThread.of(open).execute(release::join);
+            HandshakeThread.ofDialled(open).execute(release::join);
         }
     }
 
@@ -59,15 +62,32 @@ class HandshakeThreadTest {
     }
 
     @Test
+    void begunHandshakesContinueFirstAndThenTheNewestOneBegins() {
+        Executor begun = HandshakeThread.ofAccepted(new EmbeddedChannel());
+        CompletableFuture.runAsync(() -> {}, begun).join();
+        List<String> order = new CopyOnWriteArrayList<>();
+        overload();
+        HandshakeThread.ofAccepted(new EmbeddedChannel()).execute(() -> order.add("old"));
+        begun.execute(() -> order.add("begun"));
+        HandshakeThread.ofDialled(new EmbeddedChannel()).execute(() -> order.add("dialled"));
+        HandshakeThread.ofAccepted(new EmbeddedChannel()).execute(() -> order.add("new"));
+
+        release.complete(null);
+
+        await().until(() -> order.size() == 4);
+        assertThat(order).containsExactly("begun", "dialled", "new", "old");
+    }
+
+    @Test
     void aClosedConnectionCausesNoFurtherWork() {
         EmbeddedChannel closed = new EmbeddedChannel();
         AtomicInteger steps = new AtomicInteger();
         overload();
-        HandshakeThread.of(closed).execute(steps::incrementAndGet);
+        HandshakeThread.ofDialled(closed).execute(steps::incrementAndGet);
         closed.close();
 
         release.complete(null);
-        CompletableFuture.runAsync(() -> {}, HandshakeThread.of(open)).join();
+        CompletableFuture.runAsync(() -> {}, HandshakeThread.ofDialled(open)).join();
 
         assertThat(steps).hasValue(0);
         assertThat(HandshakeThread.isOverloaded()).isFalse();

@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PeerDialerTest {
 
@@ -205,6 +208,144 @@ class PeerDialerTest {
         assertThat(network.attempts).isEmpty();
     }
 
+    @Test
+    void onlyAFewHandshakesRunAtATime() {
+        PeerDialer dialer = dialerOfMembers(20);
+        network.onConnect = dialer::established;
+        network.advanceTime(Duration.ofSeconds(1));
+        assertThat(network.attempts).hasSize(DialQueue.PLACES);
+        dialer.handshakeCompleted(network.attempts.getFirst());
+        assertThat(network.attempts).hasSize(DialQueue.PLACES + 1);
+    }
+
+    @Test
+    void anOverloadedNodeRunsOneHandshakeToItsEnd() {
+        PeerDialer dialer = dialerOfMembers(20);
+        network.onConnect = dialer::established;
+        network.isOverloaded = true;
+        network.advanceTime(LONG);
+        assertThat(network.attempts).hasSize(1);
+        dialer.connectionClosed(network.attempts.getFirst());
+        assertThat(network.attempts).hasSize(2);
+    }
+
+    @Test
+    void deadHostsHardlyDelayOtherDials() {
+        dialerOfMembers(20);
+        network.advanceTime(DialQueue.CONNECT_TIME.multipliedBy(20 / DialQueue.PLACES));
+        assertThat(network.attempts).hasSize(20);
+    }
+
+    @Test
+    void frozenPeersLoseTheirPlaces() {
+        PeerDialer dialer = dialerOfMembers(2 * DialQueue.PLACES);
+        network.onConnect = dialer::established;
+        network.advanceTime(DialQueue.HANDSHAKE_TIME.plus(PeerDialer.MIN_BACKOFF));
+        assertThat(network.attempts).hasSize(2 * DialQueue.PLACES);
+    }
+
+    @Test
+    void aMemberThatConnectsWhileItsDialWaitsIsNotDialled() {
+        PeerDialer dialer = dialerOfMembers(20);
+        network.onConnect = dialer::established;
+        network.advanceTime(Duration.ofSeconds(1));
+        IntStream.range(0, 20).forEach(k -> dialer.connected("n" + k));
+        network.advanceTime(LONG);
+        assertThat(network.attempts).hasSize(DialQueue.PLACES);
+    }
+
+    @Test
+    void thePausesGrowWhileAPeerCompletesNoHandshake() {
+        dialerOfBusySeed();
+        network.advanceTime(Duration.ofSeconds(10));
+        assertThat(network.longestPause()).isLessThan(Duration.ofSeconds(5));
+        network.advanceTime(Duration.ofMinutes(2));
+        network.attempts.clear();
+        network.advanceTime(Duration.ofMinutes(10));
+        assertThat(network.attempts).hasSizeBetween(20, 60);
+        assertThat(network.longestPause()).isLessThan(BusyAddresses.MAX_PAUSE.plus(PeerDialer.MAX_BACKOFF));
+    }
+
+    @Test
+    void newCredentialsEndThePauses() {
+        PeerDialer dialer = dialerOfBusySeed();
+        network.advanceTime(Duration.ofMinutes(10));
+        network.attempts.clear();
+        dialer.credentialsChanged();
+        network.advanceTime(PeerDialer.MAX_BACKOFF.multipliedBy(2));
+        assertThat(network.attempts).hasSizeGreaterThan(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, true", "3000, true", "100, false", "3000, false"})
+    void aSeedIsContactedAboutOncePerSecondAtAnySize(int members, boolean isRunning) {
+        network.presentMembers = members;
+        for (int k = 0; k < members; k++) {
+            startMemberOfLargeCluster(k, isRunning);
+        }
+        network.advanceTime(Duration.ofMinutes(5));
+        assertThat(network.attempts).hasSizeBetween(250, 400);
+    }
+
+    @Test
+    void theSmallSideOfASplitClusterContactsTheSeedItself() {
+        network.presentMembers = 1_000_000;
+        startMemberOfLargeCluster(1, false);
+        network.advanceTime(LONG);
+        assertThat(network.attempts).isEmpty();
+        network.presentMembers = 2;
+        network.advanceTime(PeerDialer.SEED_REFRESH_INTERVAL);
+        assertThat(network.attempts).isNotEmpty();
+    }
+
+    @Test
+    void aMemberOfALargeClusterContactsTheSeedAtOnceOnlyAfterItsLastConnection() {
+        network.presentMembers = 1_000_000;
+        PeerDialer dialer = startMemberOfLargeCluster(1, false);
+        dialer.connected("other");
+        network.advanceTime(LONG);
+        dialer.disconnected("other");
+        network.advanceTime(LONG);
+        assertThat(network.attempts).isEmpty();
+        dialer.disconnected("neighbour");
+        network.advanceTime(PeerDialer.MIN_BACKOFF);
+        assertThat(network.attempts).isNotEmpty();
+    }
+
+    /// The member has a neighbour, and closes each connection to the seed.
+    private PeerDialer startMemberOfLargeCluster(int number, boolean isSeedRunning) {
+        SimulatedNetwork own = new SimulatedNetwork(network);
+        PeerDialer dialer = new PeerDialer("self", addresses("10.0.0.1:7400"), own, new SplittableRandom(number));
+        own.onConnect = target -> {
+            if (isSeedRunning) {
+                connect(dialer, target, "seed");
+                dialer.connectionNotNeeded("seed");
+                dialer.disconnected("seed");
+            }
+            dialer.connectionClosed(target);
+        };
+        dialer.connected("neighbour");
+        dialer.start();
+        return dialer;
+    }
+
+    private PeerDialer dialerOfBusySeed() {
+        PeerDialer dialer = dialer("10.0.0.1:7400");
+        network.onConnect = target -> {
+            dialer.established(target);
+            dialer.handshakeFailed(target);
+            dialer.connectionClosed(target);
+        };
+        dialer.start();
+        return dialer;
+    }
+
+    private PeerDialer dialerOfMembers(int count) {
+        PeerDialer dialer = dialer();
+        IntStream.range(0, count).forEach(k -> dialer.addMember("n" + k, addresses("10.0.1." + k + ":7400")));
+        return dialer;
+    }
+
     private PeerDialer dialer(String... seeds) {
         return new PeerDialer("self", addresses(seeds), network, new SplittableRandom(7));
     }
@@ -235,6 +376,19 @@ class PeerDialerTest {
         private Consumer<InetSocketAddress> onConnect = address -> {};
         private long now;
         private long order;
+        private boolean isOverloaded;
+        private int presentMembers;
+
+        /// Has the timers and the attempts of all dialers in a test.
+        private final SimulatedNetwork shared;
+
+        SimulatedNetwork() {
+            shared = this;
+        }
+
+        SimulatedNetwork(SimulatedNetwork shared) {
+            this.shared = shared;
+        }
 
         void advanceTime(Duration time) {
             long until = now + time.toNanos();
@@ -256,7 +410,22 @@ class PeerDialerTest {
 
         @Override
         public void schedule(Duration delay, Runnable task) {
-            tasks.add(new Task(now + delay.toNanos(), order++, task));
+            shared.tasks.add(new Task(nanos() + delay.toNanos(), shared.order++, task));
+        }
+
+        @Override
+        public long nanos() {
+            return shared.now;
+        }
+
+        @Override
+        public boolean isOverloaded() {
+            return isOverloaded;
+        }
+
+        @Override
+        public int presentMembers() {
+            return shared.presentMembers;
         }
 
         @Override
@@ -272,8 +441,8 @@ class PeerDialerTest {
 
         @Override
         public void connect(InetSocketAddress address, String member) {
-            attempts.add(address);
-            times.add(now);
+            shared.attempts.add(address);
+            shared.times.add(nanos());
             schedule(Duration.ZERO, () -> onConnect.accept(address));
         }
     }

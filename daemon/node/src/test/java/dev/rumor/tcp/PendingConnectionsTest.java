@@ -6,8 +6,12 @@ import dev.rumor.host.DropCounter;
 import dev.rumor.host.DropReason;
 import dev.rumor.net.RateLimitedLog;
 import io.netty.channel.embedded.EmbeddedChannel;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class PendingConnectionsTest {
 
@@ -64,6 +68,41 @@ class PendingConnectionsTest {
         assertThat(active.isOpen()).isTrue();
         assertThat(drops.count(DropReason.TOO_MANY_HANDSHAKES)).isEqualTo(1);
         active.close();
+    }
+
+    @Test
+    void aHandshakeThatHasCostCpuTimeIsReplacedLast() {
+        PendingConnections pending = new PendingConnections(2, drops);
+        EmbeddedChannel begun = channelWithFrozenTime();
+        EmbeddedChannel waiting = channelWithFrozenTime();
+        pending.add(begun);
+        pending.add(waiting);
+        CompletableFuture.runAsync(() -> {}, HandshakeThread.ofAccepted(begun)).join();
+        pending.add(channelWithFrozenTime());
+        assertThat(waiting.isOpen()).isFalse();
+        assertThat(begun.isOpen()).isTrue();
+        begun.close();
+    }
+
+    @Test
+    void aDiallingNodeWaitsForBothTimeoutsOfItsPeer() {
+        EmbeddedChannel channel = channelWithFrozenTime();
+        PendingConnections.ofDialled(drops).add(channel);
+        advanceTime(channel, 9_999);
+        assertThat(channel.isOpen()).isTrue();
+        advanceTime(channel, 1);
+        assertThat(channel.isOpen()).isFalse();
+    }
+
+    @Test
+    void aTimeoutSendsNoTlsAlert(@TempDir Path directory) throws IOException {
+        EmbeddedChannel channel = channelWithFrozenTime();
+        AuthenticationHandler.addTo(channel, TlsPipe.securityWithSecret(directory), false, Runnable::run);
+        assertThat(channel.releaseOutbound()).as("the client hello").isTrue();
+        PendingConnections.ofDialled(drops).add(channel);
+        advanceTime(channel, 10_000);
+        assertThat(channel.isOpen()).isFalse();
+        assertThat(channel.outboundMessages()).isEmpty();
     }
 
     private static EmbeddedChannel channelWithFrozenTime() {

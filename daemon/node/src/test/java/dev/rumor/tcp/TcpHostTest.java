@@ -18,6 +18,7 @@ import dev.rumor.protocol.cluster.Entry;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.storage.MemoryStore;
+import dev.rumor.wire.ExpectedMember;
 import dev.rumor.wire.PeerCodec;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -147,6 +148,37 @@ class TcpHostTest extends LinkedHostContract {
                         .containsExactly(HELLO, LARGE);
             }
         }
+    }
+
+    @Test
+    void aSeedWithTooManyVisitorsStillAcceptsItsNeighbours() throws IOException {
+        ScriptedNode node = ScriptedNode.of(event -> event instanceof Event.Received(long link, Message _)
+                ? List.of(new Effect.Accept(link, "n" + link), new Effect.Send(List.of(link), HELLO))
+                : List.of());
+        TcpHost host = host(node, List.of());
+        List<Socket> sockets = new ArrayList<>();
+        try {
+            for (int k = 0; k <= SeedVisitors.LIMIT; k++) {
+                greet(host, PeerCodec.encode(HELLO), sockets);
+            }
+            assertThat(host.dropCount(DropReason.TOO_MANY_PEERS)).isEqualTo(1);
+            greet(host, ExpectedMember.encode(HELLO, new Origin("test", 1)), sockets);
+            assertThat(host.dropCount(DropReason.TOO_MANY_PEERS)).isEqualTo(1);
+        } finally {
+            for (Socket each : sockets) {
+                each.close();
+            }
+        }
+    }
+
+    /// Opens a further connection, and waits for the answer to the frame.
+    private static void greet(TcpHost host, byte[] frame, List<Socket> sockets) throws IOException {
+        Socket socket = connect(host);
+        sockets.add(socket);
+        socket.setTcpNoDelay(true);
+        socket.getOutputStream().write(PEER);
+        socket.getOutputStream().write(frame);
+        assertThat(socket.getInputStream().read()).isNotNegative();
     }
 
     @Test

@@ -30,9 +30,7 @@ public final class TlsPipe {
     /// @param directory for the secret file
     public TlsPipe(FrameGenerator generator, Path directory) throws IOException {
         this.generator = generator;
-        Path secret = Files.writeString(directory.resolve("secret"), ClusterSecrets.generate());
-        NodeSecurity security = NodeSecurity.open(new NodeSecurity.Options(
-                "n1", "rumor", new NodeSecurity.Secret(secret), Optional.empty(), Optional.empty(), List.of()));
+        NodeSecurity security = securityWithSecret(directory);
         for (EmbeddedChannel each : List.of(sender, receiver)) {
             each.freezeTime();
             // A pool would count as retained memory.
@@ -45,6 +43,12 @@ public final class TlsPipe {
             transfer(receiver, sender);
         }
         assertThat(AuthenticationHandler.identity(receiver)).isNotNull();
+    }
+
+    static NodeSecurity securityWithSecret(Path directory) throws IOException {
+        Path secret = Files.writeString(directory.resolve("secret"), ClusterSecrets.generate());
+        return NodeSecurity.open(new NodeSecurity.Options(
+                "n1", "rumor", new NodeSecurity.Secret(secret), Optional.empty(), Optional.empty(), List.of()));
     }
 
     private static void transfer(EmbeddedChannel from, EmbeddedChannel to) {
