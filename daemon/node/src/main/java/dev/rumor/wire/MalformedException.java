@@ -29,7 +29,13 @@ public final class MalformedException extends Exception {
     /// Whether the text is free of control characters, line separators, and characters that change the direction
     /// of the text.
     public static boolean isPrintable(String text) {
-        return !CONTROL.matcher(text).find();
+        // Most texts are in ASCII, and the pattern would take a third of the time for decoding a message.
+        for (int k = 0; k < text.length(); k++) {
+            if (text.charAt(k) < ' ' || text.charAt(k) > '~') {
+                return !CONTROL.matcher(text).find();
+            }
+        }
+        return true;
     }
 
     /// Shortens the text, and replaces characters that are not printable.
