@@ -64,10 +64,8 @@ final class PendingConnections {
                 channel.eventLoop()
                         .schedule(
                                 () -> close(
-                                        channel,
-                                        DropReason.HANDSHAKE_TIMEOUT,
-                                        "no handshake within " + seconds + " s"),
- seconds,
+                                        channel, DropReason.HANDSHAKE_TIMEOUT, "no handshake within " + seconds + " s"),
+                                seconds,
                                 TimeUnit.SECONDS));
         shares.add(channel);
         channel.closeFuture().addListener(onClose);

@@ -85,7 +85,8 @@ final class ProtocolDetector extends ByteToMessageDecoder {
         if (security != null && in.getByte(in.readerIndex()) == TLS_HANDSHAKE) {
             ChannelPipeline pipeline = context.pipeline();
             onPreface.accept(context.channel());
-            AuthenticationHandler.addTo(context.channel(), security, true, HandshakeThread.ofAccepted(context.channel()));
+            AuthenticationHandler.addTo(
+                    context.channel(), security, true, HandshakeThread.ofAccepted(context.channel()));
             pipeline.addLast(new ProtocolDetector(null, onPreface, peers, clients, drops));
             pipeline.remove(this); // passes the first bytes to the next handler
             return;

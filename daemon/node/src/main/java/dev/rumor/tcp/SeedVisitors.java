@@ -48,8 +48,9 @@ final class SeedVisitors {
 
     private Optional<PeerConnection> quietestAfterVisit() {
         long now = clock.getAsLong();
-        return arrivals.keySet().stream()
-                .filter(each -> now - arrivals.get(each) >= VISIT.toNanos())
+        return arrivals.entrySet().stream()
+                .filter(each -> now - each.getValue() >= VISIT.toNanos())
+                .map(Map.Entry::getKey)
                 .max(Comparator.comparingLong(each -> each.limits().idleNanos()));
     }
 
