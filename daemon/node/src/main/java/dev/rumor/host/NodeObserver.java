@@ -49,6 +49,12 @@ public interface NodeObserver extends DurableStore.StoreObserver {
     /// A frame was sent once on each of `links` connections.
     default void messageSent(Message message, int bytes, int links) {}
 
+    /// A frame of [#messageReceived] came from a member in another zone.
+    default void receivedFromOtherZone(int bytes) {}
+
+    /// One copy of a frame of [#messageSent] went to a member in another zone.
+    default void sentToOtherZone(int bytes) {}
+
     /// A client has sent a frame.
     default void requestReceived(Request request, int bytes) {}
 

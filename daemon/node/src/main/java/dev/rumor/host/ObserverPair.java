@@ -60,6 +60,18 @@ record ObserverPair(NodeObserver first, NodeObserver second) implements NodeObse
     }
 
     @Override
+    public void receivedFromOtherZone(int bytes) {
+        first.receivedFromOtherZone(bytes);
+        second.receivedFromOtherZone(bytes);
+    }
+
+    @Override
+    public void sentToOtherZone(int bytes) {
+        first.sentToOtherZone(bytes);
+        second.sentToOtherZone(bytes);
+    }
+
+    @Override
     public void requestReceived(Request request, int bytes) {
         first.requestReceived(request, bytes);
         second.requestReceived(request, bytes);

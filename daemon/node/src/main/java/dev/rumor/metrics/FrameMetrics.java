@@ -18,6 +18,9 @@ final class FrameMetrics {
         }
     }
 
+    final EventCounter fromOtherZones;
+    final EventCounter toOtherZones;
+
     private final Map<Class<?>, FrameCounter> messagesReceived;
     private final Map<Class<?>, FrameCounter> messagesSent;
     private final Map<Class<?>, FrameCounter> requestsReceived;
@@ -28,6 +31,16 @@ final class FrameMetrics {
         messagesSent = counters(meters, Message.class, "peer", "out");
         requestsReceived = counters(meters, Request.class, "client", "in");
         repliesSent = counters(meters, Reply.class, "client", "out");
+        fromOtherZones = crossZoneBytes(meters, "in");
+        toOtherZones = crossZoneBytes(meters, "out");
+    }
+
+    /// The zone is not a label, because each peer could add any number of values.
+    private static EventCounter crossZoneBytes(MeterFactory meters, String direction) {
+        EventCounter bytes = new EventCounter();
+        String description = "Bytes of the messages exchanged with members in other zones, including length prefixes.";
+        meters.counter("cross.zone", "bytes", description, bytes, "direction", direction);
+        return bytes;
     }
 
     private static Map<Class<?>, FrameCounter> counters(

@@ -229,6 +229,16 @@ public final class NodeMetrics implements NodeObserver, MeterBinder {
     }
 
     @Override
+    public void receivedFromOtherZone(int bytes) {
+        frames.fromOtherZones.add(bytes);
+    }
+
+    @Override
+    public void sentToOtherZone(int bytes) {
+        frames.toOtherZones.add(bytes);
+    }
+
+    @Override
     public void requestReceived(Request request, int bytes) {
         frames.requestReceived(request, bytes);
     }

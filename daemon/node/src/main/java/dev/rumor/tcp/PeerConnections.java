@@ -26,14 +26,16 @@ final class PeerConnections {
 
     private final Channels channels;
     private final NodeObserver observer;
+    private final ZoneTraffic zones;
     private final Backpressure backpressure;
     private final ConnectionLimits limits;
     private final Map<Long, PeerConnection> connections = new HashMap<>();
     private long lastNumber;
 
-    PeerConnections(Channels channels, NodeObserver observer, Backpressure backpressure) {
+    PeerConnections(Channels channels, NodeObserver observer, ZoneTraffic zones, Backpressure backpressure) {
         this.channels = channels;
         this.observer = observer;
+        this.zones = zones;
         this.backpressure = backpressure;
         this.limits = new ConnectionLimits(MAX_PEERS, ConnectionLimits.maxBufferedBytes(), channels.drops());
     }
@@ -88,8 +90,15 @@ final class PeerConnections {
             connection.channel.write(frame.retainedDuplicate(), connection.channel.voidPromise());
             channels.flushQueue().add(connection.channel);
             connection.limits().bytesWritten(bytes / receivers.size());
+            zones.sent(connection, bytes);
         }
         frame.release();
+    }
+
+    /// Reports a received frame to the observer.
+    void countReceived(PeerConnection connection, Message message, int bytes) {
+        observer.messageReceived(message, bytes);
+        zones.received(connection, bytes);
     }
 
     /// Netty would copy a heap buffer into a direct buffer once per connection.

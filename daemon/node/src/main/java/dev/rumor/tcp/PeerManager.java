@@ -234,7 +234,7 @@ final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
         if (options.security() != null && message instanceof Message.Hello) {
             host.handle(new Event.Authenticated(connection.number, NodeSignatures.encode(connection.key())));
         }
-        options.observer().messageReceived(message, bytes);
+        connections.countReceived(connection, message, bytes);
         if (connection.isAccepted() && AddressCheck.REQUEST.equals(message)) {
             probe(connection);
         } else if (connection.isAccepted() && AddressCheck.isAnswer(message)) {

@@ -4,21 +4,31 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.rumor.client.Wait;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
+import dev.rumor.protocol.Status;
+import dev.rumor.protocol.cluster.Member;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Checks the metrics of an embedded node in the registry of an application.
 class NodeMetricsIT {
+
+    /// Far more than all other messages of a test.
+    private static final int RECORD_BYTES = 1_000_000;
 
     private final TestNodes nodes = new TestNodes();
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
@@ -66,6 +76,49 @@ class NodeMetricsIT {
         assertThat(gauge("rumor.keys.memory")).isEqualTo(1_401);
         assertThat(gauge("rumor.keys.memory.limit")).isEqualTo(2 << 20);
         assertThat(gauge("rumor.keys.too.small")).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"zone=a, zone=b, 1", "zone=a, canary, 1", "zone=a, zone=a, 0"})
+    void recordsAreCountedIfTheyCrossZones(String ownTag, String otherTag, int crossings) throws IOException {
+        exchangeRecords(ownTag, otherTag);
+        assertThat((int) counter("rumor.cross.zone", "direction", "out") / RECORD_BYTES)
+                .isEqualTo(crossings);
+        assertThat((int) counter("rumor.cross.zone", "direction", "in") / RECORD_BYTES)
+                .isEqualTo(2 * crossings);
+    }
+
+    @Test
+    void noBytesCrossZonesInAClusterWithoutZones() throws IOException {
+        exchangeRecords("canary", "canary");
+        assertThat(counter("rumor.cross.zone", "direction", "out")).isZero();
+        assertThat(counter("rumor.cross.zone", "direction", "in")).isZero();
+    }
+
+    /// The measured node sends one record, and receives two.
+    private void exchangeRecords(String ownTag, String otherTag) throws IOException {
+        metrics.bindTo(registry);
+        Rumor node = nodes.start("n1", Map.of("tag", ownTag), metrics);
+        Rumor other = nodes.start("n2", Map.of("tag", otherTag, "seeds", TestNodes.address(node)));
+        await().until(() -> TestNodes.seesCompleteCluster(node, 2) && TestNodes.seesCompleteCluster(other, 2));
+        await().until(() -> zonesAt(node).equals(List.of(zoneOf(ownTag), zoneOf(otherTag))));
+        for (Rumor origin : List.of(node, other, other)) {
+            Wait all = Wait.all(Duration.ofMinutes(1));
+            assertThat(origin.broadcast("", new byte[RECORD_BYTES], all).join().reached())
+                    .isTrue();
+        }
+    }
+
+    private static String zoneOf(String tag) {
+        return tag.startsWith("zone=") ? tag.substring("zone=".length()) : "";
+    }
+
+    private static List<String> zonesAt(Rumor node) {
+        return node.host().state().join().status().members().stream()
+                .map(Status.MemberStatus::member)
+                .sorted(Comparator.comparing(Member::name))
+                .map(Member::zone)
+                .toList();
     }
 
     @Test
