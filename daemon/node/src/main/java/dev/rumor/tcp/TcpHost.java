@@ -139,6 +139,11 @@ public final class TcpHost implements NodeLoop {
     private boolean versionsMayHaveChanged = true;
     private boolean areClientsPaused;
 
+    /// The version of the member list in which [#presentMembers] were counted.
+    private long countedVersion = -1;
+
+    private int presentMembers;
+
     /// Belongs to the event loop of the clients.
     private boolean isWakeScheduled;
 
@@ -177,7 +182,8 @@ public final class TcpHost implements NodeLoop {
                 () -> diskFullReason.isEmpty() && !isDiskStalled ? store.backlogBytes() : 0,
                 MAX_BACKLOG_BYTES,
                 this::post);
-        this.peerConnections = new PeerConnections(channels, options.observer(), backpressure);
+        ZoneTraffic zones = new ZoneTraffic(options.name(), () -> node, options.observer());
+        this.peerConnections = new PeerConnections(channels, options.observer(), zones, backpressure);
         this.signer = options.security() == null
                 ? RunCodec::withChecksum
                 : new NodeSignatures(options.security(), options.cluster())::sign;
@@ -303,7 +309,7 @@ public final class TcpHost implements NodeLoop {
         if (options.security() != null) {
             options.security().onChange(() -> {
                 clients.closeRevoked();
-                post(channels::closeRevoked);
+                post(peers::credentialsChanged);
             });
             Runnable refresh =
                     () -> Thread.startVirtualThread(() -> options.security().refresh(log));
@@ -665,6 +671,17 @@ public final class TcpHost implements NodeLoop {
 
     Optional<KnownMembers> knownMembers() {
         return node.knownMembers();
+    }
+
+    /// See [PeerDialer.Network#presentMembers].
+    int presentMembers() {
+        if (countedVersion != node.membersVersion()) {
+            countedVersion = node.membersVersion();
+            presentMembers = (int) node.status().members().stream()
+                    .filter(each -> each.reachability() != Status.Reachability.ABSENT)
+                    .count();
+        }
+        return keys.whyNotReady().isPresent() ? 0 : presentMembers;
     }
 
     @Override
