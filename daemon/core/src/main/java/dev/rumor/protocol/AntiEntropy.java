@@ -146,8 +146,10 @@ final class AntiEntropy {
     void start(Link link) {
         if (!routes.usesCheckpoints()) {
             sendVector(link);
-        } else if (isCaughtUp()) {
-            link.awaitsDifferences = routes.forwardLinks().contains(link);
+            return;
+        }
+        link.awaitsDifferences = routes.forwardLinks().contains(link);
+        if (isCaughtUp()) {
             summaries.send(link, Message.Subject.COMMITS, false);
         } else {
             requestVector(link);
@@ -270,7 +272,8 @@ final class AntiEntropy {
                 - settings.deliveryBudget().toMillis();
         long cutoff = isComplete ? Long.MAX_VALUE : newest << Run.CLOCK_COUNTER_BITS;
         // An equal hash counts as a receipt for all records. A different one makes the peer ask for the details.
-        long vector = logs.vectorHash(cutoff) + (logs.hasUnconfirmedRecords(membership.activeHash()) ? UNCONFIRMED : 0);
+        boolean isUnconfirmed = !routes.usesCheckpoints() && logs.hasUnconfirmedRecords(membership.activeHash());
+        long vector = logs.vectorHash(cutoff) + (isUnconfirmed ? UNCONFIRMED : 0);
         context.send(link, new Message.Digest(cutoff, vector, commitHash(), entriesHash(cutoff)));
     }
 
@@ -305,8 +308,7 @@ final class AntiEntropy {
         boolean hasSameRecords = isEqual || digest.vector() == hash + UNCONFIRMED;
         backoff = hasSameRecords ? backoff : 1;
         equalBackoff = hasSameRecords ? equalBackoff : 1;
-        boolean differs = routes.usesCheckpoints() ? !hasSameRecords : !isEqual;
-        if ((differs || isCommitLost || !isCaughtUp()) && context.now() >= nextRequest) {
+        if ((!isEqual || isCommitLost || !isCaughtUp()) && context.now() >= nextRequest) {
             // After a partition, all members of a tree differ, and the first answer usually contains everything.
             nextRequest = context.now()
                     + (routes.isForwarding() ? settings.gossip().interval().toNanos() : 0);

@@ -111,7 +111,7 @@ final class Dials {
             }
         }
         for (Link link : List.copyOf(links.all())) {
-            if (!link.isDialler || link.up != TreeLink.NONE || link.down != TreeLink.NONE || isKept(link.name())) {
+            if (!link.isDialler || isUsed(link)) {
                 link.usedAt = context.now();
             } else if (context.now() >= link.usedAt + VISIT_NANOS && !isVisiting(link.name())) {
                 links.close(link, "this node does not need the connection any more");
@@ -119,7 +119,11 @@ final class Dials {
         }
     }
 
-    private boolean isKept(String name) {
-        return watched.contains(name) || uplinks.contains(name);
+    private boolean isUsed(Link link) {
+        return link.up != TreeLink.NONE
+                || link.down != TreeLink.NONE
+                || !link.cursors.isEmpty()
+                || watched.contains(link.name())
+                || uplinks.contains(link.name());
     }
 }

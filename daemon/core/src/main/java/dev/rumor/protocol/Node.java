@@ -255,6 +255,9 @@ public final class Node implements Links.Listener, Routing.Listener {
             antiEntropy.sendRecentEntries(link);
             antiEntropy.start(link);
         }
+        if (routes.usesCheckpoints()) {
+            sender.startAfterStored(link);
+        }
     }
 
     @Override
@@ -292,7 +295,7 @@ public final class Node implements Links.Listener, Routing.Listener {
                 }
             }
             case Message.CheckpointReceipts message -> message.receipts().forEach(each -> received(link, each));
-            case Message.Summary summary -> received(link, summary);
+            case Message.Summary summary -> antiEntropy.received(link, summary);
             case Message.Runs runs -> runs.runs().forEach(run -> received(link, runs.delivery(), run));
             case Message.Fetch fetch -> fetch.missing().forEach(missing -> requested(link, missing));
             case Message.Unavailable unavailable -> {
@@ -350,9 +353,11 @@ public final class Node implements Links.Listener, Routing.Listener {
                 .filter(origin ->
                         isKnown.test(origin) && logs.get(origin).confirmed().number() > 0)
                 .toList();
+        List<Origin> others =
+                queried.stream().filter(origin -> !directory.isOwn(origin)).toList();
         relay.send(
                 List.of(message.from()),
-                new Message.Statements(receiptSender.ownReceipts(queried), announcer.ownCommits(queried), List.of()));
+                new Message.Statements(receiptSender.ownReceipts(others), announcer.ownCommits(queried), List.of()));
     }
 
     private void received(Link link, Message.CheckpointReceipt receipt) {
@@ -445,13 +450,6 @@ public final class Node implements Links.Listener, Routing.Listener {
             sender.positionsKnown(link, vector.stored());
         }
         departures.received(link, vector);
-    }
-
-    private void received(Link link, Message.Summary summary) {
-        antiEntropy.received(link, summary);
-        if (summary.subject() == Message.Subject.COMMITS && !link.isPositionKnown) {
-            sender.startAfterStored(link);
-        }
     }
 
     private void stored(Event.Stored stored) {

@@ -80,6 +80,9 @@ final class Tree implements Routing {
                 context.send(link, new Message.Attach(TreeLink.NONE)); // see Topology
             }
             use(link, TreeLink.NONE, false);
+            if (link.down != TreeLink.NONE) {
+                listener.vectorDue(link); // the peer has attached while this node used the mesh
+            }
         }
         updateChildren();
         update();

@@ -10,12 +10,14 @@
 ///
 /// **Transfer.** `Publisher` writes the records of clients, and `Sender` sends them from the log. `Routing`
 /// decides who receives them next: in a small cluster all members (`Mesh`), with a delivery budget one member
-/// that collects them (`Hub`), and in a large cluster the neighbours in a tree (`Tree`). Whatever is lost on the
-/// way, `AntiEntropy` finds by comparing the records with random members, and `Fetcher` requests it.
+/// that collects them (`Hub`), and in a large cluster the neighbours in a tree (`Tree`). `Paths` leads into other
+/// zones and around missing links. Whatever is lost on the way, `AntiEntropy` finds by comparing the records with
+/// random members, and `Fetcher` requests it.
 ///
 /// **Receipts.** Each member reports how far it has stored each log (`ReceiptSender`). One member counts these
 /// reports (`ReceiptCollector`), and announces which records all members, or a majority, have stored
-/// (`CommitAnnouncer`). `QuorumWaits` and `StatusQueries` answer the clients, and `Retention` removes old records.
+/// (`CommitAnnouncer`). In a tree, a member confirms all logs at once (`Checkpoints`). `QuorumWaits` and
+/// `StatusQueries` answer the clients, and `Retention` removes old records.
 ///
 /// **Members.** All nodes merge the same entries about members into one list, `Membership`. `Presence` publishes
 /// the entry of this node, and removes members that are absent for too long. `Liveness` runs the failure detector

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 /// Connects a process to other nodes, and retries with the same backoff as a daemon. There are two kinds of
@@ -19,6 +20,9 @@ final class SimulatedDialer {
     private static final long MIN_BACKOFF_NANOS = 100_000_000;
     private static final long MAX_BACKOFF_NANOS = 2_000_000_000;
     private static final long SEED_INTERVAL_NANOS = 30_000_000_000L;
+
+    /// In a larger cluster, this number of members contacts a seed in each interval.
+    private static final int SEED_VISITORS = 30;
 
     private static final class Target {
         private final String name;
@@ -44,6 +48,7 @@ final class SimulatedDialer {
     private final EventQueue queue;
     private final RandomGenerator random;
     private final Consumer<String> dial;
+    private final LongSupplier presentMembers;
     private final Map<String, Target> targets = new HashMap<>();
     private final List<Target> seeds = new ArrayList<>();
 
@@ -52,7 +57,8 @@ final class SimulatedDialer {
 
     private boolean isClosed;
 
-    SimulatedDialer(EventQueue queue, RandomGenerator random, Consumer<String> dial) {
+    SimulatedDialer(EventQueue queue, RandomGenerator random, Consumer<String> dial, LongSupplier presentMembers) {
+        this.presentMembers = presentMembers;
         this.queue = queue;
         this.random = random;
         this.dial = dial;
@@ -83,7 +89,8 @@ final class SimulatedDialer {
 
     private void contactSeed(Target seed) {
         if (!isClosed) {
-            seed.isSeedDue = true;
+            long present = links.isEmpty() ? 0 : presentMembers.getAsLong();
+            seed.isSeedDue = present <= SEED_VISITORS || random.nextLong(present) < SEED_VISITORS;
             startDialling(seed);
             queue.scheduleAfter(SEED_INTERVAL_NANOS, () -> contactSeed(seed));
         }

@@ -2,6 +2,7 @@ package dev.rumor.simulation;
 
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
+import dev.rumor.protocol.Status;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
@@ -95,7 +96,7 @@ final class SimulatedProcess implements SimulatedStore.Listener {
         this.core = core;
         this.store =
                 new SimulatedStore(queue, random, disk, host.syncDelay(), host.readDelay(), host::wallMillis, this);
-        this.dialer = new SimulatedDialer(queue, random, this::dial);
+        this.dialer = new SimulatedDialer(queue, random, this::dial, this::presentMembers);
         this.datagrams = simulation.options().usesConnections() ? null : new DatagramSender(simulation, host);
         this.replica = simulation.hasKeys() ? new SimulatedReplica(host, simulation, this, disk) : null;
         this.startedAt = queue.now();
@@ -234,6 +235,14 @@ final class SimulatedProcess implements SimulatedStore.Listener {
     }
 
     // --- connections
+
+    private long presentMembers() {
+        return host.node() == null
+                ? 0
+                : host.status().members().stream()
+                        .filter(each -> each.reachability() != Status.Reachability.ABSENT)
+                        .count();
+    }
 
     void addSeed(String name) {
         dialer.addSeed(name);

@@ -42,6 +42,9 @@ final class ReportExchange {
     /// The versions that each peer has sent since the last [#forward].
     private final Map<Peer, Map<Origin, Long>> knownByPeer = new LinkedHashMap<>();
 
+    /// When each peer has last got the recent reports. Inquiries follow each other quickly if many members fail.
+    private final Map<Peer, Long> recentSentAt = new LinkedHashMap<>();
+
     private long version;
 
     ReportExchange(Origin self, Clock clock, Timing timing, Network network, Graph graph, RandomGenerator random) {
@@ -85,7 +88,15 @@ final class ReportExchange {
 
     /// Sends the reports that peers can have missed, because they have travelled on a link that has failed.
     void sendRecent(List<Peer> peers) {
-        send(peers, graph.reportsSince(clock.now() - timing.timeout()), false, List.of());
+        long oldest = clock.now() - timing.timeout();
+        recentSentAt.values().removeIf(time -> time < oldest);
+        Map<Long, List<Peer>> byTime = new LinkedHashMap<>();
+        for (Peer peer : peers) {
+            byTime.computeIfAbsent(recentSentAt.getOrDefault(peer, oldest), any -> new ArrayList<>())
+                    .add(peer);
+            recentSentAt.put(peer, clock.now());
+        }
+        byTime.forEach((time, same) -> send(same, graph.reportsSince(time), false, List.of()));
     }
 
     /// Sends all reports. The peer answers with those that this node lacks.
