@@ -33,6 +33,11 @@ public record Timing(long timeout) {
         return timeout / 2;
     }
 
+    /// The most silence that a late node excuses: 6 s. If it is always late, it would keep dead members present.
+    long excuse() {
+        return timeout * 3 / 2;
+    }
+
     /// How long an unreachable member is only suspected: 1.75 s. The rest of the timeout is for the reports.
     long suspicion() {
         return timeout * 7 / 16;

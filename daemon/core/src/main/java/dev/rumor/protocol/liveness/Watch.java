@@ -117,7 +117,10 @@ final class Watch {
     }
 
     void excuse(long nanos) {
-        excusedUntil = peer == null ? excusedUntil : Math.min(clock.now(), heardAt() + nanos);
+        if (peer != null) {
+            long latest = Math.min(clock.now(), peer.receivedAt() + timing.excuse());
+            excusedUntil = Math.min(latest, heardAt() + nanos);
+        }
     }
 
     long heardAt() {

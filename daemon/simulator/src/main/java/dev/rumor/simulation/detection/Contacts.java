@@ -84,14 +84,9 @@ final class Contacts {
         return partners;
     }
 
-    /// A delayed message can carry the news of a contact that has ended before the window. So can a paused host
-    /// that only sends to the group: it alone can notice that it receives nothing.
+    /// A delayed message can carry the news of a contact that has ended before the window.
     private BitSet addEarlierContacts(BitSet group, long now) {
-        BitSet informants = new BitSet();
-        follow(group.nextSetBit(0), now - windowNanos, false, informants);
-        informants.or(group);
-        long delay =
-                informants.stream().mapToLong(host -> currentDelay(host, now)).sum();
+        long delay = group.stream().mapToLong(host -> currentDelay(host, now)).sum();
         BitSet extended = delay == 0 ? group : findGroup(group.nextSetBit(0), now - windowNanos - delay);
         return extended.equals(group) ? group : addEarlierContacts(extended, now);
     }
