@@ -1,5 +1,6 @@
 package dev.rumor.client;
 
+import dev.rumor.client.protocol.CursorTracker;
 import dev.rumor.proto.client.v2.GateReport;
 import dev.rumor.proto.client.v2.WatchRequest;
 import java.time.Duration;
@@ -19,7 +20,7 @@ public final class KeyWatch implements Iterator<KeyEvent>, AutoCloseable {
 
     private final String prefix;
     private final Reconnector<KeyReader> reconnector;
-    private String cursor;
+    private CursorTracker position;
     private boolean hasStarted;
     private boolean needsReset;
 
@@ -39,7 +40,7 @@ public final class KeyWatch implements Iterator<KeyEvent>, AutoCloseable {
 
     private KeyWatch(String prefix, String cursor, List<Address> nodes, ConnectOptions connect, Consumer<String> log) {
         this.prefix = Arguments.required(prefix, "prefix");
-        this.cursor = cursor == null ? "" : cursor;
+        this.position = new CursorTracker(cursor == null ? "" : cursor);
         this.reconnector = new Reconnector<>(nodes, connect, log, this::start);
     }
 
@@ -99,11 +100,12 @@ public final class KeyWatch implements Iterator<KeyEvent>, AutoCloseable {
 
     private KeyReader start(Connection connection) {
         // The next node may lack the changes after the cursor, and would then never replace them.
-        cursor = isPastCursor ? "" : cursor;
+        position = isPastCursor ? new CursorTracker("") : position;
+        String cursor = position.cursor();
         // Without a cursor, the node sends all values again, but not the keys that were deleted in the meantime.
         needsReset = hasStarted && cursor.isEmpty();
         WatchRequest.Builder request =
-                WatchRequest.newBuilder().setPrefix(prefix).setAfter(cursor);
+                WatchRequest.newBuilder().setPrefix(prefix).setAfter(cursor).setCursorSuffixes(true);
         KeyReader reader = KeyReader.start(connection, request.setFollow(true).setGate(gate));
         reader.receive();
         return reader;
@@ -125,7 +127,9 @@ public final class KeyWatch implements Iterator<KeyEvent>, AutoCloseable {
                 needsReset ? new KeyEvent.Reset() : reconnector.current().next();
         hasStarted = true;
         needsReset = false;
-        cursor = event instanceof KeyEvent.Live live ? live.cursor() : cursor;
+        if (event instanceof KeyEvent.Live live) {
+            position.update(live.cursor());
+        }
         isPastCursor = event instanceof KeyEvent.Conflict ? isPastCursor : !(event instanceof KeyEvent.Live);
         receivedAttributes = event instanceof KeyEvent.Changed changed
                 ? reconnector.current().withAttributes(changed.value()).attributes()
@@ -135,6 +139,17 @@ public final class KeyWatch implements Iterator<KeyEvent>, AutoCloseable {
 
     @Override
     public KeyEvent next() {
+        KeyEvent next = take();
+        return next instanceof KeyEvent.Live ? new KeyEvent.Live(position.cursor()) : next;
+    }
+
+    /// Like [#next], but with the cursors of [Subscription#nextWithSuffix].
+    public KeyEvent nextWithSuffix() {
+        KeyEvent next = take();
+        return next instanceof KeyEvent.Live ? new KeyEvent.Live(position.cursorOrSuffix()) : next;
+    }
+
+    private KeyEvent take() {
         if (!hasNext()) {
             throw new NoSuchElementException();
         }

@@ -1,5 +1,6 @@
 package dev.rumor.client;
 
+import dev.rumor.client.protocol.CursorTracker;
 import dev.rumor.client.protocol.ProtobufMapper;
 import dev.rumor.client.protocol.RecordBatch;
 import dev.rumor.proto.client.v2.ClientReply;
@@ -8,22 +9,26 @@ import dev.rumor.proto.client.v2.ReadRequest;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
+import java.util.Spliterator;
+import java.util.Spliterators;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 /// Reads records from one daemon. At most one batch is in memory.
 ///
 /// Each reader has its own connection. So a slow reader does not delay other requests, because TCP pauses only
 /// this connection. Closing the connection stops the read.
-final class RecordReader implements Iterator<ReadEvent>, AutoCloseable {
+final class RecordReader implements AutoCloseable {
 
     private final Connection connection;
     private final boolean follows;
+    private final CursorTracker position;
     private Iterator<ReadEvent> events = Collections.emptyIterator();
-    private String cursor;
     private boolean ended;
 
     private RecordReader(Connection connection, ReadOptions options, boolean follow) {
         this.connection = connection;
-        this.cursor = options.from();
+        this.position = new CursorTracker(options.from());
         this.follows = follow;
     }
 
@@ -32,14 +37,14 @@ final class RecordReader implements Iterator<ReadEvent>, AutoCloseable {
         ReadRequest.Builder request = ReadRequest.newBuilder()
                 .setLimit(options.limit())
                 .setAfter(options.from())
-                .setFollow(follow);
+                .setFollow(follow)
+                .setCursorSuffixes(true);
         options.topic().ifPresent(request::setTopic);
         connection.start(ClientRequest.newBuilder().setRead(request));
         return new RecordReader(connection, options, follow);
     }
 
-    @Override
-    public boolean hasNext() {
+    boolean hasNext() {
         while (!events.hasNext() && !ended) {
             receive();
         }
@@ -53,29 +58,45 @@ final class RecordReader implements Iterator<ReadEvent>, AutoCloseable {
 
     /// The position after the last event that [#next] returned.
     String cursor() {
-        return cursor;
+        return position.cursor();
     }
 
     /// Waits for the next batch.
     void receive() {
         RecordBatch batch = connection.next(
                 ClientReply.AnsweredCase.READ, follows, reply -> ProtobufMapper.fromProtobuf(reply.getRead()));
-        cursor = batch.startCursor();
-        events = batch.events().iterator();
+        position.update(batch.startCursor());
+        events = batch.steps().iterator();
         ended = batch.isLast();
         if (ended) {
             connection.close();
         }
     }
 
-    @Override
-    public ReadEvent next() {
+    /// See [Subscription#nextWithSuffix].
+    ReadEvent next(boolean allowsSuffix) {
         if (!hasNext()) {
             throw new NoSuchElementException();
         }
-        ReadEvent next = events.next();
-        cursor = next.cursor();
-        return next;
+        return position.pass(events.next(), allowsSuffix);
+    }
+
+    /// Closing the stream closes this reader.
+    Stream<ReadEvent> stream(boolean allowsSuffixes) {
+        Iterator<ReadEvent> all = new Iterator<>() {
+            @Override
+            public boolean hasNext() {
+                return RecordReader.this.hasNext();
+            }
+
+            @Override
+            public ReadEvent next() {
+                return RecordReader.this.next(allowsSuffixes);
+            }
+        };
+        return StreamSupport.stream(
+                        Spliterators.spliteratorUnknownSize(all, Spliterator.ORDERED | Spliterator.NONNULL), false)
+                .onClose(this::close);
     }
 
     @Override

@@ -35,15 +35,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Spliterator;
-import java.util.Spliterators;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
 /// A client of one daemon.
 ///
@@ -250,18 +247,24 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     /// @param topic null for all topics
     /// @param limit the maximum number of records; 0 for no limit
     public Stream<ReceivedRecord> read(String topic, long limit) {
-        return read(new ReadOptions("start", Optional.ofNullable(topic), limit))
+        return readWithSuffixes(new ReadOptions("start", Optional.ofNullable(topic), limit))
                 .filter(ReadEvent.Received.class::isInstance)
                 .map(event -> ((ReadEvent.Received) event).record());
     }
 
     /// Like [#read(String, long)], but can continue after a cursor, and also returns cursors and gaps.
     public Stream<ReadEvent> read(ReadOptions options) {
-        Arguments.required(options, "options");
-        RecordReader reader = RecordReader.start(Connection.open(address, this.options), options, false);
-        return StreamSupport.stream(
-                        Spliterators.spliteratorUnknownSize(reader, Spliterator.ORDERED | Spliterator.NONNULL), false)
-                .onClose(reader::close);
+        return startReader(options).stream(false);
+    }
+
+    /// Like [#read(ReadOptions)], but with the cursors of [Subscription#nextWithSuffix].
+    public Stream<ReadEvent> readWithSuffixes(ReadOptions options) {
+        return startReader(options).stream(true);
+    }
+
+    private RecordReader startReader(ReadOptions read) {
+        Arguments.required(read, "options");
+        return RecordReader.start(Connection.open(address, options), read, false);
     }
 
     /// Reads the stored records like [#read], and then new records in the order in which they arrive at the

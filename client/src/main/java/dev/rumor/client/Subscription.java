@@ -85,10 +85,20 @@ public final class Subscription extends Release01Client.SubscriptionMethods
 
     @Override
     public ReadEvent next() {
+        return next(false);
+    }
+
+    /// Like [#next], but its cost does not grow with the number of origins. If the cursor of the event begins with a
+    /// comma, it is only a suffix: append it to the cursor that you have.
+    public ReadEvent nextWithSuffix() {
+        return next(true);
+    }
+
+    private ReadEvent next(boolean allowsSuffix) {
         if (!hasNext()) {
             throw new NoSuchElementException();
         }
-        ReadEvent next = reconnector.current().next();
+        ReadEvent next = reconnector.current().next(allowsSuffix);
         receivedRecords += next instanceof ReadEvent.Received ? 1 : 0;
         return next;
     }

@@ -8,6 +8,7 @@ import dev.rumor.client.ErrorCode;
 import dev.rumor.client.ReadEvent;
 import dev.rumor.client.ReadOptions;
 import dev.rumor.client.ReceivedRecord;
+import dev.rumor.client.protocol.CursorTracker;
 import dev.rumor.client.protocol.RecordBatch;
 import dev.rumor.client.security.Rights;
 import dev.rumor.net.RateLimitedLog;
@@ -37,7 +38,7 @@ final class RecentEvents {
     private volatile @Nullable CompletableFuture<Boolean> loaded;
 
     /// Belongs to the reading thread.
-    private String cursor = "start";
+    private final CursorTracker position = new CursorTracker("start");
 
     RecentEvents(NodeApi node) {
         Rights rights = new Rights("events", Rights.parseRules(List.of("read", UserEvent.TOPIC, "discover", "*")));
@@ -80,15 +81,17 @@ final class RecentEvents {
     }
 
     private void read(boolean follows) {
-        ReadOptions options = ReadOptions.after(cursor).topic(UserEvent.TOPIC);
-        try (Batches<RecordBatch> batches = session.read(options, follows).join()) {
+        ReadOptions options = ReadOptions.after(position.cursor()).topic(UserEvent.TOPIC);
+        try (Batches<RecordBatch> batches =
+                session.withCursorSuffixes().read(options, follows).join()) {
             RecordBatch batch;
             do {
                 CompletableFuture<RecordBatch> next = new CompletableFuture<>();
                 batches.next(next::complete);
                 batch = next.join();
                 add(batch.records());
-                cursor = batch.events().map(ReadEvent::cursor).reduce(batch.startCursor(), (earlier, later) -> later);
+                position.update(batch.startCursor());
+                batch.steps().map(ReadEvent::cursor).forEach(position::update);
             } while (!batch.isLast());
         }
     }

@@ -39,6 +39,19 @@ public record Route(
                 "GET", segments(path), 0, Set.of(queryParameters), false, false, Access.AUTHENTICATED, handler);
     }
 
+    /// A `POST` that changes nothing.
+    public static Route query(String path, int maxBodyBytes, RouteHandler handler, String... queryParameters) {
+        return new Route(
+                "POST",
+                segments(path),
+                maxBodyBytes,
+                Set.of(queryParameters),
+                false,
+                false,
+                Access.AUTHENTICATED,
+                handler);
+    }
+
     public static Route probe(String path, RouteHandler handler) {
         return new Route("GET", segments(path), 0, Set.of(), true, false, Access.AUTHENTICATED, handler);
     }

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 /// Finds the [Route] for a request and validates the request line and the headers.
 final class Router {
 
-    private static final String LONG_CURSOR = "; to continue after a longer cursor, use the Java client";
+    private static final String LONG_CURSOR = "; send a longer cursor as the body of POST /v1/after/...";
     private static final int MAX_QUOTED_LENGTH = 80;
 
     private final List<Route> routes;

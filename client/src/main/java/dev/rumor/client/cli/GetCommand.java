@@ -52,8 +52,8 @@ public final class GetCommand implements Callable<Integer> {
                                 .paramLabel("CURSOR")
                                 .defaultValue("")
                                 .description("First wait until the node has all changes up to this cursor of watch, or "
-                                        + "up to this id of a write."),
-                        text -> text,
+                                        + "up to this id of a write. " + CursorArgument.HELP),
+                        CursorArgument::parse,
                         text -> after = text)
                 .flag("--json", "Print JSON. A staged value has the keys staged and rollout.", on -> json = on)
                 .parameter(

@@ -66,7 +66,7 @@ final class KeyStateBuilder {
             hadKeys = false;
         } else if (event instanceof KeyEvent.Live live) {
             // After a start or reset without values, the keys are deleted, unless the node has lost its data.
-            hadKeys |= CursorTracker.continues(cursor, live.cursor());
+            hadKeys = hadKeys || CursorTracker.continues(cursor, live.cursor());
             cursor = hadKeys ? live.cursor() : cursor;
             withdrawals += stagedBefore.stream().anyMatch(this::isWithdrawn) ? 1 : 0;
             stagedBefore.forEach(this::noteCompletion);

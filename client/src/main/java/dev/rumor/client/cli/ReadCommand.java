@@ -1,8 +1,8 @@
 package dev.rumor.client.cli;
 
 import dev.rumor.client.ReadEvent;
+import dev.rumor.client.ReadOptions;
 import dev.rumor.client.RumorClient;
-import dev.rumor.client.text.UserText;
 import java.util.Iterator;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -46,8 +46,8 @@ public final class ReadCommand implements Callable<Integer> {
                                 .paramLabel("CURSOR")
                                 .defaultValue("start")
                                 .description("Start after this cursor. Default: start, the oldest record that is "
-                                        + "available."),
-                        UserText::value,
+                                        + "available. " + CursorArgument.HELP),
+                        CursorArgument::parse,
                         value -> after = value);
         return node.addTo(reader.addTo(command));
     }
@@ -55,11 +55,16 @@ public final class ReadCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         try (RumorClient client = node.connect();
-                Stream<ReadEvent> events = client.read(reader.toReadOptions(after));
+                Stream<ReadEvent> events = read(client);
                 Progress progress = new Progress(stdio, "read", true)) {
             print(events.iterator(), progress);
         }
         return ExitCode.DONE.number();
+    }
+
+    private Stream<ReadEvent> read(RumorClient client) {
+        ReadOptions options = reader.toReadOptions(after);
+        return reader.allowsSuffixes() ? client.readWithSuffixes(options) : client.read(options);
     }
 
     private void print(Iterator<ReadEvent> events, Progress progress) {

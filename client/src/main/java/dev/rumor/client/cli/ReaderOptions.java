@@ -13,6 +13,7 @@ final class ReaderOptions {
     private String topic;
     private long limit;
     private boolean json;
+    private boolean suffixes;
 
     /// Adds these options after the command's own options.
     CommandBuilder addTo(CommandBuilder command) {
@@ -28,7 +29,8 @@ final class ReaderOptions {
                                 .description("Stop after N records. Default: no limit."),
                         ReaderOptions::count,
                         value -> limit = value)
-                .flag("--json", "Print JSON.", value -> json = value);
+                .flag("--json", "Print JSON.", value -> json = value)
+                .flag(CursorArgument.SUFFIX_FLAG, CursorArgument.SUFFIX_HELP, value -> suffixes = value);
     }
 
     private static Long count(String text) {
@@ -58,6 +60,11 @@ final class ReaderOptions {
             stdio.out().println(TerminalText.escape(payload));
         }
         return payload.length;
+    }
+
+    /// Plain output has no cursors.
+    boolean allowsSuffixes() {
+        return suffixes || !json;
     }
 
     boolean printsJson() {

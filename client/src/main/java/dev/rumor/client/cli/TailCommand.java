@@ -1,7 +1,6 @@
 package dev.rumor.client.cli;
 
 import dev.rumor.client.Subscription;
-import dev.rumor.client.text.UserText;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -45,8 +44,8 @@ public final class TailCommand implements Callable<Integer> {
                                 .defaultValue("now")
                                 .description(
                                         "Where to start: now, start (the oldest record that is available), or after a "
-                                                + "cursor. Default: ${DEFAULT-VALUE}."),
-                        UserText::value,
+                                                + "cursor. Default: ${DEFAULT-VALUE}. " + CursorArgument.HELP),
+                        CursorArgument::parse,
                         value -> from = value);
         return node.addTo(reader.addTo(command));
     }
@@ -71,7 +70,7 @@ public final class TailCommand implements Callable<Integer> {
     private void printEvents(Subscription subscription) {
         try {
             while (subscription.hasNext()) {
-                reader.print(subscription.next(), stdio);
+                reader.print(reader.allowsSuffixes() ? subscription.nextWithSuffix() : subscription.next(), stdio);
                 if (!subscription.isReady()) {
                     stdio.out().flush();
                 }

@@ -10,7 +10,6 @@ import dev.rumor.client.ServiceWatch;
 import dev.rumor.client.text.JsonFormat;
 import dev.rumor.client.text.RolloutJson;
 import dev.rumor.client.text.TerminalText;
-import dev.rumor.client.text.UserText;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -45,6 +44,7 @@ public final class WatchCommand implements Callable<Integer> {
     private String prefix = "";
     private String from;
     private boolean json;
+    private boolean suffixes;
     private CommandSpec spec;
     private volatile Consumer<ConnectOptions> reconnect = options -> {};
     private final ServiceWatchOptions service = new ServiceWatchOptions();
@@ -62,10 +62,11 @@ public final class WatchCommand implements Callable<Integer> {
                         OptionSpec.builder("--from")
                                 .paramLabel("CURSOR")
                                 .defaultValue("")
-                                .description("Print only the changes after this cursor."),
-                        UserText::value,
+                                .description("Print only the changes after this cursor. " + CursorArgument.HELP),
+                        CursorArgument::parse,
                         text -> from = text)
                 .flag("--json", "Print JSON: one object per line.", on -> json = on)
+                .flag(CursorArgument.SUFFIX_FLAG, CursorArgument.SUFFIX_HELP, on -> suffixes = on)
                 .parameter(
                         PositionalParamSpec.builder()
                                 .arity("0..1")
@@ -113,7 +114,7 @@ public final class WatchCommand implements Callable<Integer> {
                 return;
             }
             while (watch.hasNext()) {
-                print(watch.next(), watch.attributes());
+                print(suffixes || !json ? watch.nextWithSuffix() : watch.next(), watch.attributes());
                 if (!watch.isReady()) {
                     stdio.out().flush();
                 }

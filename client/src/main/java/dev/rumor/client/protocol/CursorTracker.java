@@ -1,46 +1,137 @@
 package dev.rumor.client.protocol;
 
+import dev.rumor.client.ReadEvent;
 import dev.rumor.client.RecordId;
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
-/// Computes the cursor after each record of a batch. The node sends only the cursor before the batch;
-/// `ReadReply` in client.proto describes the computation.
+/// Follows the cursor of one reader or watcher. The node sends only the cursor before a batch of records, and of a
+/// long cursor only a *suffix* for the previous one. `ReadReply` in client.proto describes both computations.
+///
+/// Only [#cursor] takes time for each origin.
+@NullMarked
 public final class CursorTracker {
+
+    /// The maximum length of a cursor.
+    public static final int MAX_CHARACTERS = 4 << 20;
+
+    /// A cursor of up to this length passes every usual proxy in a URL or a header, and never gets a suffix.
+    public static final int SHORT_CHARACTERS = 4 << 10;
+
+    /// Begins each step of a suffix.
+    public static final String STEP = ",";
 
     private static final int CHECKSUM_DIGITS = 7;
 
-    /// The cursor without its checksum. The number of each origin has a fixed length.
-    private final StringBuilder text;
+    /// For more steps, splitting the cursor once is faster than a search for each.
+    private static final int MAX_SEARCHES = 8;
+
+    /// The cursor without the [#pending] steps.
+    private String whole;
+
+    /// The new number of each origin; empty to remove the origin.
+    private final Map<String, String> pending = new LinkedHashMap<>();
+
+    /// The steps since the last [#cursorOrSuffix]; null if its next result must be a whole cursor.
+    private @Nullable StringBuilder suffix;
+
+    /// The length of the suffixes that it has returned since the last whole cursor.
+    private int returnedCharacters;
 
     /// @param cursor the cursor before the first record
     public CursorTracker(String cursor) {
-        text = new StringBuilder(cursor);
-        text.setLength(Math.max(0, cursor.lastIndexOf('/')));
+        whole = cursor;
+    }
+
+    /// A suffix can be empty.
+    public static boolean isSuffix(String cursorOrSuffix) {
+        return cursorOrSuffix.isEmpty() || cursorOrSuffix.startsWith(STEP);
+    }
+
+    public void update(String cursorOrSuffix) {
+        if (!isSuffix(cursorOrSuffix)) {
+            whole = cursorOrSuffix;
+            pending.clear();
+            suffix = null;
+        } else if (!cursorOrSuffix.isEmpty()) {
+            for (String step : cursorOrSuffix.substring(1).split(STEP)) {
+                int slash = step.indexOf('/');
+                pending.put(slash < 0 ? step : step.substring(0, slash), slash < 0 ? "" : step.substring(slash + 1));
+            }
+            if (suffix != null) {
+                suffix.append(cursorOrSuffix);
+            }
+        }
     }
 
     /// @return the cursor after this record
     public String advance(RecordId record) {
-        return advance(record, record.number());
+        update(STEP + record);
+        return cursor();
     }
 
-    /// @param first the id of the first of several records
-    /// @param last the number of the last one
-    /// @return the cursor after these records
-    String advance(RecordId first, long last) {
-        String digits = RecordId.format(last);
-        // Only origins contain a tilde, so nothing else in the cursor is equal to this text.
-        String origin = "/" + first.origin() + "/";
-        int start = text.indexOf(origin);
-        if (start < 0) {
-            text.append(origin).append(digits);
-        } else {
-            int number = start + origin.length();
-            text.replace(number, number + digits.length(), digits);
+    /// Passes an event of [RecordBatch#steps], and returns it with [#cursor] or [#cursorOrSuffix].
+    public ReadEvent pass(ReadEvent step, boolean allowsSuffix) {
+        update(step.cursor());
+        String text = allowsSuffix ? cursorOrSuffix() : cursor();
+        return step instanceof ReadEvent.Received received
+                ? new ReadEvent.Received(received.record(), text)
+                : new ReadEvent.Gap(((ReadEvent.Gap) step).records(), text);
+    }
+
+    /// Returns the text to append to the earlier results, or a whole cursor before they become twice as long as that.
+    public String cursorOrSuffix() {
+        String steps = suffix == null ? null : suffix.toString();
+        suffix = new StringBuilder();
+        if (steps == null
+                || whole.length() <= SHORT_CHARACTERS
+                || returnedCharacters + steps.length() > whole.length()) {
+            returnedCharacters = 0;
+            return cursor();
         }
-        return withChecksum(text.toString());
+        returnedCharacters += steps.length();
+        return steps;
+    }
+
+    /// The whole cursor, in the form that every release accepts.
+    public String cursor() {
+        if (!pending.isEmpty()) {
+            whole = withChecksum(pending.size() > MAX_SEARCHES ? mergeSteps() : searchSteps());
+            pending.clear();
+        }
+        return whole;
+    }
+
+    private String searchSteps() {
+        StringBuilder text = new StringBuilder(whole);
+        text.setLength(Math.max(0, whole.lastIndexOf('/')));
+        pending.forEach((origin, number) -> {
+            // Only origins contain a tilde, so nothing else in the cursor is equal to this text.
+            String prefix = "/" + origin + "/";
+            String part = number.isEmpty() ? "" : prefix + number;
+            int start = text.indexOf(prefix);
+            if (start < 0) {
+                text.append(part);
+            } else {
+                int end = text.indexOf("/", start + prefix.length());
+                text.replace(start, end < 0 ? text.length() : end, part);
+            }
+        });
+        return text.toString();
+    }
+
+    private String mergeSteps() {
+        Map<String, String> parts = parts(whole);
+        parts.putAll(pending);
+        parts.values().removeIf(String::isEmpty);
+        StringJoiner text = new StringJoiner("/").add(whole.split("/", 2)[0]);
+        parts.forEach((origin, number) -> text.add(origin).add(number));
+        return text.toString();
     }
 
     /// Whether both cursors contain records of one origin, and the later one is behind for none of them. Otherwise the
@@ -56,12 +147,16 @@ public final class CursorTracker {
 
     /// All numbers have the same length, so their texts have the same order.
     private static Map<String, String> numbers(String cursor) {
-        Map<String, String> numbers = new HashMap<>();
+        Map<String, String> numbers = parts(cursor);
+        numbers.values().removeIf(RecordId.format(0)::equals);
+        return numbers;
+    }
+
+    private static Map<String, String> parts(String cursor) {
+        Map<String, String> numbers = new LinkedHashMap<>();
         String[] parts = cursor.split("/");
         for (int k = 1; k + 2 < parts.length; k += 2) {
-            if (!parts[k + 1].equals(RecordId.format(0))) {
-                numbers.put(parts[k], parts[k + 1]);
-            }
+            numbers.put(parts[k], parts[k + 1]);
         }
         return numbers;
     }

@@ -2,6 +2,7 @@ package dev.rumor.client.protocol;
 
 import dev.rumor.client.ReadEvent;
 import dev.rumor.client.ReceivedRecord;
+import dev.rumor.client.RecordId;
 import dev.rumor.client.RecordRange;
 import java.util.List;
 import java.util.Optional;
@@ -10,7 +11,7 @@ import java.util.stream.Stream;
 /// A part of the result of a read: any number of records, followed by at most one gap. A node sends an empty
 /// batch to show that the connection works, and to report the reader's position.
 ///
-/// @param startCursor the reader's position before this batch
+/// @param startCursor the reader's position before this batch; a suffix if the reader has asked for those
 /// @param gap records that are no longer available
 /// @param isLast whether this is the last batch
 public record RecordBatch(String startCursor, List<ReceivedRecord> records, Optional<RecordRange> gap, boolean isLast) {
@@ -19,12 +20,20 @@ public record RecordBatch(String startCursor, List<ReceivedRecord> records, Opti
         return records.isEmpty() && gap.isEmpty();
     }
 
-    /// The records and the gap with their cursors. The stream is lazy, because all cursors together can be
-    /// large.
+    /// The records and the gap with their cursors, for a reader without suffixes. The stream is lazy, because all
+    /// cursors together can be large.
     public Stream<ReadEvent> events() {
         CursorTracker position = new CursorTracker(startCursor);
+        return steps().map(each -> position.pass(each, false));
+    }
+
+    /// The records and the gap, each with a suffix instead of its cursor.
+    public Stream<ReadEvent> steps() {
         return Stream.concat(
-                records.stream().map(each -> new ReadEvent.Received(each, position.advance(each.id()))),
-                gap.stream().map(each -> new ReadEvent.Gap(each, position.advance(each.first(), each.last()))));
+                records.stream().map(each -> new ReadEvent.Received(each, CursorTracker.STEP + each.id())),
+                gap.stream()
+                        .map(each -> new ReadEvent.Gap(
+                                each,
+                                CursorTracker.STEP + new RecordId(each.first().origin(), each.last()))));
     }
 }

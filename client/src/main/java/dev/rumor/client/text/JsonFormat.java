@@ -14,6 +14,7 @@ import dev.rumor.client.RecordRange;
 import dev.rumor.client.Release01Client;
 import dev.rumor.client.Status;
 import dev.rumor.client.Versions;
+import dev.rumor.client.protocol.CursorTracker;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;
@@ -29,7 +30,11 @@ public final class JsonFormat {
         JsonObject json = event instanceof ReadEvent.Received received
                 ? record(received.record())
                 : gap(((ReadEvent.Gap) event).records());
-        return json.put("cursor", event.cursor());
+        return withCursor(json, event.cursor());
+    }
+
+    public static JsonObject withCursor(JsonObject json, String cursorOrSuffix) {
+        return json.put(cursorOrSuffix.startsWith(CursorTracker.STEP) ? "cursor_suffix" : "cursor", cursorOrSuffix);
     }
 
     /// The payload is written as text, or in Base64 if it is not valid UTF-8.
@@ -76,7 +81,7 @@ public final class JsonFormat {
         } else if (event instanceof KeyEvent.Conflict conflict) {
             return new JsonObject().put("conflict", value(conflict.winner())).put("lost", value(conflict.lost()));
         } else if (event instanceof KeyEvent.Live live) {
-            return new JsonObject().put("cursor", live.cursor());
+            return withCursor(new JsonObject(), live.cursor());
         }
         return new JsonObject().put("reset", true);
     }

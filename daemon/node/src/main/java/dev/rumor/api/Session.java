@@ -52,6 +52,10 @@ public interface Session {
     /// A session of the same client whose reads and watchers ignore the staged values of rollouts.
     Session stable();
 
+    /// A session of the same client whose readers and watchers get suffixes instead of long cursors, so that a batch
+    /// takes no time for each origin. See [dev.rumor.client.protocol.CursorTracker].
+    Session withCursorSuffixes();
+
     /// Returns the values of one moment, sorted by key, like [#get]. The iterator finds each value when the caller
     /// needs it, on any thread.
     CompletableFuture<Iterator<KeyValue>> list(String prefix);

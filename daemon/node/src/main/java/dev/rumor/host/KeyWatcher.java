@@ -5,8 +5,9 @@ import dev.rumor.client.AttributedValue;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
+import dev.rumor.client.protocol.CursorTracker;
 import dev.rumor.client.protocol.KeyBatch;
-import dev.rumor.host.KeyWatchers.Position;
+import dev.rumor.protocol.log.Origin;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -40,11 +41,22 @@ public final class KeyWatcher implements AutoCloseable {
     private final boolean follows;
     private final boolean isStable;
 
-    /// The client has all values up to this position when it has received the snapshot. Null to send all values.
-    private Position position;
+    /// The cursor of the request, until the first snapshot. Null to send all values.
+    private Map<Origin, Long> requested;
+
+    /// The client has all values up to this position when it has received the snapshot. Null before the first one.
+    private WatchCursor position;
 
     /// The position of the client when it has also received the changes.
-    private Position afterChanges;
+    private WatchCursor afterChanges;
+
+    private boolean usesSuffixes;
+
+    /// The last cursor that the client has received.
+    private WatchCursor sent;
+
+    /// The length of the suffixes that may follow before the next whole cursor.
+    private int suffixBudget;
 
     /// The values that were not sent.
     private Iterator<AttributedValue> snapshot = Collections.emptyIterator();
@@ -67,10 +79,10 @@ public final class KeyWatcher implements AutoCloseable {
 
     private boolean isScheduled;
 
-    KeyWatcher(KeyWatchers watchers, String prefix, Position position, boolean follows, boolean isStable) {
+    KeyWatcher(KeyWatchers watchers, String prefix, Map<Origin, Long> requested, boolean follows, boolean isStable) {
         this.watchers = watchers;
         this.prefix = prefix;
-        this.position = position;
+        this.requested = requested;
         this.follows = follows;
         this.isStable = isStable;
     }
@@ -78,6 +90,11 @@ public final class KeyWatcher implements AutoCloseable {
     /// Whether the watcher ignores staged values.
     boolean isStable() {
         return isStable;
+    }
+
+    /// Replaces long cursors with suffixes. Call this before [#start].
+    public void useSuffixes() {
+        execute(() -> usesSuffixes = true);
     }
 
     /// Call this when the map contains the values of the cluster.
@@ -116,19 +133,21 @@ public final class KeyWatcher implements AutoCloseable {
     private void takeSnapshot() {
         ShownKeys shown = watchers.distribute();
         ShownKeys map = isStable ? shown.withoutStaged() : shown;
-        if (position != null && !needsReset && map.canResume(position.vector())) {
-            snapshot = map.changesSince(position.vector(), prefix).iterator();
+        Map<Origin, Long> known = position == null ? requested : position.parts();
+        if (known != null && !needsReset && map.canResume(known)) {
+            snapshot = map.changesSince(known, prefix).iterator();
         } else {
             snapshot = map.stream(prefix).iterator();
-            needsReset = position != null;
+            needsReset = known != null;
         }
         snapshot = watchers.oldSnapshots().limit(snapshot);
-        position = new Position(map.cursor());
+        requested = null;
+        position = watchers.cursor(map);
         afterChanges = position;
         needsSnapshot = false;
     }
 
-    void changed(AttributedValue value, Position after) {
+    void changed(AttributedValue value, WatchCursor after) {
         if (isStarted && !needsSnapshot) {
             if (changed.remove(value.value().key()) == null) { // the new value is the last one
                 watchers.addRemembered(1);
@@ -160,14 +179,14 @@ public final class KeyWatcher implements AutoCloseable {
         changed = new LinkedHashMap<>();
     }
 
-    void conflicted(KeyEvent.Conflict conflict, Position after) {
+    void conflicted(KeyEvent.Conflict conflict, WatchCursor after) {
         if (isStarted) {
             KeyWatchers.addBounded(conflicts, conflict, each -> size(each.lost()) + size(each.winner()));
             advance(after);
         }
     }
 
-    private void advance(Position after) {
+    private void advance(WatchCursor after) {
         afterChanges = after;
         needsCursor = true;
         scheduleSend();
@@ -224,6 +243,7 @@ public final class KeyWatcher implements AutoCloseable {
         List<KeyEvent> events = new ArrayList<>();
         if (needsReset) {
             needsReset = false;
+            suffixBudget = 0; // a client can discard its cursor with its values
             events.add(new KeyEvent.Reset());
         }
         Map<KeyValue, KeyAttributes> attributes = new HashMap<>();
@@ -248,13 +268,26 @@ public final class KeyWatcher implements AutoCloseable {
             position = afterChanges;
             forgetChanges();
             snapshot = Collections.emptyIterator(); // an idle watcher must not keep an old map in memory
-            events.add(new KeyEvent.Live(watchers.cursor(position)));
+            events.add(new KeyEvent.Live(nextCursor()));
         }
         boolean isLast = isComplete && !follows;
         send(new KeyBatch(events, isLast, attributes));
         if (isLast) {
             end();
         }
+    }
+
+    /// With its suffixes, the cursor of a client is at most twice as long as a whole one.
+    private String nextCursor() {
+        String suffix = suffixBudget > 0 ? position.suffixFor(sent) : "";
+        sent = position;
+        if (!suffix.isEmpty() && suffix.length() <= suffixBudget) {
+            suffixBudget -= suffix.length();
+            return suffix;
+        }
+        String whole = position.text();
+        suffixBudget = usesSuffixes && whole.length() > CursorTracker.SHORT_CHARACTERS ? whole.length() : 0;
+        return whole;
     }
 
     /// Returns the size of the event.

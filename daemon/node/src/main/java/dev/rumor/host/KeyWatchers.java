@@ -42,20 +42,6 @@ public final class KeyWatchers {
     private static final int MIN_BATCH_BYTES = 4 << 10;
     private static final int MAX_BATCH_BYTES = 256 << 10;
 
-    /// A position in the changes. All watchers share it, so its cursor is encoded once.
-    static final class Position {
-        private final Map<Origin, Long> vector;
-        private @Nullable String cursor;
-
-        Position(Map<Origin, Long> vector) {
-            this.vector = vector;
-        }
-
-        Map<Origin, Long> vector() {
-            return vector;
-        }
-    }
-
     private final CursorCodec cursorCodec;
     private final OldSnapshots oldSnapshots = new OldSnapshots();
     private final SerialExecutor executor = new SerialExecutor("rumor-watchers");
@@ -96,7 +82,7 @@ public final class KeyWatchers {
     /// @param isStable whether to ignore staged values
     public KeyWatcher create(String prefix, @Nullable Map<Origin, Long> after, boolean follows, boolean isStable) {
         count.incrementAndGet();
-        return new KeyWatcher(this, prefix, after == null ? null : new Position(after), follows, isStable);
+        return new KeyWatcher(this, prefix, after, follows, isStable);
     }
 
     // --- on the event loop
@@ -243,10 +229,8 @@ public final class KeyWatchers {
         if (isReset) {
             index.all().forEach(KeyWatcher::reset);
         }
-        Position position = new Position(current.cursor());
-        Position stable = current.staged().isEmpty()
-                ? position
-                : new Position(current.stable().cursor());
+        WatchCursor position = cursor(current);
+        WatchCursor stable = current.staged().isEmpty() ? position : cursor(current.withoutStaged());
         if (before != current.staged()) {
             passStaged(before, current, position);
         }
@@ -267,7 +251,7 @@ public final class KeyWatchers {
         return current;
     }
 
-    private void passStaged(StagedKeys before, ShownKeys current, Position position) {
+    private void passStaged(StagedKeys before, ShownKeys current, WatchCursor position) {
         current.staged().changesSince(before).forEach(staged -> {
             AttributedValue next = current.changeAfter(staged);
             RecordId id = next.value().id();
@@ -310,10 +294,7 @@ public final class KeyWatchers {
         return Math.clamp(MAX_TOTAL_BATCH_BYTES / Math.max(1, count.get()), MIN_BATCH_BYTES, MAX_BATCH_BYTES);
     }
 
-    String cursor(Position position) {
-        if (position.cursor == null) {
-            position.cursor = cursorCodec.encode(position.vector);
-        }
-        return position.cursor;
+    WatchCursor cursor(ShownKeys keys) {
+        return new WatchCursor(keys.position(), cursorCodec);
     }
 }

@@ -77,7 +77,9 @@ public final class LogReader implements AutoCloseable {
 
     /// A client adds each origin of a batch to its cursors. Only the cursor of the next batch can omit them.
     private void keepCursorsShort() {
-        if (sendsCursors && !subscriptions.retired().isEmpty()) {
+        if (sendsCursors
+                && !position.needsSuffixes()
+                && !subscriptions.retired().isEmpty()) {
             batch.end();
         }
     }
@@ -104,6 +106,11 @@ public final class LogReader implements AutoCloseable {
     /// For a caller that ignores [RecordBatch#startCursor]. May be called on any thread.
     public void disableCursors() {
         subscriptions.runOnLoop(() -> sendsCursors = false);
+    }
+
+    /// Replaces long cursors with suffixes. Call this on the event loop, before the first batch.
+    public void useSuffixes() {
+        position.useSuffixes();
     }
 
     /// If the reader waits for this run, adds the run to the next batch without reading it from the log.

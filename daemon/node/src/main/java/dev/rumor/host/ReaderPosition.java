@@ -1,15 +1,14 @@
 package dev.rumor.host;
 
-import dev.rumor.client.RecordId;
 import dev.rumor.client.protocol.CursorTracker;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.RetiredOrigins;
 import dev.rumor.wire.CursorCodec;
-import java.util.Collection;
 import java.util.HashMap;
-import java.util.List;
+import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Set;
+import java.util.TreeSet;
 
 /// The position of a reader: for each origin, the number of the last record that the reader has received or
 /// skipped. It is valid on every node.
@@ -22,7 +21,10 @@ final class ReaderPosition {
     private static final int MAX_NEW_ORIGINS = 8;
 
     private final Map<Origin, Long> numbers;
-    private final Map<Origin, Unread> unread = new TreeMap<>();
+    private final Map<Origin, Unread> unread = new HashMap<>();
+
+    /// See [#firstUnchecked].
+    private final TreeSet<Origin> unchecked = new TreeSet<>();
 
     /// See [#setUnknown].
     private final Map<Origin, Long> unknown = new HashMap<>();
@@ -30,17 +32,22 @@ final class ReaderPosition {
     private final boolean isCursor;
     private Runnable manyNewOrigins = () -> {};
 
-    /// The last result of [#encode]; null if more than one number has changed since then.
+    private boolean usesSuffixes;
+
+    /// The last whole cursor that [#encode] has returned; null if no suffix can describe the changes since then.
     private String encoded;
 
     /// The [RetiredOrigins#lastId] of that result.
     private long encodedRetired;
 
-    /// The number of origins of which the reader has received the first record since then.
+    /// The steps of all suffixes since then.
+    private int steps;
+
+    /// The number of origins of which the reader has received the first record since the last [#encode].
     private int newOrigins;
 
-    /// The origin whose number has changed since then, or null.
-    private Origin advanced;
+    /// The numbers that have changed since the last [#encode].
+    private Map<Origin, Long> advanced = new LinkedHashMap<>();
 
     /// @param isCursor whether the reader has received records before, so that it gets a gap for all records
     ///     that are missing; otherwise it starts at the oldest available record of a new origin
@@ -49,17 +56,37 @@ final class ReaderPosition {
         this.isCursor = isCursor;
     }
 
-    /// Returns the position as a cursor. For a reader that has caught up, usually only one number has changed.
+    void useSuffixes() {
+        usesSuffixes = true;
+    }
+
+    /// Whether the next cursor is probably too long to repeat.
+    boolean needsSuffixes() {
+        return usesSuffixes && encoded != null && encoded.length() > CursorTracker.SHORT_CHARACTERS;
+    }
+
+    /// Returns the position as a cursor, or as a suffix for the previous result. A whole cursor follows from time to
+    /// time, because it can omit the retired origins that the reader has passed.
     String encode(CursorCodec codec, RetiredOrigins retired) {
-        if (encoded == null || encodedRetired != retired.lastId()) {
-            encoded = codec.encode(retired.shorten(numbers));
-            encodedRetired = retired.lastId();
-        } else if (advanced != null) {
-            encoded = new CursorTracker(encoded).advance(new RecordId(advanced.toString(), number(advanced)));
-        }
-        advanced = null;
+        encoded = encodedRetired == retired.lastId() ? encoded : null;
+        encodedRetired = retired.lastId();
+        boolean isSuffix = needsSuffixes() && steps + advanced.size() <= numbers.size();
+        String text = isSuffix ? CursorCodec.encodeSuffix(Set.of(), advanced) : encodeWhole(codec, retired);
+        encoded = isSuffix ? encoded : text;
+        steps = isSuffix ? steps + advanced.size() : 0;
+        advanced = new LinkedHashMap<>();
         newOrigins = 0;
-        return encoded;
+        return text;
+    }
+
+    /// For a reader that has caught up, usually only one number has changed.
+    private String encodeWhole(CursorCodec codec, RetiredOrigins retired) {
+        if (encoded == null || steps > 0 || newOrigins > 0 || advanced.size() > 1) {
+            return codec.encode(retired.shorten(numbers));
+        }
+        CursorTracker cursor = new CursorTracker(encoded);
+        cursor.update(CursorCodec.encodeSuffix(Set.of(), advanced));
+        return cursor.cursor();
     }
 
     /// @param action runs when the reader has passed many origins that its last cursor lacks
@@ -80,17 +107,22 @@ final class ReaderPosition {
         return numbers.getOrDefault(origin, 0L);
     }
 
-    /// The records that the reader can receive next, ordered by origin.
-    Collection<Unread> unread() {
-        return List.copyOf(unread.values());
+    /// The records of this origin that the reader can receive next, or null.
+    Unread unread(Origin origin) {
+        return unread.get(origin);
+    }
+
+    /// The first origin whose unread records have changed since its last [#setChecked], or null.
+    Origin firstUnchecked() {
+        return unchecked.isEmpty() ? null : unchecked.first();
+    }
+
+    void setChecked(Origin origin) {
+        unchecked.remove(origin);
     }
 
     int unreadLogs() {
         return unread.size();
-    }
-
-    boolean hasUnread(Origin origin) {
-        return unread.containsKey(origin);
     }
 
     boolean isDone() {
@@ -103,7 +135,8 @@ final class ReaderPosition {
     void extend(Origin origin, long begin, long upTo) {
         if (!isCursor && !numbers.containsKey(origin)) {
             numbers.put(origin, begin);
-            encoded = null;
+            advanced.put(origin, begin);
+            encoded = needsSuffixes() ? encoded : null;
         }
         extend(origin, upTo);
     }
@@ -113,20 +146,16 @@ final class ReaderPosition {
         long after = number(origin);
         if (after < upTo) {
             unread.put(origin, new Unread(origin, after, upTo));
+            unchecked.add(origin);
         }
     }
 
     /// The reader has received or skipped all records of this origin up to this number.
     void advance(Origin origin, long number) {
-        boolean isNew = number(origin) == 0;
-        if (advanced != null || isNew) {
-            encoded = null;
-        }
-        if (isNew && ++newOrigins >= MAX_NEW_ORIGINS) {
+        if (number(origin) == 0 && ++newOrigins >= MAX_NEW_ORIGINS) {
             manyNewOrigins.run();
         }
-        advanced = origin;
-        numbers.merge(origin, number, Math::max);
+        advanced.put(origin, numbers.merge(origin, number, Math::max));
         Unread rest = unread.remove(origin);
         if (rest != null) {
             extend(origin, rest.upTo);
@@ -157,5 +186,7 @@ final class ReaderPosition {
             numbers.remove(origin);
         }
         unread.remove(origin);
+        unchecked.remove(origin);
+        advanced.remove(origin);
     }
 }

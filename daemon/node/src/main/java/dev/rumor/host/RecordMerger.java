@@ -4,14 +4,13 @@ import dev.rumor.host.ReaderPosition.Unread;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import java.util.ArrayDeque;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.PriorityQueue;
+import java.util.TreeSet;
 
 /// Merges the runs of all origins, sorted by their hybrid logical clock, and by origin if two clocks are
 /// equal. The records of one origin always keep their order, even if its clock went back.
@@ -68,6 +67,12 @@ final class RecordMerger {
 
     private final ReaderPosition position;
     private final Map<Origin, Head> heads = new HashMap<>();
+
+    /// All heads, and those that are in memory. A head leaves these sets while its clock changes.
+    private final TreeSet<Head> order = new TreeSet<>(Head.ORDER);
+
+    private final TreeSet<Head> inMemory = new TreeSet<>(Head.ORDER);
+
     private long bytes;
 
     RecordMerger(ReaderPosition position) {
@@ -80,40 +85,50 @@ final class RecordMerger {
     ///     is full or there are no more records
     Optional<Unread> fill(BatchBuilder batch) {
         while (!batch.isFull() && !position.isDone()) {
-            Collection<Unread> unread = position.unread();
-            PriorityQueue<Head> order = new PriorityQueue<>(unread.size(), Head.ORDER);
-            for (Unread each : unread) {
-                Head head = heads.get(each.origin());
-                // After a gap, the reader has passed more than the head.
-                if (head == null || head.passed != each.after()) {
-                    return Optional.of(each);
-                }
-                order.add(head);
+            Optional<Unread> headless = findHeadless();
+            if (headless.isPresent()) {
+                return headless;
             }
-            Head first = order.peek();
-            if (!first.isInMemory()) {
+            Head first = order.first();
+            if (position.unread(first.origin) == null) {
+                remove(first.origin); // a gap has covered the rest of its log
+            } else if (first.isInMemory()) {
+                passFirstRun(first, batch);
+            } else {
                 return Optional.of(new Unread(first.origin, first.passed, first.last));
             }
-            merge(order, batch);
         }
         return Optional.empty();
     }
 
-    /// Stops when the next record of an origin is not in memory.
-    private void merge(PriorityQueue<Head> order, BatchBuilder batch) {
-        while (!order.isEmpty() && order.peek().isInMemory() && !batch.isFull()) {
-            Head head = order.remove();
-            head.addFirstRunTo(batch);
-            position.advance(head.origin, head.passed);
-            if (head.passed < head.last) {
-                order.add(head);
-            } else {
-                remove(head.origin);
-                if (position.hasUnread(head.origin)) {
-                    return;
-                }
+    /// Finds an origin whose next clock is unknown. It visits only the origins that have changed.
+    private Optional<Unread> findHeadless() {
+        for (Origin origin = position.firstUnchecked(); origin != null; origin = position.firstUnchecked()) {
+            Unread unread = position.unread(origin);
+            Head head = heads.get(origin);
+            // After a gap, the reader has passed more than the head.
+            if (unread != null && (head == null || head.passed != unread.after())) {
+                return Optional.of(unread);
             }
+            position.setChecked(origin);
         }
+        return Optional.empty();
+    }
+
+    private void passFirstRun(Head head, BatchBuilder batch) {
+        remove(head.origin);
+        head.addFirstRunTo(batch);
+        position.advance(head.origin, head.passed);
+        if (head.passed < head.last) {
+            put(head);
+        }
+    }
+
+    private void put(Head head) {
+        heads.put(head.origin, head);
+        order.add(head);
+        inMemory.add(head);
+        bytes += head.bytes;
     }
 
     /// How many bytes to read from one origin at a time.
@@ -130,8 +145,7 @@ final class RecordMerger {
     void add(Unread unread, List<Run> runs, long maxBytes) {
         Head head = new Head(unread.origin(), unread.after(), runs);
         remove(head.origin);
-        heads.put(head.origin, head);
-        bytes += head.bytes;
+        put(head);
         while (bytes > maxBytes && latest().bytes < bytes) {
             unload(latest());
         }
@@ -146,18 +160,23 @@ final class RecordMerger {
     }
 
     private Head latest() {
-        return heads.values().stream().filter(Head::isInMemory).max(Head.ORDER).orElseThrow();
+        return inMemory.last();
     }
 
     private void unload(Head head) {
         bytes -= head.bytes;
         head.bytes = 0;
         head.runs.clear();
+        inMemory.remove(head);
     }
 
     /// Discards the records of this origin that are in memory. They are read again when they are needed.
     void remove(Origin origin) {
         Head head = heads.remove(origin);
-        bytes -= head == null ? 0 : head.bytes;
+        if (head != null) {
+            order.remove(head);
+            inMemory.remove(head);
+            bytes -= head.bytes;
+        }
     }
 }

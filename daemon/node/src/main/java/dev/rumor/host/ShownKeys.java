@@ -5,6 +5,7 @@ import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyValue;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.Snapshot;
+import dev.rumor.state.WatchPosition;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -38,8 +39,8 @@ public record ShownKeys(Snapshot stable, StagedKeys staged) {
         return hash;
     }
 
-    Map<Origin, Long> cursor() {
-        return staged.source().cursor(stable);
+    WatchPosition position() {
+        return staged.source().position(stable);
     }
 
     boolean canResume(Map<Origin, Long> cursor) {

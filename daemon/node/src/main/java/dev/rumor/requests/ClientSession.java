@@ -24,6 +24,7 @@ import dev.rumor.client.Wait;
 import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.client.protocol.RecordBatch;
 import dev.rumor.host.ApiMapper;
+import dev.rumor.host.LogReader;
 import dev.rumor.host.NodeState;
 import dev.rumor.protocol.cluster.Details;
 import dev.rumor.state.Change;
@@ -45,19 +46,22 @@ sealed class ClientSession implements Session permits ApplicationSession {
     final RecordRequests records;
     private final MemberRequests members;
     private final Duration maxWait;
+    private final boolean usesSuffixes;
 
     /// A little longer, because the event loop reports more exactly why a request for keys is late.
     private final Duration keyLimit;
 
     ClientSession(NodeRequests parts, Principal client, Duration maxWait) {
-        this(parts, client, maxWait, false);
+        this(parts, client, maxWait, false, false);
     }
 
-    private ClientSession(NodeRequests parts, Principal client, Duration maxWait, boolean isStable) {
+    private ClientSession(
+            NodeRequests parts, Principal client, Duration maxWait, boolean isStable, boolean usesSuffixes) {
         this.parts = parts;
         this.maxWait = maxWait;
         this.keyLimit = maxWait.plusSeconds(1);
         this.keys = new KeyRequests(parts, client, maxWait, isStable);
+        this.usesSuffixes = usesSuffixes;
         this.records = new RecordRequests(parts, client);
         this.members = new MemberRequests(parts, client);
     }
@@ -107,7 +111,12 @@ sealed class ClientSession implements Session permits ApplicationSession {
 
     @Override
     public Session stable() {
-        return new ClientSession(parts, keys.client(), maxWait, true);
+        return new ClientSession(parts, keys.client(), maxWait, true, usesSuffixes);
+    }
+
+    @Override
+    public Session withCursorSuffixes() {
+        return new ClientSession(parts, keys.client(), maxWait, keys.isStable(), true);
     }
 
     @Override
@@ -127,7 +136,7 @@ sealed class ClientSession implements Session permits ApplicationSession {
 
     @Override
     public CompletableFuture<Batches<KeyBatch>> watch(String prefix, String cursor, boolean follows) {
-        return start(answer -> keys.watch(prefix, cursor, follows, answer));
+        return start(answer -> keys.watch(prefix, cursor, follows, usesSuffixes, answer));
     }
 
     @Override
@@ -153,7 +162,8 @@ sealed class ClientSession implements Session permits ApplicationSession {
 
     @Override
     public CompletableFuture<Batches<RecordBatch>> read(ReadOptions options, boolean follows) {
-        return query(answer -> records.read(options, follows, reader -> {}, answer), maxWait);
+        Consumer<LogReader> configure = usesSuffixes ? LogReader::useSuffixes : reader -> {};
+        return query(answer -> records.read(options, follows, configure, answer), maxWait);
     }
 
     @Override

@@ -13,6 +13,7 @@ import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.Wait;
+import dev.rumor.client.protocol.CursorTracker;
 import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.client.security.Rights;
 import dev.rumor.client.text.Quantity;
@@ -158,7 +159,8 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait, boole
         if (keys().isReadable(position)) {
             action.run();
         } else {
-            String late = after.isEmpty() ? NO_KEYS : "the node has not received the changes up to " + after;
+            String goal = after.length() > CursorTracker.SHORT_CHARACTERS ? "the cursor" : after;
+            String late = after.isEmpty() ? NO_KEYS : "the node has not received the changes up to " + goal;
             answer.runOnLoop(() -> {
                 failWithoutCluster(MAX_CLUSTER_WAIT, answer);
                 awaitCursor(position, maxWait, late, answer, action);
@@ -242,10 +244,13 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait, boole
     // --- watchers
 
     /// The stream opens at once, also if the node is not ready. A browser does not reconnect after an error.
-    void watch(String prefix, String cursor, boolean follows, Answer<Batches<KeyBatch>> answer) {
+    void watch(String prefix, String cursor, boolean follows, boolean usesSuffixes, Answer<Batches<KeyBatch>> answer) {
         Checks.allow(client.rights().watchDenial(prefix));
         Map<Origin, Long> position = cursor.isEmpty() ? Map.of() : cursor(cursor);
         KeyWatcher watcher = keys().watchers().create(prefix, cursor.isEmpty() ? null : position, follows, isStable);
+        if (usesSuffixes) {
+            watcher.useSuffixes();
+        }
         Answer<Boolean> readable = new Answer<>(parts.node());
         ClientStream<KeyBatch> stream = new ClientStream<>(
                 receiver ->

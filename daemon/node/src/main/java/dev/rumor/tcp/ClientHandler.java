@@ -414,9 +414,10 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
                     batch -> sendBatch(new Reply.Catalog(list.id(), batch), batch.isLast()),
                     failure -> sendBatch(failed(list.id(), failure), true));
         } else if (reads.peek() instanceof Request.Read read) {
+            Session reading = read.acceptsSuffixes() ? session.withCursorSuffixes() : session;
             open(
                     read.id(),
-                    session.read(new ReadOptions(read.from(), read.topic(), read.limit()), read.follows()),
+                    reading.read(new ReadOptions(read.from(), read.topic(), read.limit()), read.follows()),
                     batches -> batches.next(batch -> post(() -> sendRecords(read.id(), batch))));
         }
     }

@@ -60,7 +60,8 @@ final class RolloutHandler {
             }
             gate = Optional.of(opened.resultNow());
         }
-        return (watch.isStable() ? session.stable() : session).watch(watch.prefix(), watch.after(), watch.follows());
+        Session reading = watch.acceptsSuffixes() ? session.withCursorSuffixes() : session;
+        return (watch.isStable() ? reading.stable() : reading).watch(watch.prefix(), watch.after(), watch.follows());
     }
 
     boolean hasGate() {

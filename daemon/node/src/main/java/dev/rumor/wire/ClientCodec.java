@@ -226,7 +226,7 @@ public final class ClientCodec {
     private static Request read(long id, ReadRequest request) {
         Optional<String> topic = request.hasTopic() ? Optional.of(request.getTopic()) : Optional.empty();
         long limit = request.getLimit() <= 0 ? Long.MAX_VALUE : request.getLimit();
-        return new Request.Read(id, request.getAfter(), topic, limit, request.getFollow());
+        return new Request.Read(id, request.getAfter(), topic, limit, request.getFollow(), request.getCursorSuffixes());
     }
 
     static Request invalid(long id, String text, int record) {

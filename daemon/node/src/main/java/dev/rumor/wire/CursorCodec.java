@@ -1,10 +1,13 @@
 package dev.rumor.wire;
 
+import dev.rumor.client.protocol.CursorTracker;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
+import dev.rumor.state.CursorMarks;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
@@ -19,13 +22,18 @@ import java.util.zip.CRC32C;
 /// ```
 ///
 /// A node sends one cursor for many records. To get the cursor after a record, the client replaces the number of
-/// its origin (see `CursorTracker`).
+/// its origin (see [CursorTracker]). It can also append a *suffix*, whose steps have no checksum:
+///
+/// ```
+/// ,web-1~0k3f9x/e3k9x0a1b2c5      the new number of this origin
+/// ,_.v.3k9.1x8~000000             the cursor does not contain this mark any more, see [CursorMarks]
+/// ```
 ///
 /// An instance belongs to one thread.
 public final class CursorCodec {
 
     /// The maximum length of a cursor.
-    public static final int MAX_CHARACTERS = 4 << 20;
+    public static final int MAX_CHARACTERS = CursorTracker.MAX_CHARACTERS;
 
     private static final int CHECKSUM_DIGITS = 7;
 
@@ -69,6 +77,13 @@ public final class CursorCodec {
         return lastParts[index].text;
     }
 
+    public static String encodeSuffix(Set<Origin> removed, Map<Origin, Long> changed) {
+        StringBuilder text = new StringBuilder();
+        removed.forEach(origin -> text.append(CursorTracker.STEP).append(origin));
+        changed.forEach((origin, number) -> text.append(CursorTracker.STEP).append(origin.recordId(number)));
+        return text.toString();
+    }
+
     /// @return for each origin, the number of the last record that the reader has received; in the order of the
     ///     cursor
     /// @throws MalformedException if the cursor is invalid; the message is for users
@@ -77,6 +92,32 @@ public final class CursorCodec {
             throw new MalformedException(
                     "a cursor has at most " + MAX_CHARACTERS + " characters, not " + text.length());
         }
+        String[] steps = text.split(CursorTracker.STEP, -1);
+        Map<Origin, Long> numbers = decodeWhole(steps[0]);
+        try {
+            for (int k = 1; k < steps.length; k++) {
+                applyStep(steps[k], numbers);
+            }
+        } catch (MalformedException invalid) {
+            throw new MalformedException("invalid suffix of the cursor: " + invalid.getMessage());
+        }
+        return numbers;
+    }
+
+    /// Only the marks of a watcher are ever removed. Otherwise, a step that has lost its end would make a reader
+    /// repeat all records of the origin.
+    private static void applyStep(String step, Map<Origin, Long> numbers) throws MalformedException {
+        String[] parts = step.split("/", 2);
+        Origin origin = OriginCodec.decode(parts[0]);
+        if (parts.length == 2) {
+            numbers.put(origin, number(parts[1]));
+        } else {
+            MalformedException.check(CursorMarks.isMark(origin), "a step must end with a record number", step);
+            numbers.remove(origin, 0L);
+        }
+    }
+
+    private Map<Origin, Long> decodeWhole(String text) throws MalformedException {
         int end = text.lastIndexOf('/');
         MalformedException.check(
                 end > 0, "the cursor must be one that Rumor has printed, or for records also start or now", text);

@@ -59,7 +59,9 @@ public sealed interface Request {
     /// @param topic if present, only records of this topic
     /// @param limit the maximum number of records; [Long#MAX_VALUE] for no limit
     /// @param follows whether to continue with new records after the stored ones
-    record Read(long id, String from, Optional<String> topic, long limit, boolean follows) implements Request {}
+    /// @param acceptsSuffixes see [CursorCodec]
+    record Read(long id, String from, Optional<String> topic, long limit, boolean follows, boolean acceptsSuffixes)
+            implements Request {}
 
     /// Write keys.
     record Write(long id, List<KeyChange> changes, Map<String, KeyAttributes> attributes, String message, Wait waitFor)
@@ -86,7 +88,15 @@ public sealed interface Request {
     /// @param follows whether to continue with new changes
     /// @param isStable whether to ignore rollouts
     /// @param gate the name of the watch as a gate of rollouts; empty if it is none
-    record Watch(long id, String prefix, String after, boolean follows, boolean isStable, String gate)
+    /// @param acceptsSuffixes see [CursorCodec]
+    record Watch(
+            long id,
+            String prefix,
+            String after,
+            boolean follows,
+            boolean isStable,
+            String gate,
+            boolean acceptsSuffixes)
             implements Request {}
 
     record Rollout(long id, RolloutCall call) implements Request {}

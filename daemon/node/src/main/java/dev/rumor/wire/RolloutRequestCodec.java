@@ -41,6 +41,12 @@ final class RolloutRequestCodec {
             return ClientCodec.invalid(id, "a gate must follow the staged values", 0);
         }
         return new Request.Watch(
-                id, watch.getPrefix(), watch.getAfter(), watch.getFollow(), watch.getStable(), watch.getGate());
+                id,
+                watch.getPrefix(),
+                watch.getAfter(),
+                watch.getFollow(),
+                watch.getStable(),
+                watch.getGate(),
+                watch.getCursorSuffixes());
     }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.client.KeyEvent;
+import dev.rumor.client.protocol.CursorTracker;
 import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.Change;
@@ -15,6 +16,7 @@ import dev.rumor.state.StateRecordId;
 import dev.rumor.state.SystemKeys;
 import dev.rumor.state.Writes;
 import dev.rumor.wire.CursorCodec;
+import dev.rumor.wire.MalformedException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +24,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -82,6 +85,32 @@ class KeyWatchersTest {
             map.list(prefix).forEach(entry -> expected.put(entry.key(), new String(entry.value(), UTF_8)));
             assertThat(values).isEqualTo(expected);
         }
+    }
+
+    @Test
+    void aCursorWithItsSuffixesIsTheCursorOfTheMap() throws MalformedException {
+        CursorCodec codec = new CursorCodec("default");
+        Random random = new Random(1);
+        IntStream.range(0, 500).forEach(k -> map.skip(new Origin("m" + k, k), ++last));
+        write("a", "first");
+        Client client = new Client("a");
+        client.watcher.useSuffixes();
+        CursorTracker tracker = new CursorTracker("");
+        String appended = "";
+        int suffixes = 0;
+        for (int round = 0; round < 200; round++) {
+            String text = ((KeyEvent.Live) client.receive().events().getLast()).cursor();
+            tracker.update(text);
+            appended = CursorTracker.isSuffix(text) ? appended + text : text;
+            suffixes += CursorTracker.isSuffix(text) ? 1 : 0;
+            assertThat(codec.decode(appended)).isEqualTo(map.snapshot().cursor());
+            assertThat(codec.decode(tracker.cursor())).isEqualTo(map.snapshot().cursor());
+            assertThat(appended).hasSizeLessThanOrEqualTo(2 * tracker.cursor().length());
+
+            random.ints(random.nextInt(12), 0, 550).forEach(k -> map.skip(new Origin("m" + k, k), ++last));
+            write("a", "" + round);
+        }
+        assertThat(suffixes).isGreaterThan(180);
     }
 
     @Test

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.stream.Stream;
 
 /// Creates the data directory of a node `n1` whose cluster has had many members. Each has set one key, broadcast
 /// one record, and left. Real members would need a quadratic time, because each of them fetches all earlier logs.
@@ -37,6 +38,18 @@ final class ShortLivedWriters {
     }
 
     static void create(Path path, int writers) throws IOException {
+        create(path, writers, (store, origin, millis) -> {
+            append(store, origin, millis, List.of());
+            store.saveEntry(new Removal(origin, Removal.Reason.LEFT, millis, 0));
+        });
+    }
+
+    /// Adds the records and the entry of one origin.
+    interface Writer {
+        void add(Store store, Origin origin, long millis);
+    }
+
+    static void create(Path path, int writers, Writer writer) throws IOException {
         Rumor.start(Config.of(Map.of("name", "n1", "listen", "127.0.0.1:0", "data-dir", path.toString())))
                 .ready()
                 .join()
@@ -50,22 +63,23 @@ final class ShortLivedWriters {
                 for (int k = 0; k < writers; k++) {
                     Origin origin = new Origin("job-" + k, k);
                     long millis = start + k;
-                    loop.execute(() -> add(store, origin, millis));
+                    loop.execute(() -> writer.add(store, origin, millis));
                 }
                 await().until(() -> loop.submit(store::backlogBytes).get() == 0);
             }
         }
     }
 
-    private static void add(Store store, Origin origin, long millis) {
+    /// Appends a key and a record, each with the name of the origin.
+    static void append(Store store, Origin origin, long millis, List<Change> more) {
         byte[] name = origin.name().getBytes(UTF_8);
         long clock = millis << Run.CLOCK_COUNTER_BITS;
         Change change = new Change(origin.name(), name, Lifetime.PERMANENT, new Writes(0, List.of()));
         List<Run.Draft> drafts = List.of(
-                RecordCodec.draft(new StateRecord(clock, List.of(change))),
+                RecordCodec.draft(new StateRecord(
+                        clock, Stream.concat(more.stream(), Stream.of(change)).toList())),
                 new Run.Draft(List.of(RecordCodec.encode("", name))));
         store.append(RunCodec.withChecksum(RunCodec.encode(
                 new Effect.AppendOwn(origin, Position.START, millis << Position.CLOCK_SHIFT, clock + 1, drafts))));
-        store.saveEntry(new Removal(origin, Removal.Reason.LEFT, millis, 0));
     }
 }

@@ -123,16 +123,16 @@ class ClientCodecTest {
     @Test
     void aReadCanHaveATopicAndALimit() throws MalformedException {
         assertThat(decode(ClientRequest.newBuilder().setId(ID).setRead(ReadRequest.getDefaultInstance())))
-                .isEqualTo(new Request.Read(ID, "", Optional.empty(), Long.MAX_VALUE, false));
+                .isEqualTo(new Request.Read(ID, "", Optional.empty(), Long.MAX_VALUE, false, false));
         assertThat(decode(ClientRequest.newBuilder()
                         .setId(ID)
                         .setRead(ReadRequest.newBuilder().setTopic("").setLimit(3))))
-                .isEqualTo(new Request.Read(ID, "", Optional.of(""), 3, false));
+                .isEqualTo(new Request.Read(ID, "", Optional.of(""), 3, false, false));
         assertThat(decode(ClientRequest.newBuilder()
                         .setId(ID)
                         .setRead(ReadRequest.newBuilder().setLimit(-1))))
                 .as("larger than Long.MAX_VALUE")
-                .isEqualTo(new Request.Read(ID, "", Optional.empty(), Long.MAX_VALUE, false));
+                .isEqualTo(new Request.Read(ID, "", Optional.empty(), Long.MAX_VALUE, false, false));
     }
 
     @Test
@@ -140,7 +140,7 @@ class ClientCodecTest {
         assertThat(decode(ClientRequest.newBuilder()
                         .setId(ID)
                         .setRead(ReadRequest.newBuilder().setAfter("now").setFollow(true))))
-                .isEqualTo(new Request.Read(ID, "now", Optional.empty(), Long.MAX_VALUE, true));
+                .isEqualTo(new Request.Read(ID, "now", Optional.empty(), Long.MAX_VALUE, true, false));
     }
 
     @Test

@@ -121,4 +121,18 @@ class CursorCodecTest {
                 .hasMessage("invalid cursor: an origin is the name of a node, a tilde and six digits, not"
                         + " 'web 1~000001'");
     }
+
+    @Test
+    void aSuffixReplacesNumbersUnlessAStepIsIncomplete() throws MalformedException {
+        Origin known = new Origin("known", 1);
+        Origin added = new Origin("added", 2);
+        String start = codec.encode(Map.of(known, 5L)) + "," + added.recordId(3);
+        String step = "," + known.recordId(9);
+
+        assertThat(codec.decode(start + step)).isEqualTo(Map.of(known, 9L, added, 3L));
+        for (int length = 1; length < step.length(); length++) {
+            String cut = start + step.substring(0, length);
+            assertThatThrownBy(() -> codec.decode(cut)).hasMessageStartingWith("invalid suffix of the cursor: ");
+        }
+    }
 }

@@ -58,8 +58,11 @@ final class KeyEndpoint {
     }
 
     ApiResponse get(ApiRequest request) {
+        return get(request, request.parameter("after").orElse(""));
+    }
+
+    ApiResponse get(ApiRequest request, String after) {
         String key = key(request);
-        String after = request.parameter("after").orElse("");
         boolean wantsHistory = flag(request, "history");
         Session session = reading(request, sessions.of(request));
         // A request for the history also waits here, so that it does not occupy the limit while it waits.

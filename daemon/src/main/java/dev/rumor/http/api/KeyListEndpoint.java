@@ -1,8 +1,10 @@
 package dev.rumor.http.api;
 
 import dev.rumor.api.Batches;
+import dev.rumor.api.Session;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
+import dev.rumor.client.protocol.CursorTracker;
 import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.client.text.JsonFormat;
 import dev.rumor.client.text.JsonObject;
@@ -47,9 +49,14 @@ final class KeyListEndpoint {
                             .list(prefix),
                     values -> new ApiResponse.Streamed(ApiResponse.JSON_LINES, lines(values)));
         }
-        String cursor = request.header("last-event-id").orElse("");
+        return watch(request, request.header("last-event-id").orElse(""));
+    }
+
+    ApiResponse watch(ApiRequest request, String cursor) {
+        Session reading = KeyEndpoint.reading(request, sessions.of(request));
+        Session session = KeyEndpoint.flag(request, "suffixes") ? reading.withCursorSuffixes() : reading;
         return ApiResponse.after(
-                KeyEndpoint.reading(request, sessions.of(request)).watch(prefix, cursor, true),
+                session.watch(request.parameter("prefix").orElse(""), cursor, true),
                 batches -> new ApiResponse.Streamed(ApiResponse.EVENT_STREAM, events(batches, cursor.isEmpty())));
     }
 
@@ -127,13 +134,20 @@ final class KeyListEndpoint {
         };
     }
 
+    /// A proxy would refuse a long `Last-Event-ID`, which ends an `EventSource`. Without an id, the browser gets a
+    /// reset
+    /// and all values instead.
+    private static String id(String cursor) {
+        return CursorTracker.isSuffix(cursor) || cursor.length() > CursorTracker.SHORT_CHARACTERS ? "" : cursor;
+    }
+
     /// Only values have no event name, because `EventSource.onmessage` receives only events without a name.
     private static String text(KeyEvent event, KeyBatch batch) {
         String fields = switch (event) {
             case KeyEvent.Changed changed -> "";
             case KeyEvent.Conflict conflict -> "event: conflict\n";
             case KeyEvent.Reset reset -> "event: reset\n";
-            case KeyEvent.Live live -> "id: " + live.cursor() + "\nevent: live\n";
+            case KeyEvent.Live live -> "id: " + id(live.cursor()) + "\nevent: live\n";
         };
         JsonObject data = event instanceof KeyEvent.Changed(KeyValue value)
                 ? RolloutJson.value(value, batch.attributesOf(value))

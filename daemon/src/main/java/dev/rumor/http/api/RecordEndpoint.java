@@ -6,11 +6,14 @@ import dev.rumor.client.ReadEvent;
 import dev.rumor.client.ReadOptions;
 import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
+import dev.rumor.client.protocol.CursorTracker;
 import dev.rumor.client.protocol.RecordBatch;
 import dev.rumor.client.text.JsonFormat;
+import dev.rumor.client.text.JsonObject;
 import dev.rumor.http.ApiRequest;
 import dev.rumor.http.ApiResponse;
 import dev.rumor.http.HttpError;
+import dev.rumor.http.HttpServer;
 import dev.rumor.http.StreamedBody.Part;
 import dev.rumor.http.StreamedBody.Piece;
 import java.util.HashSet;
@@ -23,6 +26,10 @@ final class RecordEndpoint {
 
     /// Each reader of records costs the event loop of the node some time for each new record.
     static final int MAX_READERS = 1_000;
+
+    /// The id of an event whose cursor does not fit into `Last-Event-ID`. Without any id, a browser would reconnect at
+    /// an earlier or a later position, and would silently repeat or lose records.
+    private static final String TOO_LONG = "too-long";
 
     private final Sessions sessions;
     private final ConcurrencyLimit singleRecords = new ConcurrencyLimit();
@@ -46,7 +53,11 @@ final class RecordEndpoint {
 
     /// All retained records after a cursor, as JSON lines.
     ApiResponse records(ApiRequest request) {
-        String after = request.parameter("after").orElse(ReadOptions.start().from());
+        return records(
+                request, request.parameter("after").orElse(ReadOptions.start().from()));
+    }
+
+    ApiResponse records(ApiRequest request, String after) {
         return read(
                 request,
                 after,
@@ -66,16 +77,27 @@ final class RecordEndpoint {
         String from = request.header("last-event-id")
                 .or(() -> request.parameter("from"))
                 .orElse(ReadOptions.now().from());
+        return stream(request, from);
+    }
+
+    ApiResponse stream(ApiRequest request, String from) {
+        if (from.equals(TOO_LONG)) {
+            throw HttpError.invalid(
+                    "the cursor was too long for the id of an event; take it from the data of the events,"
+                            + " and send it as the body of POST /v1/after/stream");
+        }
         return read(request, from, 0, true);
     }
 
     private ApiResponse read(ApiRequest request, String from, long limit, boolean asEvents) {
+        Encoder encoder = new Encoder(asEvents, KeyEndpoint.flag(request, "suffixes"));
+        ReadOptions options = new ReadOptions(from, request.parameter("topic"), limit);
         return ApiResponse.after(
-                sessions.of(request).read(new ReadOptions(from, request.parameter("topic"), limit), asEvents),
-                batches -> respond(batches, asEvents));
+                sessions.of(request).withCursorSuffixes().read(options, asEvents),
+                batches -> respond(batches, encoder));
     }
 
-    private ApiResponse respond(Batches<RecordBatch> batches, boolean asEvents) {
+    private ApiResponse respond(Batches<RecordBatch> batches, Encoder encoder) {
         if (readers.size() >= MAX_READERS) {
             batches.close();
             throw new HttpError(
@@ -83,8 +105,8 @@ final class RecordEndpoint {
         }
         readers.add(batches);
         return new ApiResponse.Streamed(
-                asEvents ? ApiResponse.EVENT_STREAM : ApiResponse.JSON_LINES,
-                new BatchStream<>(batches, sessions, () -> readers.remove(batches), new Encoder(asEvents)::part));
+                encoder.asEvents ? ApiResponse.EVENT_STREAM : ApiResponse.JSON_LINES,
+                new BatchStream<>(batches, sessions, () -> readers.remove(batches), encoder::part));
     }
 
     /// Encodes the batches of one response.
@@ -93,20 +115,29 @@ final class RecordEndpoint {
         /// Whether to write server-sent events instead of JSON lines.
         private final boolean asEvents;
 
+        private final boolean usesSuffixes;
+        private final CursorTracker position = new CursorTracker("");
         private String sentCursor = "";
 
-        Encoder(boolean asEvents) {
+        Encoder(boolean asEvents, boolean usesSuffixes) {
             this.asEvents = asEvents;
+            this.usesSuffixes = usesSuffixes;
         }
 
         Part part(RecordBatch batch) {
+            position.update(batch.startCursor());
             if (asEvents && batch.isEmpty()) {
-                return new Part(List.of(keepAlive(batch.startCursor())), 0, batch.isLast());
+                return new Part(List.of(keepAlive()), 0, batch.isLast());
             }
             long bytes = batch.records().stream()
                     .mapToLong(each -> BatchStream.EVENT_BYTES + each.payload().length)
                     .sum();
-            return new Part(() -> batch.events().map(this::piece).iterator(), bytes, batch.isLast());
+            return new Part(
+                    () -> batch.steps()
+                            .map(each -> piece(position.pass(each, usesSuffixes)))
+                            .iterator(),
+                    bytes,
+                    batch.isLast());
         }
 
         /// Only gaps have an event name, because `EventSource.onmessage` receives only events without a name.
@@ -118,15 +149,32 @@ final class RecordEndpoint {
             return new Piece(size, () -> {
                 Object json = JsonFormat.event(event);
                 String name = event instanceof ReadEvent.Gap ? "event: gap\n" : "";
-                return asEvents ? "id: " + event.cursor() + "\n" + name + "data: " + json + "\n\n" : json + "\n";
+                return asEvents ? idLine(event.cursor()) + name + "data: " + json + "\n\n" : json + "\n";
             });
         }
 
         /// Returns a comment, or the new cursor if the reader has skipped records of other topics.
-        private Piece keepAlive(String cursor) {
-            String text = cursor.equals(sentCursor) ? ":\n\n" : "id: " + cursor + "\n\n";
+        private Piece keepAlive() {
+            String cursor = usesSuffixes ? position.cursorOrSuffix() : position.cursor();
+            if (cursor.isEmpty() || cursor.equals(sentCursor)) {
+                return Piece.of(":\n\n");
+            }
             sentCursor = cursor;
-            return Piece.of(text);
+            // Older clients take every event with data for a record or a gap.
+            String event = usesSuffixes
+                    ? "event: cursor\ndata: " + JsonFormat.withCursor(new JsonObject(), cursor) + "\n"
+                    : "";
+            return Piece.of(idLine(cursor) + event + "\n");
+        }
+
+        private String idLine(String cursor) {
+            return "id: " + (fitsIntoId(cursor) ? cursor : TOO_LONG) + "\n";
+        }
+
+        /// Without suffixes, a client keeps every id that this server accepts, because it may use no proxy.
+        private boolean fitsIntoId(String cursor) {
+            int limit = usesSuffixes ? CursorTracker.SHORT_CHARACTERS : HttpServer.MAX_HEADER_BYTES;
+            return !CursorTracker.isSuffix(cursor) && cursor.length() <= limit;
         }
     }
 }

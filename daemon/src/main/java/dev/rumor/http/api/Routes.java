@@ -87,14 +87,14 @@ public final class Routes {
                 Route.write(
                         "POST", "/v1/broadcast", node.maxPayload(), broadcast::broadcast, "topic", "wait", "within"),
                 Route.write("PUT", "/gossip", MAX_VERSION_BYTES, broadcast::broadcastVersion),
-                Route.get("/v1/keys", keyList::list, "prefix", "stable"),
+                Route.get("/v1/keys", keyList::list, "prefix", "stable", "suffixes"),
                 Route.get("/v1/keys/**", keys::get, "after", "history", "stable"),
                 Route.write("PUT", "/v1/keys/**", node.maxPayload(), keys::set, setParameters),
                 Route.write("DELETE", "/v1/keys/**", 0, keys::delete, "wait", "within", "message", "author"),
-                Route.get("/v1/records", records::records, "after", "topic", "limit"),
+                Route.get("/v1/records", records::records, "after", "topic", "limit", "suffixes"),
                 Route.get("/v1/records/*/*", records::record),
                 Route.get("/v1/records/*/*/*", records::record), // an id of release 0.1
-                Route.get("/v1/stream", records::stream, "from", "topic"),
+                Route.get("/v1/stream", records::stream, "from", "topic", "suffixes"),
                 Route.get("/v1/status", status::status),
                 Route.get("/v1/status/*/*", status::receipts),
                 Route.get("/v1/status/*/*/*", status::receipts), // an id of release 0.1
@@ -111,6 +111,8 @@ public final class Routes {
                 options.hasOpenMetrics()
                         ? Route.probe("/metrics", metrics::scrape).with(Route.Access.OPEN)
                         : Route.probe("/metrics", metrics::scrapeIfAllowed));
-        return Stream.concat(others.stream(), history.stream()).toList();
+        return Stream.of(others, history, CursorRoutes.of(records, keyList, keys))
+                .flatMap(List::stream)
+                .toList();
     }
 }

@@ -87,14 +87,13 @@ paths:
           unless the client continues after a cursor. It can also come later.
         * `live`: the client has received all changes up to now. The id of this event is a cursor: a client that
           reconnects to any node with the cursor in `Last-Event-ID` (browsers do this) receives only later changes.
-          Another event has an empty id if that cursor does not describe the values of the client any more.
+          Another event has an empty id if that cursor does not describe the values of the client any more. A cursor of
+          more than 4 KiB is only in the data, and the id is empty.
         * `conflict`: two nodes have written the key without knowing the write of the other, and one value was lost.
       parameters:
-        - name: prefix
-          in: query
-          description: Only return keys that begin with this text.
-          schema: { type: string, default: "" }
+        - { $ref: "#/components/parameters/keyPrefix" }
         - { $ref: "#/components/parameters/stable" }
+        - { $ref: "#/components/parameters/suffixes" }
         - name: Last-Event-ID
           in: header
           description: The cursor to continue after, at most 32 KiB. Only for server-sent events.
@@ -125,11 +124,7 @@ paths:
             A cursor, or the id of a write. The node first waits until it has all changes up to there, at most 5 seconds.
           schema: { type: string }
         - { $ref: "#/components/parameters/stable" }
-        - name: history
-          in: query
-          description: Return the latest write of each node, the newest first, while their records exist.
-          allowEmptyValue: true
-          schema: { type: boolean, default: false }
+        - { $ref: "#/components/parameters/latestWrites" }
         - { $ref: "#/components/parameters/ifMatch" }
         - name: If-None-Match
           in: header
@@ -430,10 +425,8 @@ paths:
           description: A cursor that any node returned with a record, or `start`.
           schema: { type: string, default: start }
         - { $ref: "#/components/parameters/topic" }
-        - name: limit
-          in: query
-          description: The largest number of records to return.
-          schema: { type: integer, minimum: 1 }
+        - { $ref: "#/components/parameters/recordLimit" }
+        - { $ref: "#/components/parameters/suffixes" }
       responses:
         "200":
           description: The records, one per line.
@@ -495,7 +488,8 @@ paths:
       description: |
         Records are events without a name, so `EventSource.onmessage` receives them. Records that were lost are reported
         by an event named `gap`. The id of each event is a cursor: a client that reconnects to any node of the cluster
-        with the last id in `Last-Event-ID` (browsers do this) continues without loss and without duplicates.
+        with the last id in `Last-Event-ID` (browsers do this) continues without loss and without duplicates. If
+        the cursor has more than 32 KiB, or 4 KiB with `suffixes`, the id is `too-long`, and the node refuses it.
 
         Stored records come first, ordered by time. New records follow in the order in which they arrive at this node.
       parameters:
@@ -508,6 +502,7 @@ paths:
           description: A cursor, `start` or `now`.
           schema: { type: string, default: now }
         - { $ref: "#/components/parameters/topic" }
+        - { $ref: "#/components/parameters/suffixes" }
       responses:
         "200":
           description: An endless response. The schema describes the data of each event.
@@ -519,6 +514,102 @@ paths:
         "403": { $ref: "#/components/responses/Problem" }
         "421": { $ref: "#/components/responses/Problem" }
         "503": { $ref: "#/components/responses/Problem" }
+  /v1/after/records:
+    post:
+      operationId: recordsAfter
+      tags: [records]
+      summary: Like `GET /v1/records`, with the cursor in the body.
+      parameters:
+        - { $ref: "#/components/parameters/topic" }
+        - { $ref: "#/components/parameters/recordLimit" }
+        - { $ref: "#/components/parameters/suffixes" }
+      requestBody: { $ref: "#/components/requestBodies/Cursor" }
+      responses:
+        "200":
+          description: The records, one per line.
+          content:
+            application/x-ndjson:
+              schema: { $ref: "#/components/schemas/Event" }
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "413": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
+
+  /v1/after/stream:
+    post:
+      operationId: streamAfter
+      tags: [records]
+      summary: Like `GET /v1/stream`, with the cursor in the body.
+      parameters:
+        - { $ref: "#/components/parameters/topic" }
+        - { $ref: "#/components/parameters/suffixes" }
+      requestBody: { $ref: "#/components/requestBodies/Cursor" }
+      responses:
+        "200":
+          description: An endless response. The schema describes the data of each event.
+          content:
+            text/event-stream:
+              schema: { $ref: "#/components/schemas/Event" }
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "413": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
+
+  /v1/after/keys:
+    post:
+      operationId: keysAfter
+      tags: [keys]
+      summary: Like `GET /v1/keys`, with the cursor in the body.
+      parameters:
+        - { $ref: "#/components/parameters/keyPrefix" }
+        - { $ref: "#/components/parameters/stable" }
+        - { $ref: "#/components/parameters/suffixes" }
+      requestBody: { $ref: "#/components/requestBodies/Cursor" }
+      responses:
+        "200":
+          description: The changes, always as server-sent events.
+          content:
+            text/event-stream:
+              schema: { $ref: "#/components/schemas/KeyEvent" }
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "413": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
+
+  /v1/after/keys/{key}:
+    post:
+      operationId: getKeyAfter
+      tags: [keys]
+      summary: Like `GET /v1/keys/{key}`, with the cursor in the body.
+      parameters:
+        - { $ref: "#/components/parameters/key" }
+        - { $ref: "#/components/parameters/stable" }
+        - { $ref: "#/components/parameters/latestWrites" }
+      requestBody: { $ref: "#/components/requestBodies/Cursor" }
+      responses:
+        "200":
+          description: The value.
+          content:
+            application/octet-stream:
+              schema: { contentMediaType: application/octet-stream }
+            application/json:
+              schema: { $ref: "#/components/schemas/KeyValue" }
+            application/x-ndjson:
+              schema: { $ref: "#/components/schemas/KeyValue" }
+        "400": { $ref: "#/components/responses/Problem" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "404": { $ref: "#/components/responses/Problem" }
+        "413": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
+
   /v1/status:
     get:
       operationId: status
@@ -1274,6 +1365,30 @@ components:
       required: true
       description: The id of a rollout.
       schema: { type: string }
+    recordLimit:
+      name: limit
+      in: query
+      description: The largest number of records to return.
+      schema: { type: integer, minimum: 1 }
+    latestWrites:
+      name: history
+      in: query
+      description: Return the latest write of each node, the newest first, while their records exist.
+      allowEmptyValue: true
+      schema: { type: boolean, default: false }
+    keyPrefix:
+      name: prefix
+      in: query
+      description: Only return keys that begin with this text.
+      schema: { type: string, default: "" }
+    suffixes:
+      name: suffixes
+      in: query
+      description: |
+        Most events have `cursor_suffix` instead of a `cursor` of more than 4 KiB. In a stream of records, an event named
+        `cursor` reports a position that has changed without a record.
+      allowEmptyValue: true
+      schema: { type: boolean, default: false }
     stable:
       name: stable
       in: query
@@ -1417,6 +1532,12 @@ components:
       content:
         application/problem+json:
           schema: { $ref: "#/components/schemas/Problem" }
+  requestBodies:
+    Cursor:
+      description: A cursor of at most 4 MiB, with any suffixes. For records also `start` or `now`.
+      content:
+        "*/*": {}
+
   schemas:
     Name: { type: string, pattern: "^(?!\\.\\.?$)[A-Za-z0-9._-]{1,64}$" }
     Origin:
@@ -1437,6 +1558,10 @@ components:
       description: The position of a reader. It is valid at every node of this cluster.
       type: string
       pattern: "^[A-Za-z0-9._~/-]+$"
+    CursorSuffix:
+      description: Append this text to the last cursor and its suffixes. The result is a cursor.
+      type: string
+      pattern: "^(,[A-Za-z0-9._~/-]+)+$"
     Problem:
       description: A problem as defined by RFC 9457.
       type: object
@@ -1584,6 +1709,7 @@ components:
           properties:
             cursor: { $ref: "#/components/schemas/Cursor" }
           additionalProperties: false
+        - { $ref: "#/components/schemas/Suffix" }
         - description: The data of `reset`.
           type: object
           required: [reset]
@@ -1594,6 +1720,20 @@ components:
       oneOf:
         - { $ref: "#/components/schemas/Record" }
         - { $ref: "#/components/schemas/Gap" }
+        - { $ref: "#/components/schemas/Suffix" }
+        - description: The data of `cursor`.
+          type: object
+          required: [cursor]
+          properties:
+            cursor: { $ref: "#/components/schemas/Cursor" }
+          additionalProperties: false
+    Suffix:
+      description: The data of `live` or `cursor` with a suffix.
+      type: object
+      required: [cursor_suffix]
+      properties:
+        cursor_suffix: { $ref: "#/components/schemas/CursorSuffix" }
+      additionalProperties: false
     Record:
       type: object
       required: [id, node, topic, time]
@@ -1610,6 +1750,7 @@ components:
           type: string
           contentEncoding: base64
         cursor: { $ref: "#/components/schemas/Cursor" }
+        cursor_suffix: { $ref: "#/components/schemas/CursorSuffix" }
         origin: { deprecated: true, description: "Use `node`.", $ref: "#/components/schemas/Name" }
       oneOf:
         - required: [payload]
@@ -1618,7 +1759,7 @@ components:
     Gap:
       description: Records that were deleted or lost before they were read.
       type: object
-      required: [gap, cursor]
+      required: [gap]
       properties:
         gap:
           type: object
@@ -1629,6 +1770,10 @@ components:
             origin: { deprecated: true, description: "Use `from`.", $ref: "#/components/schemas/Name" }
           additionalProperties: false
         cursor: { $ref: "#/components/schemas/Cursor" }
+        cursor_suffix: { $ref: "#/components/schemas/CursorSuffix" }
+      oneOf:
+        - required: [cursor]
+        - required: [cursor_suffix]
       additionalProperties: false
     Member:
       type: object

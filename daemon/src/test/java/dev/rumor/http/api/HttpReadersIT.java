@@ -151,7 +151,7 @@ class HttpReadersIT {
         assertThat(List.of(header, url))
                 .allSatisfy(response -> assertThat(
                                 HttpTestClient.json(response).get("detail").asText())
-                        .endsWith("the limit is 32768 bytes; to continue after a longer cursor, use the Java client"));
+                        .endsWith("the limit is 32768 bytes; send a longer cursor as the body of POST /v1/after/..."));
     }
 
     private static String cursor(int origins) {

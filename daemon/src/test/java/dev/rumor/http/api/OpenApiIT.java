@@ -82,7 +82,11 @@ class OpenApiIT {
         assertThat(http.get(node, "/v1/records?after=" + cursor).body().lines()).hasSize(3);
         assertThat(http.get(node, "/v1/records?topic=news").body().lines()).hasSize(1);
         get(node, "/v1/records/{origin}/{number}", "/v1/records/" + id, 200);
+        HttpResponse<String> after = http.send(node, "POST", "/v1/after/records?suffixes", cursor);
+        assertThat(after.body().lines()).hasSize(3);
+        api.check("POST", "/v1/after/records", after, after.body().lines().toList());
         checkEvents(node, "/v1/stream", "/v1/stream?from=start", 4);
+        checkEventsAfter(node, "/v1/after/stream", cursor);
         checkEvents(node, "/v1/watch", "/v1/watch", 2);
     }
 
@@ -108,6 +112,10 @@ class OpenApiIT {
         assertThat(lines.body().lines()).hasSize(2);
         api.check("GET", "/v1/keys", lines, lines.body().lines().toList());
         checkEvents(node, "/v1/keys", "/v1/keys", 4);
+        checkEventsAfter(node, "/v1/after/keys", "");
+        assertThat(send(node, "POST", "/v1/after/keys/{key}", "/v1/after/keys/f/a", "")
+                        .body())
+                .isEqualTo("1");
         for (String method : List.of("PUT", "DELETE")) {
             HttpResponse<String> refused = http.send(http.request(node, "/v1/keys/f/a")
                     .header("If-Match", "\"n1~000000/000000000001\"")
@@ -259,12 +267,17 @@ class OpenApiIT {
 
     /// Reads the first events of an endless stream.
     private void checkEvents(Rumor node, String path, String request, int count) throws Exception {
+        checkEvents(node, path, http.request(node, request), count);
+    }
+
+    private void checkEventsAfter(Rumor node, String path, String cursor) throws Exception {
+        checkEvents(node, path, http.request(node, path + "?suffixes").POST(BodyPublishers.ofString(cursor)), 4);
+    }
+
+    private void checkEvents(Rumor node, String path, HttpRequest.Builder request, int count) throws Exception {
         try (HttpClient client = HttpClient.newHttpClient()) {
-            HttpResponse<InputStream> response = client.send(
-                    http.request(node, request)
-                            .header("Accept", "text/event-stream")
-                            .build(),
-                    BodyHandlers.ofInputStream());
+            HttpResponse<InputStream> response =
+                    client.send(request.header("Accept", "text/event-stream").build(), BodyHandlers.ofInputStream());
             List<String> data = new ArrayList<>();
             try (BufferedReader lines =
                     new BufferedReader(new InputStreamReader(response.body(), StandardCharsets.UTF_8))) {
@@ -276,7 +289,7 @@ class OpenApiIT {
                     }
                 }
             }
-            api.check("GET", path, response, data);
+            api.check(response.request().method(), path, response, data);
             client.shutdownNow();
         }
     }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// received no record. Its name consists of `_.`, a letter for its kind, and the numbers in base 36, separated by
 /// dots.
 @NullMarked
-final class CursorMarks {
+public final class CursorMarks {
 
     private static final String PREFIX = "_.";
 
@@ -42,6 +42,11 @@ final class CursorMarks {
             name.append('.').append(Long.toUnsignedString(number, Character.MAX_RADIX));
         }
         cursor.put(new Origin(name.toString(), tag), 0L);
+    }
+
+    /// Whether this name has the form of a mark.
+    public static boolean isMark(Origin origin) {
+        return parse(origin, 0) != null;
     }
 
     /// Returns null if this part of a cursor is a real origin.

@@ -4,8 +4,10 @@ import dev.rumor.protocol.log.Origin;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.NullMarked;
 
 /// The progress of each origin. Each change of the map needs a [#copy], so copies share the origins that have not
@@ -98,5 +100,22 @@ final class ProgressTable {
         shared.forEach((origin, each) -> numbers.put(origin, each.number()));
         recent.forEach((origin, each) -> numbers.put(origin, each.number()));
         return numbers;
+    }
+
+    /// The numbers that differ from those of an earlier copy. Empty if this table lacks an origin of that copy.
+    Optional<Map<Origin, Long>> numbersChangedSince(ProgressTable earlier) {
+        Map<Origin, Long> changed = new TreeMap<>();
+        BiConsumer<Origin, OriginProgress> compare = (origin, any) -> {
+            if (of(origin).number() != earlier.of(origin).number()) {
+                changed.put(origin, of(origin).number());
+            }
+        };
+        recent.forEach(compare);
+        earlier.recent.forEach(compare);
+        if (shared != earlier.shared) {
+            shared.forEach(compare);
+            earlier.shared.forEach(compare);
+        }
+        return changed.containsValue(0L) ? Optional.empty() : Optional.of(changed);
     }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -100,13 +101,12 @@ public final class Snapshot {
 
     /// The position of a watcher that has received all values of this snapshot.
     public Map<Origin, Long> cursor() {
-        return new Cursor(
-                        retired.shorten(origins.numbers()),
-                        unlogged.ahead(),
-                        view(),
-                        origins.forgotten().hash(),
-                        unlogged.losses())
-                .encode();
+        return position(Set.of()).cursor();
+    }
+
+    /// @param staged see [StagedMarks]
+    WatchPosition position(Set<Long> staged) {
+        return new WatchPosition(origins, retired, unlogged, view(), staged);
     }
 
     /// Empty if the map lacks a list of removed origins that the cursor names.

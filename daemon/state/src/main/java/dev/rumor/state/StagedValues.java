@@ -48,7 +48,11 @@ public final class StagedValues {
 
     /// The cursor of a watcher that has these values, and the stable values of all other keys.
     public Map<Origin, Long> cursor(Snapshot stable) {
-        return isEmpty() ? stable.cursor() : StagedMarks.add(stable.cursor(), marks);
+        return position(stable).cursor();
+    }
+
+    public WatchPosition position(Snapshot stable) {
+        return stable.position(marks);
     }
 
     /// No record describes the staging or the return, so the watcher must have the same staged values.

@@ -1,5 +1,6 @@
 package dev.rumor.state;
 
+import java.util.Collections;
 import java.util.SortedSet;
 import org.jspecify.annotations.NullMarked;
 
@@ -20,6 +21,11 @@ record ViewSummary(
         long nextExpiry,
         long oldestExpiring,
         SortedSet<Integer> whileUpTags) {
+
+    ViewSummary withoutWhileUpTags() {
+        return new ViewSummary(
+                timestamp, permanentHash, temporaryHash, nextExpiry, oldestExpiring, Collections.emptySortedSet());
+    }
 
     boolean hasSameValues(ViewSummary other) {
         return permanentHash == other.permanentHash && temporaryHash == other.temporaryHash;

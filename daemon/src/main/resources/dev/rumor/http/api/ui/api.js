@@ -30,7 +30,7 @@ export function keyUrl(route, key, parameters) {
 // Throws an error with a sentence for the user, and with `status` and `code` if the node has answered.
 export async function request(target, options) {
   const headers = { accept: "application/json", ...options.headers, ...(token && { authorization: `Bearer ${token}` }) };
-  const doubt = options.method ? " It may or may not have stored the change." : "";
+  const doubt = options.method && !target.startsWith("v1/after/") ? " It may or may not have stored the change." : "";
   const answer = await fetch(target, { signal: AbortSignal.timeout(TIMEOUT_MS), ...options, headers }).catch(() => {
     throw new Error(`The node does not respond.${doubt}`);
   });
@@ -59,16 +59,18 @@ export async function readEntry(key, parameters) {
   return first?.key === key ? first : null;
 }
 
-// Replaces EventSource, which cannot send a token. `handlers` has a function for each event name, and `refused`
-// for an error that ends the stream.
+// Replaces EventSource, which can send neither a token nor a body. `handlers` has a function for each event name,
+// `refused` for an error that ends the stream, and optionally `body`, which returns the cursor for each connection.
 export async function follow(target, handlers, signal) {
   let lastId = "";
   while (!signal.aborted) {
     try {
-      const headers = { accept: "text/event-stream", ...(lastId && { "last-event-id": lastId }) };
-      for await (const { id, event = "message", data } of events(await request(target, { headers, signal }))) {
+      const body = handlers.body?.();
+      const headers = { accept: "text/event-stream", ...(lastId && !body && { "last-event-id": lastId }) };
+      const answer = await request(target, { headers, signal, ...(body && { method: "POST", body }) });
+      for await (const { id, event = "message", data } of events(answer)) {
         lastId = id ?? lastId;
-        if (data) handlers[event]?.(JSON.parse(data), lastId);
+        if (data) handlers[event]?.(JSON.parse(data));
       }
     } catch (error) {
       if (error.status < 500) return handlers.refused?.(error);

@@ -50,7 +50,7 @@ export function useLostWrites(prefix, page) {
   const bytes = page && !page.next ? page.entries.reduce((sum, entry) => sum + (entry.size ?? Infinity), 0) : Infinity;
   const isSmall = bytes <= MAX_FOLLOWED_BYTES;
   const conflict = event => setConflicts(known => new Map(known).set(event.conflict.key, event));
-  useStream(() => isSmall && url("v1/keys", { prefix }), { conflict }, [prefix, isSmall]);
+  useStream(() => isSmall && url("v1/keys", { prefix, suffixes: true }), { conflict }, [prefix, isSmall]);
   return entry => conflicts.get(entry.key)?.conflict.id === entry.id && conflicts.get(entry.key).lost;
 }
 

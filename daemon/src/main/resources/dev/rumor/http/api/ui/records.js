@@ -74,13 +74,16 @@ function item({ gap, id, time, topic, payload, payload_base64 }) {
 export function Records({ count }) {
   const tail = useRef({ items: [], cursor: count <= MAX_LISTED ? "start" : "now" }).current;
   const [frozen, setFrozen] = useState(null), [refusal, refused] = useState();
-  function add(record, cursor) {
-    tail.cursor = cursor || tail.cursor;
+  function advance({ cursor, cursor_suffix }) {
+    tail.cursor = cursor ?? tail.cursor + cursor_suffix;
+  }
+  function add(record) {
+    advance(record);
     if (tail.items.unshift(item(record)) > MAX_LISTED) tail.items.pop();
     activity.set(record.node, performance.now());
     redraw();
   }
-  useStream(() => url("v1/stream", { from: tail.cursor }), { message: add, gap: add, refused }, []);
+  useStream(() => "v1/after/stream?suffixes", { body: () => tail.cursor, message: add, gap: add, cursor: advance, refused }, []);
   const items = frozen ?? [...tail.items];
   const pause = html`
     <p><kbd class="shortcuts">p</kbd> <button class="quiet" id="pause" aria-keyshortcuts="p" aria-pressed=${Boolean(frozen)}
