@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /// The members and services of one moment, without the services that the client may not discover. It is immutable,
-/// and any thread can read it. Lookups by name ignore the case and take constant time.
+/// and any thread can read it. Lookups by name ignore the case and take logarithmic time.
 public interface Catalog {
 
     /// The instances of one service. All clients get the same object until an instance, its health or its member

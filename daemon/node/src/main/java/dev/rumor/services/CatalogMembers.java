@@ -10,12 +10,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -32,8 +32,12 @@ final class CatalogMembers {
     private final String self;
     private final Map<String, String> ownTags;
     private final Map<String, Stored> entries = new HashMap<>();
-    private final Map<String, CatalogMember> members = new TreeMap<>();
-    private final Set<String> outdated = new HashSet<>();
+    private final Set<String> outdated = new TreeSet<>();
+    private SortedTree<String, CatalogMember> members = SortedTree.empty();
+
+    /// The number of present members, minus the number of absent ones.
+    private int surplus;
+
     private Map<String, MemberStatus> listed = Map.of();
 
     /// @param ownTags shown even while the cluster version does not allow to publish them
@@ -72,10 +76,10 @@ final class CatalogMembers {
         for (String name : outdated) {
             MemberStatus status = listed.get(name);
             CatalogMember after = status == null ? null : describe(status);
-            if (after == null && members.remove(name) != null) {
-                changed.add(name);
-            } else if (after != null && !after.equals(members.get(name))) {
-                members.put(name, after);
+            CatalogMember before = members.get(name);
+            if (!Objects.equals(before, after)) {
+                members = members.with(name, after);
+                surplus += presence(after) - presence(before);
                 changed.add(name);
             }
         }
@@ -90,12 +94,11 @@ final class CatalogMembers {
 
     /// Empty while the member list lacks this node.
     Optional<CatalogView.Members> snapshot() {
-        List<CatalogMember> all = List.copyOf(members.values());
-        Map<String, CatalogMember> byName = new HashMap<>(members);
-        all.forEach(each -> byName.putIfAbsent(CatalogView.key(each.name()), each));
-        long absent = all.stream().filter(CatalogMember::isAbsent).count();
-        return Optional.ofNullable(members.get(self))
-                .map(own -> new CatalogView.Members(own, all, byName, 2 * absent >= all.size()));
+        return Optional.ofNullable(members.get(self)).map(own -> new CatalogView.Members(own, members, surplus <= 0));
+    }
+
+    private static int presence(@Nullable CatalogMember member) {
+        return member == null ? 0 : member.isAbsent() ? -1 : 1;
     }
 
     private static boolean isAbsent(MemberStatus status) {

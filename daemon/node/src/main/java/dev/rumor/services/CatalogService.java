@@ -15,23 +15,28 @@ final class CatalogService implements Catalog.Service {
 
     private static final int MAX_CACHED = 16;
 
-    private final List<ServiceInstance> instances;
-    private final List<ServiceInstance> healthy;
-    private final List<String> tags;
-    private final Instant written;
+    private record Content(
+            List<ServiceInstance> instances, List<ServiceInstance> healthy, List<String> tags, Instant written) {}
+
+    private final SortedTree<?, ServiceInstance> tree;
+    private final Lazy<Content> content;
     private final Map<Object, Object> cache = new ConcurrentHashMap<>();
 
-    CatalogService(List<ServiceInstance> instances) {
-        this.instances = instances;
-        this.healthy = instances.stream().filter(ServiceInstance::isHealthy).toList();
+    CatalogService(SortedTree<?, ServiceInstance> tree) {
+        this.tree = tree;
+        this.content = new Lazy<>(() -> summarise(tree.values()));
+    }
+
+    private static Content summarise(List<ServiceInstance> instances) {
         Set<String> allTags = new HashSet<>();
         Instant newest = Instant.EPOCH;
         for (ServiceInstance instance : instances) {
             allTags.addAll(instance.definition().tags());
             newest = newer(newest, newer(instance.written(), instance.member().written()));
         }
-        this.tags = allTags.stream().sorted().toList();
-        this.written = newest;
+        List<ServiceInstance> healthy =
+                instances.stream().filter(ServiceInstance::isHealthy).toList();
+        return new Content(instances, healthy, allTags.stream().sorted().toList(), newest);
     }
 
     static Instant newer(Instant one, Instant other) {
@@ -40,27 +45,27 @@ final class CatalogService implements Catalog.Service {
 
     @Override
     public String name() {
-        return instances.getFirst().name();
+        return tree.first().name();
     }
 
     @Override
     public List<ServiceInstance> instances() {
-        return instances;
+        return content.get().instances();
     }
 
     @Override
     public List<ServiceInstance> healthy() {
-        return healthy;
+        return content.get().healthy();
     }
 
     @Override
     public List<String> tags() {
-        return tags;
+        return content.get().tags();
     }
 
     @Override
     public Instant written() {
-        return written;
+        return content.get().written();
     }
 
     @Override

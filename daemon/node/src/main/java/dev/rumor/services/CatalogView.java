@@ -8,22 +8,49 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /// The catalogue of one moment for one client.
 final class CatalogView implements Catalog {
 
-    /// @param byName contains each exact name, and its [#key] unless another member has that name
-    record Members(
-            CatalogMember self, List<CatalogMember> all, Map<String, CatalogMember> byName, boolean isIsolated) {}
+    static final class Members {
+
+        private final CatalogMember self;
+        private final SortedTree<String, CatalogMember> byName;
+        private final boolean isIsolated;
+        private final Lazy<List<CatalogMember>> all;
+
+        /// The first member with each [#key].
+        private final Lazy<Map<String, CatalogMember>> byKey;
+
+        Members(CatalogMember self, SortedTree<String, CatalogMember> byName, boolean isIsolated) {
+            this.self = self;
+            this.byName = byName;
+            this.isIsolated = isIsolated;
+            this.all = new Lazy<>(byName::values);
+            this.byKey = new Lazy<>(() -> all.get().stream()
+                    .collect(Collectors.toMap(each -> key(each.name()), each -> each, (first, later) -> first)));
+        }
+
+        boolean isIsolated() {
+            return isIsolated;
+        }
+
+        private Optional<CatalogMember> find(String name) {
+            return Optional.ofNullable(byName.get(name))
+                    .or(() -> Optional.ofNullable(byName.get(key(name))))
+                    .or(() -> Optional.ofNullable(byKey.get().get(key(name))));
+        }
+    }
 
     private final long revision;
     private final Members members;
-    private final Map<String, Service> services;
+    private final SortedTree<String, Service> services;
     private final Instant written;
     private final Rights rights;
 
-    /// @param services by [#key], and in this order
-    CatalogView(long revision, Members members, Map<String, Service> services, Instant written, Rights rights) {
+    /// @param services by [#key]
+    CatalogView(long revision, Members members, SortedTree<String, Service> services, Instant written, Rights rights) {
         this.revision = revision;
         this.members = members;
         this.services = services;
@@ -52,17 +79,17 @@ final class CatalogView implements Catalog {
 
     @Override
     public CatalogMember self() {
-        return members.self();
+        return members.self;
     }
 
     @Override
     public List<CatalogMember> members() {
-        return members.all();
+        return members.all.get();
     }
 
     @Override
     public Optional<CatalogMember> member(String name) {
-        return Optional.ofNullable(members.byName().get(members.byName().containsKey(name) ? name : key(name)));
+        return members.find(name);
     }
 
     @Override

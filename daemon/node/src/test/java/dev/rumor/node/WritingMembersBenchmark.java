@@ -45,13 +45,14 @@ final class WritingMembersBenchmark {
                 System.out.println("a cursor has " + nextCursor(watch).length() + " characters");
                 measure("set a key, and watch it", CHANGES, 1, _ -> {
                     client.set("key", new byte[1]);
-                    nextCursor(watch);
+                    watch.nextWithSuffix();
+                    watch.nextWithSuffix();
                 });
             }
             try (Subscription tail = client.subscribe(ReadOptions.now())) {
                 measure("broadcast a record, and follow it", CHANGES, 1, _ -> {
                     client.broadcast("", new byte[1]);
-                    tail.next();
+                    tail.nextWithSuffix();
                 });
             }
         }

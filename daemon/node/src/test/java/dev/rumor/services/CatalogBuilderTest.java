@@ -5,6 +5,7 @@ import static dev.rumor.client.CheckStatus.PASSING;
 import static dev.rumor.client.CheckStatus.WARNING;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.ThreadMXBean;
 import dev.rumor.api.Catalog;
 import dev.rumor.client.CheckState;
 import dev.rumor.client.CheckStatus;
@@ -16,10 +17,15 @@ import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.wire.Registration;
 import dev.rumor.wire.Registration.Check;
+import java.lang.management.ManagementFactory;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -28,6 +34,10 @@ class CatalogBuilderTest {
     private final CatalogBuilder builder = new CatalogBuilder("a", Map.of());
 
     private void add(String member, String service, CheckStatus status) {
+        add(builder, member, service, status);
+    }
+
+    private static void add(CatalogBuilder builder, String member, String service, CheckStatus status) {
         Check check = new Check(new CheckState("c", "c", "ttl", status, "", "", service), null, false, false);
         Registration entry = new Registration(ServiceDefinition.of(service, 1), false, Map.of(), List.of(check));
         builder.setEntry(member, RegistrationStore.path(service), Optional.of(entry), Instant.EPOCH);
@@ -35,12 +45,15 @@ class CatalogBuilderTest {
 
     /// The members are a, b, c and d.
     private Catalog withAbsent(String absent) {
-        builder.setMembers(Stream.of("a", "b", "c", "d")
-                .map(name -> new MemberStatus(
+        builder.setMembers(members(Stream.of("a", "b", "c", "d"), absent));
+        return builder.build().orElseThrow().catalog();
+    }
+
+    private static List<MemberStatus> members(Stream<String> names, String absent) {
+        return names.map(name -> new MemberStatus(
                         new Member(new Origin(name, 1), 1, true, 1, false, List.of("[::1]:7"), "0.3.0"),
                         absent.contains(name) ? Reachability.ABSENT : Reachability.CONNECTED))
-                .toList());
-        return builder.build().orElseThrow().catalog();
+                .toList();
     }
 
     private static Stream<CheckStatus> statuses(Catalog catalog, String service) {
@@ -76,5 +89,63 @@ class CatalogBuilderTest {
         add("a", "web", CRITICAL);
         assertThat(statuses(withAbsent("bc"), "web")).containsExactly(CRITICAL, PASSING);
         assertThat(statuses(withAbsent("b"), "web")).containsExactly(CRITICAL, CRITICAL);
+    }
+
+    @Test
+    void aChangeAllocatesLittleMoreInALargeCluster() {
+        assertThat(bytesOfChanges(5_000)).isLessThan(3 * bytesOfChanges(50));
+    }
+
+    /// Each member has an instance of a common service, and a service of its own.
+    private static long bytesOfChanges(int members) {
+        CatalogBuilder large = new CatalogBuilder("m0", Map.of());
+        List<String> names = IntStream.range(0, members).mapToObj(k -> "m" + k).toList();
+        large.setMembers(members(names.stream(), ""));
+        names.forEach(name -> List.of("web", name).forEach(service -> add(large, name, service, PASSING)));
+        large.build();
+        Registration tagged = new Registration(null, false, Map.of("canary", ""), List.of());
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadAllocatedBytes();
+        for (String name : names.subList(1, 50)) {
+            add(large, name, "web", CRITICAL);
+            assertThat(large.build().orElseThrow().services()).containsExactly("web");
+            large.setEntry(name, RegistrationStore.PREFIX, Optional.of(tagged), Instant.EPOCH);
+            assertThat(large.build().orElseThrow().services()).containsExactly(name, "web");
+        }
+        return threads.getCurrentThreadAllocatedBytes() - before;
+    }
+
+    @Test
+    void manySmallChangesGiveTheSameCatalogueAsOneBuild() {
+        Random random = new Random(1);
+        List<Consumer<CatalogBuilder>> changes = new ArrayList<>();
+        Catalog current = withAbsent("");
+        changes.add(each -> each.setMembers(members(Stream.of("a", "b", "c", "d"), "")));
+        for (int round = 0; round < 300; round++) {
+            changes.add(randomChange(random));
+            changes.getLast().accept(builder);
+            Optional<CatalogBuilder.Update> update = builder.build();
+            current = update.isPresent() ? update.get().catalog() : current;
+
+            CatalogBuilder fresh = new CatalogBuilder("a", Map.of());
+            changes.forEach(change -> change.accept(fresh));
+            Catalog expected = fresh.build().orElseThrow().catalog();
+            assertThat(current.instancesOrAll("")).isEqualTo(expected.instancesOrAll(""));
+            assertThat(current.members()).isEqualTo(expected.members());
+            assertThat(current.isIsolated()).isEqualTo(expected.isIsolated());
+        }
+    }
+
+    private static Consumer<CatalogBuilder> randomChange(Random random) {
+        String member = "" + "abcd".charAt(random.nextInt(4));
+        String service = "s" + random.nextInt(3);
+        CheckStatus status = CheckStatus.values()[random.nextInt(3)];
+        String names = "abcd".substring(0, 2 + random.nextInt(3));
+        String absent = "bcd".substring(random.nextInt(4));
+        return switch (random.nextInt(4)) {
+            case 0 -> each -> each.setMembers(members(Stream.of(names.split("")), absent));
+            case 1 -> each -> each.setEntry(member, RegistrationStore.path(service), Optional.empty(), Instant.EPOCH);
+            default -> each -> add(each, member, service, status);
+        };
     }
 }

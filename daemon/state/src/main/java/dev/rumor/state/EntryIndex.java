@@ -29,6 +29,10 @@ final class EntryIndex {
     /// The values of [#expiring] by their timestamps.
     private final TreeSet<Key> expiringByAge = new TreeSet<>();
 
+    /// How many values of [#whileUp] clients can see, by the tag of their writer. Watchers never get the system
+    /// entries, of which each member with a service has one.
+    private final TreeMap<Integer, Integer> watchedWhileUp = new TreeMap<>();
+
     // See ViewSummary. The tags are null if they have changed.
     private long permanentHash;
     private long temporaryHash;
@@ -40,6 +44,9 @@ final class EntryIndex {
     /// @param before null if the key is new
     /// @param after null if the entry was removed
     void replace(KeyEntry before, KeyEntry after) {
+        // In this order, the tags remain valid when a writer replaces its only value.
+        countWatched(after, 1);
+        countWatched(before, -1);
         if (before != null) {
             remove(before);
             // A comparison can replace a tombstone with itself, which must not delay its removal.
@@ -49,6 +56,20 @@ final class EntryIndex {
         }
         if (after != null) {
             add(after);
+        }
+    }
+
+    private void countWatched(KeyEntry entry, int change) {
+        if (entry != null
+                && !entry.isTombstone()
+                && entry.lifetime().isWhileUp()
+                && !SystemKeys.contains(entry.key())) {
+            int writers = watchedWhileUp.size();
+            watchedWhileUp.merge(
+                    CursorMarks.tag(writer(entry)),
+                    change,
+                    (count, added) -> count + added == 0 ? null : count + added);
+            whileUpTags = watchedWhileUp.size() == writers ? whileUpTags : null;
         }
     }
 
@@ -62,7 +83,6 @@ final class EntryIndex {
             expiringByAge.add(new Key(entry.version().timestamp(), entry.key()));
         }
         if (entry.lifetime().isWhileUp()) {
-            whileUpTags = whileUp.containsKey(writer(entry)) ? whileUpTags : null;
             whileUp.computeIfAbsent(writer(entry), any -> new TreeSet<>()).add(entry.key());
         }
         addToHash(entry, 1);
@@ -74,7 +94,6 @@ final class EntryIndex {
         TreeSet<String> keys = whileUp.get(writer(entry));
         if (keys != null && keys.remove(entry.key()) && keys.isEmpty()) {
             whileUp.remove(writer(entry));
-            whileUpTags = null;
         }
         expiringByAge.remove(new Key(entry.version().timestamp(), entry.key()));
         addToHash(entry, -1);
@@ -96,8 +115,7 @@ final class EntryIndex {
     /// @param timestamp the highest one of the map
     ViewSummary summary(long timestamp) {
         if (whileUpTags == null) {
-            whileUpTags = new TreeSet<>();
-            whileUp.keySet().forEach(writer -> whileUpTags.add(CursorMarks.tag(writer)));
+            whileUpTags = new TreeSet<>(watchedWhileUp.navigableKeySet());
         }
         long oldest =
                 expiringByAge.isEmpty() ? Long.MAX_VALUE : expiringByAge.first().time();

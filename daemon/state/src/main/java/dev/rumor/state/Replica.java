@@ -644,7 +644,9 @@ public final class Replica {
             if (shortage.isTooSmall()) {
                 makeRoom();
             } else if (isComplete() && !tombstones.keepsAll(status)) {
-                announce();
+                if (tombstones.mayAnnounce(status, own, Math.floorDiv(host.nanos(), UPDATE_NANOS))) {
+                    announce();
+                }
                 tombstones.removeOthers(status, host.nanos());
             }
         }

@@ -2,6 +2,7 @@ package dev.rumor.state;
 
 import dev.rumor.protocol.log.Origin;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -101,7 +102,7 @@ public final class Snapshot {
 
     /// The position of a watcher that has received all values of this snapshot.
     public Map<Origin, Long> cursor() {
-        return position(Set.of()).cursor();
+        return position(Collections.emptySet()).cursor();
     }
 
     /// @param staged see [StagedMarks]

@@ -1,6 +1,7 @@
 package dev.rumor.state;
 
 import dev.rumor.protocol.Status;
+import dev.rumor.protocol.log.Hash;
 import dev.rumor.protocol.log.Origin;
 import java.time.Duration;
 import java.util.Map;
@@ -19,6 +20,9 @@ public final class TombstoneRetention {
     /// How long the others remain, so that a watcher that reconnects gets the deletion and no reset.
     private static final long RESUME_NANOS = Duration.ofMinutes(1).toNanos();
 
+    /// About this many members announce their timestamps in one update, see [#mayAnnounce].
+    private static final int ANNOUNCERS = 100;
+
     private final StateMap map;
     private final Limits limits;
     private final MemoryShortage shortage;
@@ -35,6 +39,20 @@ public final class TombstoneRetention {
     /// with the writes of that cluster, so it keeps them while they need little room.
     boolean keepsAll(Status status) {
         return status.members().size() < 2 && usesLessThan(10);
+    }
+
+    /// After a deletion, every member writes a record that announces its timestamp. The members of a large cluster take
+    /// turns, so the rate of these records does not grow with their number. The newest tombstones remain anyway,
+    /// unless the keys need their room.
+    ///
+    /// @param update increases by one with each periodic update
+    boolean mayAnnounce(Status status, Origin own, long update) {
+        return hasTurn(own, status.members().size(), update) || !usesLessThan(2);
+    }
+
+    static boolean hasTurn(Origin member, int members, long update) {
+        int turns = Math.max(1, Math.ceilDiv(members, ANNOUNCERS));
+        return Math.floorMod(Hash.of(member), turns) == Math.floorMod(update, turns);
     }
 
     /// A tombstone remains until its record is committed, because it is the only copy if the record is damaged.

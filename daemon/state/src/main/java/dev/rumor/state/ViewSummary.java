@@ -12,7 +12,8 @@ import org.jspecify.annotations.NullMarked;
 /// @param temporaryHash of the values with a lifetime; 0 if there are none
 /// @param nextExpiry when the next value expires, or [Lifetime#NEVER]
 /// @param oldestExpiring the lowest timestamp of a value that expires, or [Long#MAX_VALUE]
-/// @param whileUpTags the [tags][CursorMarks#tag] of the origins that have values with [Lifetime#isWhileUp]
+/// @param whileUpTags the [tags][CursorMarks#tag] of the origins that have values for clients with
+///     [Lifetime#isWhileUp]
 @NullMarked
 record ViewSummary(
         long timestamp,

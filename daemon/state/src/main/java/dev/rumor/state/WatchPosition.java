@@ -1,6 +1,7 @@
 package dev.rumor.state;
 
 import dev.rumor.protocol.log.Origin;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -59,9 +60,9 @@ public final class WatchPosition {
     }
 
     private Difference difference(Map<Origin, Long> numbers, WatchPosition earlier) {
-        Map<Origin, Long> marks = encode(Map.of(), view.withoutWhileUpTags());
-        Set<Origin> earlierMarks =
-                earlier.encode(Map.of(), earlier.view.withoutWhileUpTags()).keySet();
+        Map<Origin, Long> marks = encode(Collections.emptyMap(), view.withoutWhileUpTags());
+        Set<Origin> earlierMarks = earlier.encode(Collections.emptyMap(), earlier.view.withoutWhileUpTags())
+                .keySet();
         Set<Origin> removed = new TreeSet<>(earlierMarks);
         removed.removeAll(marks.keySet());
         marks.keySet().removeAll(earlierMarks);

@@ -1,0 +1,123 @@
+package dev.rumor.services;
+
+import dev.rumor.client.CatalogMember;
+import dev.rumor.client.CheckState;
+import dev.rumor.client.CheckStatus;
+import dev.rumor.client.ServiceDefinition;
+import dev.rumor.client.ServiceInstance;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// Keeps the instances of one service up to date. It visits only the instances that have changed.
+@NullMarked
+final class ServiceBuilder {
+
+    record Place(String member, String id, String path) implements Comparable<Place> {
+
+        private static final Comparator<Place> ORDER =
+                Comparator.comparing(Place::member).thenComparing(Place::id).thenComparing(Place::path);
+
+        @Override
+        public int compareTo(Place other) {
+            return ORDER.compare(this, other);
+        }
+    }
+
+    /// An instance as its member has written it.
+    record Instance(Place place, ServiceDefinition definition, List<CheckState> checks, Instant written) {
+
+        String service() {
+            return CatalogView.key(definition.name());
+        }
+
+        private ServiceInstance view(CatalogMember owner, boolean ignoresAbsence) {
+            CheckStatus status = worst(checks).worst(worst(owner.checks()));
+            if (owner.isAbsent() && !(ignoresAbsence && status == CheckStatus.PASSING)) {
+                status = CheckStatus.CRITICAL;
+            }
+            return new ServiceInstance(owner, definition, checks, status, written);
+        }
+
+        private static CheckStatus worst(List<CheckState> states) {
+            CheckStatus worst = CheckStatus.PASSING;
+            for (CheckState state : states) {
+                worst = worst.worst(state.status());
+            }
+            return worst;
+        }
+    }
+
+    private final CatalogMembers members;
+    private final Map<Place, Instance> stored = new HashMap<>();
+    private final Set<Place> presentAndHealthy = new HashSet<>();
+    private Set<Place> outdated = new HashSet<>();
+    private SortedTree<Place, ServiceInstance> views = SortedTree.empty();
+    private boolean ignoresAbsence;
+
+    ServiceBuilder(CatalogMembers members) {
+        this.members = members;
+    }
+
+    /// Call this also if only the member of the instance has changed.
+    void put(Instance instance) {
+        stored.put(instance.place(), instance);
+        outdated.add(instance.place());
+    }
+
+    void remove(Instance instance) {
+        stored.remove(instance.place());
+        outdated.add(instance.place());
+    }
+
+    boolean isEmpty() {
+        return stored.isEmpty();
+    }
+
+    /// Applies the changes, and returns whether the [#service] differs now.
+    boolean refresh(boolean isIsolated) {
+        outdated.forEach(this::countHealth);
+        if (ignoresAbsence != (isIsolated && presentAndHealthy.isEmpty())) {
+            ignoresAbsence = !ignoresAbsence;
+            outdated.addAll(stored.keySet());
+        }
+        boolean differs = false;
+        for (Place place : outdated) {
+            ServiceInstance view = view(place, ignoresAbsence);
+            if (!Objects.equals(view, views.get(place))) {
+                views = views.with(place, view);
+                differs = true;
+            }
+        }
+        outdated = new HashSet<>(); // a set keeps its largest table, and each iteration visits all of it
+        return differs;
+    }
+
+    private void countHealth(Place place) {
+        ServiceInstance view = view(place, false);
+        if (view != null && view.isHealthy()) {
+            presentAndHealthy.add(place);
+        } else {
+            presentAndHealthy.remove(place);
+        }
+    }
+
+    private @Nullable ServiceInstance view(Place place, boolean withoutAbsence) {
+        Instance instance = stored.get(place);
+        CatalogMember member = members.get(place.member());
+        return instance == null || member == null ? null : instance.view(member, withoutAbsence);
+    }
+
+    /// Null if no member has an instance.
+    @Nullable
+    CatalogService service() {
+        return views.isEmpty() ? null : new CatalogService(views);
+    }
+}
