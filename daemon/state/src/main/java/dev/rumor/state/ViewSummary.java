@@ -1,5 +1,6 @@
 package dev.rumor.state;
 
+import java.util.Collections;
 import java.util.SortedSet;
 import org.jspecify.annotations.NullMarked;
 
@@ -11,7 +12,8 @@ import org.jspecify.annotations.NullMarked;
 /// @param temporaryHash of the values with a lifetime; 0 if there are none
 /// @param nextExpiry when the next value expires, or [Lifetime#NEVER]
 /// @param oldestExpiring the lowest timestamp of a value that expires, or [Long#MAX_VALUE]
-/// @param whileUpTags the [tags][CursorMarks#tag] of the origins that have values with [Lifetime#isWhileUp]
+/// @param whileUpTags the [tags][CursorMarks#tag] of the origins that have values for clients with
+///     [Lifetime#isWhileUp]
 @NullMarked
 record ViewSummary(
         long timestamp,
@@ -20,6 +22,11 @@ record ViewSummary(
         long nextExpiry,
         long oldestExpiring,
         SortedSet<Integer> whileUpTags) {
+
+    ViewSummary withoutWhileUpTags() {
+        return new ViewSummary(
+                timestamp, permanentHash, temporaryHash, nextExpiry, oldestExpiring, Collections.emptySortedSet());
+    }
 
     boolean hasSameValues(ViewSummary other) {
         return permanentHash == other.permanentHash && temporaryHash == other.temporaryHash;
