@@ -44,6 +44,7 @@ public final class FleetBenchmark {
             int records,
             int failures,
             DeliveryTimes deliveries,
+            Load receivedBeforeCut,
             Load sent,
             Load received,
             Memory memory,
@@ -55,6 +56,10 @@ public final class FleetBenchmark {
             double seconds = duration.toSeconds();
             out.printf("%,d changes of services and %,d failures in %.0f s%n", records, failures, seconds);
             deliveries.print(out);
+            receivedBeforeCut.print(
+                    out,
+                    "received per second before the cut",
+                    timeBeforeCut(duration).toSeconds());
             received.print(out, "received per second", seconds);
             sent.print(out, "sent per second", seconds);
             memory.print(out);
@@ -104,22 +109,28 @@ public final class FleetBenchmark {
         ZoneTraffic zoneTraffic = ZoneTraffic.of(simulation);
         simulation.hosts().forEach(this::scheduleChanges);
         scheduleFailures();
-        simulation.run(duration);
+        simulation.run(timeBeforeCut(duration));
+        Load beforeCut = cluster.received();
+        simulation.run(duration.minus(timeBeforeCut(duration)));
 
         Load sent = cluster.sent();
         Load received = cluster.received();
         Memory memory = Memory.of(received);
         List<ZoneTraffic.Zone> zones = zoneTraffic.result();
-        cluster.resetTraffic();
         long end = simulation.now();
         long checks = cluster.converge();
         Duration settling = Duration.ofNanos(simulation.now() - end);
-        return new Result(duration, records, failures, deliveries, sent, received, memory, zones, settling, checks);
+        return new Result(
+                duration, records, failures, deliveries, beforeCut, sent, received, memory, zones, settling, checks);
+    }
+
+    private static Duration timeBeforeCut(Duration duration) {
+        return duration.multipliedBy(2).dividedBy(5);
     }
 
     private DeliveryTimes.Cut scheduleCut() {
         String zone = simulation.host(0).zone();
-        Duration from = duration.multipliedBy(2).dividedBy(5);
+        Duration from = timeBeforeCut(duration);
         Duration until = duration.multipliedBy(3).dividedBy(5);
         simulation.scheduleAfter(from, () -> simulation.setZoneCutOff(zone, true));
         simulation.scheduleAfter(until, () -> simulation.setZoneCutOff(zone, false));

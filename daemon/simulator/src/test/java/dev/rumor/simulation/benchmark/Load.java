@@ -18,7 +18,7 @@ public record Load(SimulatedHost medianHost, Traffic median, SimulatedHost busie
                 .toList();
         SimulatedHost median = sorted.get(sorted.size() / 2);
         SimulatedHost busiest = sorted.getLast();
-        return new Load(median, traffic[median.number()], busiest, traffic[busiest.number()]);
+        return new Load(median, traffic[median.number()].copy(), busiest, traffic[busiest.number()].copy());
     }
 
     /// The bytes of the busiest member, divided by those of the median one.

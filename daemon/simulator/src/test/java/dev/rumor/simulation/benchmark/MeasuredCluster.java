@@ -101,7 +101,7 @@ final class MeasuredCluster implements SimulationObserver {
         Arrays.setAll(received, _ -> new Traffic());
     }
 
-    /// The load of the running members. It keeps counting until [#resetTraffic].
+    /// The load of the running members since [#resetTraffic].
     Load sent() {
         return Load.of(running(), sent);
     }

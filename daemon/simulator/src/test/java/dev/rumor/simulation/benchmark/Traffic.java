@@ -25,6 +25,13 @@ public final class Traffic {
         bytes[index] += size;
     }
 
+    Traffic copy() {
+        Traffic copy = new Traffic();
+        System.arraycopy(messages, 0, copy.messages, 0, messages.length);
+        System.arraycopy(bytes, 0, copy.bytes, 0, bytes.length);
+        return copy;
+    }
+
     public long messages() {
         return Arrays.stream(messages).sum();
     }
