@@ -30,13 +30,13 @@ final class DatagramSender {
         datagrams.forEach((link, messages) -> {
             SimulatedHost to = host.peer(link);
             messages.forEach(each -> host.reportSent(to, each, MessageSize.of(each)));
-            simulation
-                    .network()
-                    .sendDatagram(
-                            host,
-                            to,
-                            () -> messages.forEach(each -> to.handle(new Event.Received(host.number(), each))));
+            simulation.network().sendDatagram(host, to, () -> messages.forEach(each -> deliver(to, each)));
         });
         datagrams.clear();
+    }
+
+    private void deliver(SimulatedHost to, Message message) {
+        to.reportReceived(host, message, MessageSize.of(message));
+        to.handle(new Event.Received(host.number(), message));
     }
 }

@@ -126,6 +126,13 @@ final class Observers implements SimulationObserver {
     }
 
     @Override
+    public void messageReceived(SimulatedHost from, SimulatedHost to, Message message, int bytes) {
+        for (SimulationObserver observer : observers) {
+            observer.messageReceived(from, to, message, bytes);
+        }
+    }
+
+    @Override
     public void messageArrived(SimulatedHost from, SimulatedHost to, long delayNanos, boolean canAnswer) {
         for (SimulationObserver observer : observers) {
             observer.messageArrived(from, to, delayNanos, canAnswer);

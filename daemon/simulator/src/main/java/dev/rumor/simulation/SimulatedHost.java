@@ -549,6 +549,11 @@ public final class SimulatedHost implements Endpoint {
     }
 
     @Override
+    public void reportReceived(Endpoint from, Message message, int bytes) {
+        simulation.observers().messageReceived((SimulatedHost) from, this, message, bytes);
+    }
+
+    @Override
     public void reportArrived(Endpoint from, long delayNanos, boolean canAnswer) {
         simulation.observers().messageArrived((SimulatedHost) from, this, delayNanos, canAnswer);
     }

@@ -59,6 +59,9 @@ public interface SimulationObserver {
     /// @param bytes size of the encoded message
     default void messageSent(SimulatedHost from, SimulatedHost to, Message message, int bytes) {}
 
+    /// Called when a complete message arrives, even if the receiver is paused.
+    default void messageReceived(SimulatedHost from, SimulatedHost to, Message message, int bytes) {}
+
     /// Called when a message or a part of it arrives on a connection, even if the receiver is paused.
     ///
     /// @param delayNanos the time since it was sent

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /// Answers for the whole node whether a member is absent. A suspicion changes no answer.
 ///
@@ -89,6 +90,10 @@ public final class Verdicts {
 
     private final Map<Origin, History> histories = new LinkedHashMap<>();
     private final Set<Origin> changed = new LinkedHashSet<>();
+
+    /// The result of [#missing()], or null after a change.
+    private @Nullable List<Origin> missingList;
+
     private long added;
     private int version;
 
@@ -101,6 +106,7 @@ public final class Verdicts {
     private Missing add(Origin member, Cause cause, long unreachableAt, long deadline) {
         Missing known = new Missing(member, added++, cause, unreachableAt, deadline);
         missing.put(member, known);
+        missingList = null;
         withDeadline.add(known);
         return known;
     }
@@ -109,6 +115,7 @@ public final class Verdicts {
         Missing known = missing.remove(member);
         if (known != null) {
             withDeadline.remove(known);
+            missingList = null;
         }
     }
 
@@ -195,7 +202,7 @@ public final class Verdicts {
 
     /// Makes exactly these members absent, because a former process or an older release has found them so.
     public void assume(Collection<Origin> absent) {
-        for (Origin member : List.copyOf(missing.keySet())) {
+        for (Origin member : missing()) {
             if (!absent.contains(member)) {
                 returned(member);
             }
@@ -276,9 +283,12 @@ public final class Verdicts {
     }
 
     public void forgetRemovedMembers() {
-        missing.keySet().stream().filter(each -> !roster.isMember(each)).forEach(changed::add);
-        missing.keySet().removeIf(each -> !roster.isMember(each));
-        withDeadline.removeIf(each -> !roster.isMember(each.member));
+        for (Origin member : missing()) {
+            if (!roster.isMember(member)) {
+                changed.add(member);
+                remove(member);
+            }
+        }
         histories.keySet().removeIf(each -> !roster.isMember(each));
     }
 
@@ -303,7 +313,10 @@ public final class Verdicts {
 
     /// The members that are suspected or absent.
     public List<Origin> missing() {
-        return List.copyOf(missing.keySet());
+        if (missingList == null) {
+            missingList = List.copyOf(missing.keySet());
+        }
+        return missingList;
     }
 
     /// The lost members that are absent by this time, unless they become reachable.

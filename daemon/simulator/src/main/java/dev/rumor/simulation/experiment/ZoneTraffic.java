@@ -1,13 +1,10 @@
 package dev.rumor.simulation.experiment;
 
-import dev.rumor.protocol.Effect;
-import dev.rumor.protocol.Event;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.SimulationObserver;
-import dev.rumor.simulation.network.MessageSize;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -73,17 +70,13 @@ public final class ZoneTraffic implements SimulationObserver {
     }
 
     @Override
-    public void eventHandled(SimulatedHost host, Event event, List<Effect> effects) {
-        if (event instanceof Event.Received(long link, Message message)) {
-            SimulatedHost sender = host.peer(link);
-            if (sender != null && !sender.zone().equals(host.zone())) {
-                count(counters(sender), counters(host), message);
-            }
+    public void messageReceived(SimulatedHost from, SimulatedHost to, Message message, int bytes) {
+        if (!from.zone().equals(to.zone())) {
+            count(counters(from), counters(to), message, bytes);
         }
     }
 
-    private static void count(Counters from, Counters to, Message message) {
-        int bytes = MessageSize.of(message);
+    private static void count(Counters from, Counters to, Message message, int bytes) {
         from.sentBytes += bytes;
         to.receivedBytes += bytes;
         if (message instanceof Message.Runs runs) {

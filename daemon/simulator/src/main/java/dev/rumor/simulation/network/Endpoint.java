@@ -35,6 +35,9 @@ public interface Endpoint {
     /// Reports a sent message to the observers of the simulation.
     void reportSent(Endpoint to, Message message, int bytes);
 
+    /// Reports a complete message that has arrived to the observers of the simulation.
+    void reportReceived(Endpoint from, Message message, int bytes);
+
     /// Reports a message, or a part of it, that has arrived on a connection to the observers of the simulation.
     ///
     /// @param delayNanos the time since it was sent

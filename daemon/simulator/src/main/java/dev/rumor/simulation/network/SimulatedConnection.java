@@ -113,7 +113,7 @@ public final class SimulatedConnection {
                 disturbUntil(arrivesAt);
             }
             scheduleNextPart(arrivesAt - (sentAt - startsAt), arrivesAt, queuedAt);
-            queue.scheduleAt(arrivesAt, new Delivery(this, message, queuedAt));
+            queue.scheduleAt(arrivesAt, new Delivery(this, message, bytes, queuedAt));
             from.reportSent(to, message, bytes);
         }
 
@@ -195,9 +195,10 @@ public final class SimulatedConnection {
             reportWhenDrained();
         }
 
-        private void receive(Message message, long queuedAt) {
+        private void receive(Message message, int bytes, long queuedAt) {
             if (isReceiverConnected) {
                 arrived(queuedAt);
+                to.reportReceived(from, message, bytes);
                 to.handle(new Event.Received(number, message));
             }
         }
@@ -266,17 +267,19 @@ public final class SimulatedConnection {
     private static final class Delivery extends EventQueue.Task {
         private final Direction direction;
         private final Message message;
+        private final int bytes;
         private final long queuedAt;
 
-        private Delivery(Direction direction, Message message, long queuedAt) {
+        private Delivery(Direction direction, Message message, int bytes, long queuedAt) {
             this.direction = direction;
             this.message = message;
+            this.bytes = bytes;
             this.queuedAt = queuedAt;
         }
 
         @Override
         protected void run() {
-            direction.receive(message, queuedAt);
+            direction.receive(message, bytes, queuedAt);
         }
     }
 

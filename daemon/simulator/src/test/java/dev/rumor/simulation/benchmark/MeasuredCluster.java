@@ -1,7 +1,5 @@
 package dev.rumor.simulation.benchmark;
 
-import dev.rumor.protocol.Effect;
-import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.protocol.version.ClusterVersion;
@@ -12,7 +10,6 @@ import dev.rumor.simulation.SimulationOptions;
 import dev.rumor.simulation.invariant.InvariantChecker;
 import dev.rumor.simulation.invariant.LivenessCheck;
 import dev.rumor.simulation.invariant.Violation;
-import dev.rumor.simulation.network.MessageSize;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -117,9 +114,7 @@ final class MeasuredCluster implements SimulationObserver {
     }
 
     @Override
-    public void eventHandled(SimulatedHost host, Event event, List<Effect> effects) {
-        if (event instanceof Event.Received(long _, Message message)) {
-            received[host.number()].add(message, MessageSize.of(message));
-        }
+    public void messageReceived(SimulatedHost from, SimulatedHost to, Message message, int bytes) {
+        received[to.number()].add(message, bytes);
     }
 }
