@@ -138,7 +138,8 @@ final class ReportExchange {
                 }
                 continue;
             }
-            Network.Authenticity authenticity = report.equals(known) && !unverified.contains(report.origin())
+            boolean isRepeated = known != null && known.version() == report.version() && report.equals(known);
+            Network.Authenticity authenticity = isRepeated && !unverified.contains(report.origin())
                     ? Network.Authenticity.AUTHENTIC
                     : network.verify(report, peer);
             if (authenticity == Network.Authenticity.FORGED) {
