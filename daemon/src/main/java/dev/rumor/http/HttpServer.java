@@ -29,7 +29,7 @@ public final class HttpServer implements AutoCloseable {
     /// The request line or a header can contain a cursor, which has about 30 bytes for each origin.
     static final int MAX_REQUEST_LINE_BYTES = 32 << 10;
 
-    public static final int MAX_HEADER_BYTES = 32 << 10;
+    static final int MAX_HEADER_BYTES = 32 << 10;
 
     /// Longer than the usual scrape interval of 15 s, so that Prometheus can reuse its connection.
     private static final Duration TIMEOUT = Duration.ofSeconds(30);

@@ -149,7 +149,12 @@ class LongCursorIT {
                     .singleElement()
                     .asString()
                     .contains("flags/b");
-            assertThat(lines.getLast())
+            assertThat(lines.getLast()).as("the id without suffixes").hasSizeGreaterThan(LONG);
+        }
+        try (Stream<String> stream = post("/v1/after/keys?suffixes&prefix=flags/", cursor)) {
+            assertThat(stream.takeWhile(line -> !line.equals("event: live"))
+                            .toList()
+                            .getLast())
                     .as("the id of live, which a browser would send")
                     .isEqualTo("id: ");
         }

@@ -13,8 +13,7 @@ import org.jspecify.annotations.NullMarked;
 /// Finds the differences between the version vectors or the member lists of two nodes in a large cluster.
 ///
 /// A node divides its list into buckets by origin, and sends one hash for each bucket. The peer answers with its
-/// entries
-/// of the buckets that differ. With about 4√n buckets, a few differences cost O(√n) bytes instead of O(n).
+/// entries of the buckets that differ. With about 4√n buckets, a few differences cost O(√n) bytes instead of O(n).
 @NullMarked
 final class Summaries {
 

@@ -122,8 +122,7 @@ public final class Simulation {
     }
 
     /// Puts one record of each member on all disks, as if an existing cluster had exchanged them a minute ago. Call
-    /// this
-    /// after the observers were added, and before the start.
+    /// this after the observers were added, and before the start.
     public void storeFirstRecords(int bytesEach) {
         long clock = START_MILLIS - Duration.ofMinutes(1).toMillis() << Run.CLOCK_COUNTER_BITS;
         List<Run.Draft> drafts = List.of(encoder.draft(1, bytesEach));

@@ -24,7 +24,7 @@ import java.util.function.Function;
 /// Lists the keys with a prefix, and follows their changes.
 final class KeyListEndpoint {
 
-    private record Encoded(KeyBatch batch, boolean clearsCursor, Part part) {}
+    private record Encoded(KeyBatch batch, boolean clearsCursor, boolean usesSuffixes, Part part) {}
 
     /// A program can list the keys while its host starts, and gets them when the node is ready.
     private static final Duration MAX_LIST_WAIT = Duration.ofDays(1);
@@ -54,10 +54,12 @@ final class KeyListEndpoint {
 
     ApiResponse watch(ApiRequest request, String cursor) {
         Session reading = KeyEndpoint.reading(request, sessions.of(request));
-        Session session = KeyEndpoint.flag(request, "suffixes") ? reading.withCursorSuffixes() : reading;
+        boolean usesSuffixes = KeyEndpoint.flag(request, "suffixes");
+        Session session = usesSuffixes ? reading.withCursorSuffixes() : reading;
         return ApiResponse.after(
                 session.watch(request.parameter("prefix").orElse(""), cursor, true),
-                batches -> new ApiResponse.Streamed(ApiResponse.EVENT_STREAM, events(batches, cursor.isEmpty())));
+                batches -> new ApiResponse.Streamed(
+                        ApiResponse.EVENT_STREAM, events(batches, cursor.isEmpty(), usesSuffixes)));
     }
 
     private static StreamedBody lines(Iterator<KeyValue> values) {
@@ -78,13 +80,14 @@ final class KeyListEndpoint {
 
     /// @param isNew whether the client has no cursor. If its last connection was lost before the first cursor, it
     ///     has some values, and must discard them
-    private StreamedBody events(Batches<KeyBatch> batches, boolean isNew) {
+    private StreamedBody events(Batches<KeyBatch> batches, boolean isNew, boolean usesSuffixes) {
         return new BatchStream<>(batches, sessions, () -> {}, new Function<>() {
             private boolean needsReset = isNew;
 
             @Override
             public Part apply(KeyBatch batch) {
-                Part part = encode(needsReset ? withReset(batch) : batch, !needsReset && outdatesCursor(batch));
+                Part part = encode(
+                        needsReset ? withReset(batch) : batch, !needsReset && outdatesCursor(batch), usesSuffixes);
                 needsReset = false;
                 return part;
             }
@@ -105,10 +108,11 @@ final class KeyListEndpoint {
     }
 
     /// @param clearsCursor whether the first event has an empty id, so that a browser reconnects without a cursor
-    private Part encode(KeyBatch batch, boolean clearsCursor) {
+    private Part encode(KeyBatch batch, boolean clearsCursor, boolean usesSuffixes) {
         Encoded known = latest.get();
         if (known != null
                 && known.clearsCursor() == clearsCursor
+                && known.usesSuffixes() == usesSuffixes
                 && known.batch().equals(batch)) {
             return known.part();
         }
@@ -116,12 +120,12 @@ final class KeyListEndpoint {
         long bytes = 0;
         for (KeyEvent event : batch.events()) {
             String id = clearsCursor && pieces.isEmpty() ? "id: \n" : "";
-            pieces.add(new Piece(size(event), () -> id + text(event, batch)));
+            pieces.add(new Piece(size(event), () -> id + text(event, batch, usesSuffixes)));
             bytes += BatchStream.EVENT_BYTES + size(event);
         }
         // The pieces keep their JSON for the other watchers, which doubles the size.
         Part part = new Part(pieces, 2 * bytes, batch.isLast());
-        latest = new WeakReference<>(new Encoded(batch, clearsCursor, part));
+        latest = new WeakReference<>(new Encoded(batch, clearsCursor, usesSuffixes, part));
         return part;
     }
 
@@ -135,19 +139,18 @@ final class KeyListEndpoint {
     }
 
     /// A proxy would refuse a long `Last-Event-ID`, which ends an `EventSource`. Without an id, the browser gets a
-    /// reset
-    /// and all values instead.
+    /// reset and all values instead.
     private static String id(String cursor) {
         return CursorTracker.isSuffix(cursor) || cursor.length() > CursorTracker.SHORT_CHARACTERS ? "" : cursor;
     }
 
     /// Only values have no event name, because `EventSource.onmessage` receives only events without a name.
-    private static String text(KeyEvent event, KeyBatch batch) {
+    private static String text(KeyEvent event, KeyBatch batch, boolean usesSuffixes) {
         String fields = switch (event) {
             case KeyEvent.Changed changed -> "";
             case KeyEvent.Conflict conflict -> "event: conflict\n";
             case KeyEvent.Reset reset -> "event: reset\n";
-            case KeyEvent.Live live -> "id: " + id(live.cursor()) + "\nevent: live\n";
+            case KeyEvent.Live live -> "id: " + (usesSuffixes ? id(live.cursor()) : live.cursor()) + "\nevent: live\n";
         };
         JsonObject data = event instanceof KeyEvent.Changed(KeyValue value)
                 ? RolloutJson.value(value, batch.attributesOf(value))

@@ -13,7 +13,6 @@ import dev.rumor.client.text.JsonObject;
 import dev.rumor.http.ApiRequest;
 import dev.rumor.http.ApiResponse;
 import dev.rumor.http.HttpError;
-import dev.rumor.http.HttpServer;
 import dev.rumor.http.StreamedBody.Part;
 import dev.rumor.http.StreamedBody.Piece;
 import java.util.HashSet;
@@ -171,10 +170,10 @@ final class RecordEndpoint {
             return "id: " + (fitsIntoId(cursor) ? cursor : TOO_LONG) + "\n";
         }
 
-        /// Without suffixes, a client keeps every id that this server accepts, because it may use no proxy.
+        /// Without suffixes, the id is always the cursor, because a program can pass it to another interface.
         private boolean fitsIntoId(String cursor) {
-            int limit = usesSuffixes ? CursorTracker.SHORT_CHARACTERS : HttpServer.MAX_HEADER_BYTES;
-            return !CursorTracker.isSuffix(cursor) && cursor.length() <= limit;
+            return !usesSuffixes
+                    || !CursorTracker.isSuffix(cursor) && cursor.length() <= CursorTracker.SHORT_CHARACTERS;
         }
     }
 }
