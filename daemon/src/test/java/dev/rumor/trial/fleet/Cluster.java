@@ -1,9 +1,12 @@
 package dev.rumor.trial.fleet;
 
+import dev.rumor.client.Member;
+import dev.rumor.client.RumorClient;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -35,7 +38,9 @@ final class Cluster {
         }
     }
 
-    Rack addRack(String name) throws IOException, InterruptedException {
+    /// The racks are named `a`, `b` and so on.
+    Rack addRack() throws IOException, InterruptedException {
+        String name = Character.toString('a' + racks.size());
         racks.add(new Rack(name, network.addHost(), installation, seeds(), views));
         return racks.getLast();
     }
@@ -53,6 +58,10 @@ final class Cluster {
         return daemons;
     }
 
+    Rack rack(int index) {
+        return racks.get(index);
+    }
+
     List<Rack> racks() {
         return racks;
     }
@@ -61,14 +70,39 @@ final class Cluster {
         return Stream.<Host>concat(daemons.stream(), racks.stream()).toList();
     }
 
+    Host hostOf(String member) {
+        return hosts().stream()
+                .filter(each -> each.members().contains(member))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /// The oldest member comes first.
+    List<String> membersByAge() {
+        try (RumorClient client = daemons.getLast().connect()) {
+            return client.members().stream()
+                    .sorted(Comparator.comparing(Member::joined))
+                    .map(Member::name)
+                    .toList();
+        }
+    }
+
+    void useCores(String cores) throws IOException, InterruptedException {
+        for (Host host : hosts()) {
+            host.useCores(cores);
+        }
+    }
+
     List<Host> except(Collection<? extends Host> excluded) {
         return hosts().stream().filter(each -> !excluded.contains(each)).toList();
     }
 
     /// Drops the packets first, so that no FIN or RST announces the end of the process.
-    void cutPower(Host host) throws IOException, InterruptedException {
-        network.cut(List.of(host), except(List.of(host)));
-        host.kill();
+    void cutPower(List<Host> victims) throws IOException, InterruptedException {
+        network.cut(victims, hosts());
+        for (Host host : victims) {
+            host.kill();
+        }
     }
 
     /// Ends all faults, starts the stopped hosts, and waits until all members list each other.
@@ -79,8 +113,13 @@ final class Cluster {
                 host.start();
             }
         }
+        awaitAgreement(STABLE);
+    }
+
+    /// Waits until all members list exactly each other, and no answer has changed for this time.
+    void awaitAgreement(Duration unchanged) throws IOException, InterruptedException {
         Set<String> all = Host.membersOf(hosts());
-        if (!Timing.await(() -> views.agree(all) && isUnchanged(all))) {
+        if (!Timing.await(() -> views.agree(all) && System.nanoTime() - views.lastChange(all) >= unchanged.toNanos())) {
             throw new IOException("the members do not list each other after " + Timing.LIMIT.toSeconds() + " s: "
                     + lossesSince(System.nanoTime() - STABLE.toNanos(), hosts()).text());
         }
@@ -119,13 +158,8 @@ final class Cluster {
         }
     }
 
-    private boolean isUnchanged(Set<String> members) {
-        long limit = System.nanoTime() - STABLE.toNanos();
-        return members.stream().allMatch(each -> views.current(each).nanos() - limit < 0);
-    }
-
     /// The seeds that exist so far, so that the first daemon founds the cluster.
-    private List<String> seeds() {
+    List<String> seeds() {
         return daemons.stream().limit(SEEDS).map(Host::address).toList();
     }
 }

@@ -29,6 +29,16 @@ final class Commands {
                 .findFirst();
     }
 
+    /// The cores of this process, as `taskset` lists them, for example `0-3,8`.
+    static String allowedCores() throws IOException {
+        String name = "Cpus_allowed_list:";
+        return Files.readAllLines(Path.of("/proc/self/status")).stream()
+                .filter(line -> line.startsWith(name))
+                .map(line -> line.substring(name.length()).strip())
+                .findFirst()
+                .orElseThrow();
+    }
+
     /// Returns the output, or fails unless the exit code is 0.
     static String run(String input, List<String> command) throws IOException, InterruptedException {
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();

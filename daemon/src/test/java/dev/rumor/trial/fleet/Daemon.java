@@ -1,11 +1,13 @@
 package dev.rumor.trial.fleet;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.rumor.client.Address;
-import dev.rumor.client.ConnectOptions;
-import dev.rumor.client.Credentials;
 import dev.rumor.client.RumorClient;
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.ProcessBuilder.Redirect;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -13,6 +15,7 @@ import java.util.List;
 final class Daemon extends Host {
 
     private static final int PORT = 7400;
+    private static final int HTTP_PORT = 7500;
     private static final int DNS_PORT = 8600;
 
     /// `raft_multiplier` has the value that Consul recommends for production. The gossip has its default settings.
@@ -22,14 +25,20 @@ final class Daemon extends Host {
         performance { raft_multiplier = 1 }
         """;
 
-    private final List<String> seeds;
     private final Views views;
     private final List<String> environment = new ArrayList<>();
     private final List<String> options = new ArrayList<>();
+    private List<String> seeds;
     private DnsPoller poller;
+
+    /// The first member has the name of the host.
+    private volatile String member;
+
+    private boolean hasLeft;
 
     Daemon(String name, Namespace namespace, Installation installation, List<String> seeds, Views views) {
         super(name, namespace, installation);
+        this.member = name;
         this.seeds = seeds;
         this.views = views;
     }
@@ -46,7 +55,35 @@ final class Daemon extends Host {
 
     @Override
     List<String> members() {
-        return List.of(name);
+        return hasLeft ? List.of() : List.of(member);
+    }
+
+    String member() {
+        return member;
+    }
+
+    @Override
+    int port(String ofMember) {
+        return PORT;
+    }
+
+    /// The former member must have left.
+    @Override
+    void join(List<String> newSeeds) throws IOException, InterruptedException {
+        member += "-new";
+        seeds = newSeeds;
+        hasLeft = false;
+        start();
+    }
+
+    @Override
+    void leave(String leaving) throws IOException, InterruptedException {
+        expectStop();
+        try (RumorClient client = connect(leaving)) {
+            client.leave(Timing.LIMIT);
+        }
+        awaitEnd("it has left");
+        hasLeft = true;
     }
 
     @Override
@@ -59,7 +96,7 @@ final class Daemon extends Host {
         command.addAll(installation.variant() == Variant.CONSUL ? consulCommand() : rumorCommand());
         command.addAll(options);
         Process process = launch(command, Redirect.appendTo(log().toFile()));
-        poller = new DnsPoller(name, new Address(address(), DNS_PORT), process, views);
+        poller = new DnsPoller(member, new Address(address(), DNS_PORT), process, views);
     }
 
     @Override
@@ -88,10 +125,27 @@ final class Daemon extends Host {
     }
 
     RumorClient connect() {
-        Credentials credentials = installation.variant() == Variant.SECURED
-                ? Credentials.token(installation.data(name).resolve("local.token"))
-                : null;
-        return RumorClient.connect(new Address(address(), PORT), new ConnectOptions(Timing.LIMIT, credentials));
+        return connect(member);
+    }
+
+    /// Applies from the next start on.
+    void serveMetrics() {
+        addOptions("--http=" + address() + ":" + HTTP_PORT, "--metrics-open");
+    }
+
+    /// Needs [#serveMetrics].
+    ///
+    /// @param series the name of a metric with its labels
+    double metric(String series) throws IOException {
+        URI uri = URI.create("http://" + address() + ":" + HTTP_PORT + "/metrics");
+        try (InputStream in = uri.toURL().openStream()) {
+            return new String(in.readAllBytes(), UTF_8)
+                    .lines()
+                    .filter(line -> line.startsWith(series + " "))
+                    .map(line -> Double.parseDouble(line.substring(series.length())))
+                    .findFirst()
+                    .orElseThrow(() -> new IOException(name + " has no metric " + series));
+        }
     }
 
     private List<String> rumorCommand() {
@@ -99,7 +153,7 @@ final class Daemon extends Host {
         command.addAll(List.of(installation.program().resolve("rumor").toString(), "daemon"));
         command.addAll(List.of("--dns=" + address() + ":" + DNS_PORT, "--services-dir=" + installation.services()));
         installation
-                .settings(name, address() + ":" + PORT, seeds)
+                .settings(member, address() + ":" + PORT, seeds)
                 .forEach((setting, value) -> command.add("--" + setting + "=" + value));
         return command;
     }

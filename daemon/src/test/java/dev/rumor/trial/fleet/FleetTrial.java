@@ -134,6 +134,9 @@ public final class FleetTrial implements Callable<Integer> {
         if (rows.contains(Row.STALLED_DISK)) {
             tools.add("gcc");
         }
+        if (rows.contains(Row.MASS_START) || rows.contains(Row.MASS_JOIN)) {
+            tools.add("taskset");
+        }
         tools.removeIf(tool -> Commands.find(tool).isPresent());
         if (!tools.isEmpty()) {
             throw usage("not found in the PATH: " + String.join(", ", tools));

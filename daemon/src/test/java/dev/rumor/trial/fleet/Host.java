@@ -1,15 +1,21 @@
 package dev.rumor.trial.fleet;
 
+import dev.rumor.client.Address;
+import dev.rumor.client.ConnectOptions;
+import dev.rumor.client.Credentials;
+import dev.rumor.client.RumorClient;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// A network namespace with one process, which runs one or more members.
 abstract class Host {
@@ -27,6 +33,11 @@ abstract class Host {
     final Installation installation;
     private Process process;
 
+    /// Precedes the command of each start.
+    private List<String> affinity = List.of();
+
+    private volatile long lastStart;
+
     Host(String name, Namespace namespace, Installation installation) {
         this.name = name;
         this.namespace = namespace;
@@ -42,11 +53,47 @@ abstract class Host {
     /// Starts the members with the data that they have, and begins to record their answers.
     abstract void start() throws IOException, InterruptedException;
 
+    /// Starts a new member with its instance, and does not wait until the others list it.
+    abstract void join(List<String> seeds) throws IOException, InterruptedException;
+
+    /// Removes the member from the cluster with `rumor leave`.
+    abstract void leave(String member) throws IOException, InterruptedException;
+
+    abstract int port(String member);
+
     /// Marks the next end of the process as intended, so that missing answers are no failure.
     abstract void expectStop();
 
     String address() {
         return namespace.address();
+    }
+
+    RumorClient connect(String member) {
+        Credentials credentials = installation.variant() == Variant.SECURED
+                ? Credentials.token(installation.data(member).resolve("local.token"))
+                : null;
+        return RumorClient.connect(new Address(address(), port(member)), new ConnectOptions(Timing.LIMIT, credentials));
+    }
+
+    /// When the last member of this host was started.
+    long lastStart() {
+        return lastStart;
+    }
+
+    void noteStart() {
+        lastStart = System.nanoTime();
+    }
+
+    /// Applies to the running process and to later ones.
+    ///
+    /// @param cores in the format of `taskset`
+    void useCores(String cores) throws IOException, InterruptedException {
+        affinity = List.of("taskset", "--cpu-list", cores);
+        if (isRunning()) {
+            // The command fails if a thread ends while it runs.
+            String command = "taskset --all-tasks --pid --cpu-list " + cores + " " + process.pid();
+            Commands.run("", List.of("sh", "-c", String.join(" || ", Collections.nCopies(3, command))));
+        }
     }
 
     boolean isRunning() {
@@ -61,8 +108,12 @@ abstract class Host {
     void stop() throws IOException, InterruptedException {
         expectStop();
         process.toHandle().destroy();
+        awaitEnd("SIGTERM");
+    }
+
+    void awaitEnd(String cause) throws IOException, InterruptedException {
         if (!process.waitFor(Timing.LIMIT.toSeconds(), TimeUnit.SECONDS)) {
-            throw new IOException(name + " still runs " + Timing.LIMIT.toSeconds() + " s after SIGTERM");
+            throw new IOException(name + " still runs " + Timing.LIMIT.toSeconds() + " s after " + cause);
         }
     }
 
@@ -79,7 +130,9 @@ abstract class Host {
     }
 
     Process launch(List<String> command, Redirect output) throws IOException {
-        process = new ProcessBuilder(namespace.enter(command))
+        noteStart();
+        process = new ProcessBuilder(namespace.enter(
+                        Stream.concat(affinity.stream(), command.stream()).toList()))
                 .redirectOutput(output)
                 .redirectError(Redirect.appendTo(log().toFile()))
                 .start();

@@ -21,15 +21,41 @@ enum Layout {
         }
     },
 
-    /// Four racks hold the other members. The first rack has 25 % of all members. The second one and two daemons have
-    /// 30 %.
+    /// Two hosts are in one zone, and three in the other.
+    TWO_ZONES("two zones") {
+        @Override
+        void start(Cluster cluster, int fleetSize) throws IOException, InterruptedException {
+            for (int k = 1; k <= Cluster.DAEMONS; k++) {
+                cluster.daemon(k).addOptions("--tag=zone=" + (k <= FIRST_ZONE ? "a" : "b"));
+                cluster.daemon(k).serveMetrics();
+            }
+            startAll(cluster.daemons());
+        }
+    },
+
+    /// One rack holds the other members.
+    QUARTER("a quarter of the fleet") {
+        @Override
+        void start(Cluster cluster, int fleetSize) throws IOException, InterruptedException {
+            List<Rack> places = addRacks(cluster, fleetSize / 4 - Cluster.DAEMONS);
+            startAll(cluster.daemons());
+            join(cluster, places);
+            registerInTurn(cluster);
+        }
+    },
+
+    /// Five racks hold the other members. The first rack has 25 % of all members. The second one and two daemons have
+    /// 30 %. The last rack and `h1` have the oldest 9 %, and together with the third rack 30 %.
     FLEET("fleet") {
         @Override
         void start(Cluster cluster, int fleetSize) throws IOException, InterruptedException {
             int first = fleetSize / 4;
             int second = fleetSize * 3 / 10 - 2;
-            int rest = fleetSize - Cluster.DAEMONS - first - second;
-            List<Rack> places = addRacks(cluster, first, second, rest / 2, rest - rest / 2);
+            int oldest = Math.max(1, fleetSize * 9 / 100 - 1);
+            int third = fleetSize * 3 / 10 - 1 - oldest;
+            int fourth = fleetSize - Cluster.DAEMONS - first - second - third - oldest;
+            List<Rack> places = addRacks(cluster, first, second, third, fourth);
+            places.addAll(0, addRacks(cluster, oldest));
             startAll(cluster.daemons().subList(0, 1));
             join(cluster, places.subList(0, OLDER_THAN_SECOND_SEED));
             startAll(cluster.daemons().subList(1, Cluster.DAEMONS));
@@ -39,6 +65,13 @@ enum Layout {
     };
 
     static final int SMALLEST_FLEET = 20;
+
+    /// The number of daemons in the first of [#TWO_ZONES].
+    static final int FIRST_ZONE = 2;
+
+    // Indexes in the racks of a fleet.
+    static final int RACK_FOR_30_PERCENT = 2;
+    static final int OLDEST_RACK = 4;
 
     /// The oldest members are near the root of the tree. One seed is among them, and the other is not.
     private static final int OLDER_THAN_SECOND_SEED = 10;
@@ -65,14 +98,16 @@ enum Layout {
 
     /// Returns the rack of each future member. The racks take turns, so that each has old and young members.
     private static List<Rack> addRacks(Cluster cluster, int... sizes) throws IOException, InterruptedException {
+        List<Rack> racks = new ArrayList<>();
         for (int k = 0; k < sizes.length; k++) {
-            cluster.addRack(Character.toString('a' + k)).start();
+            racks.add(cluster.addRack());
+            racks.getLast().start();
         }
         List<Rack> places = new ArrayList<>();
         for (int turn = 0; turn < IntStream.of(sizes).max().orElseThrow(); turn++) {
             for (int k = 0; k < sizes.length; k++) {
                 if (turn < sizes[k]) {
-                    places.add(cluster.racks().get(k));
+                    places.add(racks.get(k));
                 }
             }
         }

@@ -4,13 +4,16 @@ import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The bridge of one cluster, and its faults. The faults affect only packets between hosts, so the trial always
 /// reaches all hosts.
 final class Network {
 
     private static final AtomicInteger COUNT = new AtomicInteger();
+    private static final Pattern COUNTER = Pattern.compile("counter packets \\d+ bytes (\\d+)");
 
     private final int number = COUNT.incrementAndGet();
     private final String bridge = "br" + number;
@@ -44,18 +47,36 @@ final class Network {
     /// Drops all packets between the two groups.
     void cut(Collection<? extends Host> one, Collection<? extends Host> other)
             throws IOException, InterruptedException {
-        dropBetween(one, other, "");
+        addRulesBetween(one, other, "drop");
     }
 
     /// Drops a random part of the packets in each direction.
     void losePackets(Collection<? extends Host> one, Collection<? extends Host> other, int percent)
             throws IOException, InterruptedException {
-        dropBetween(one, other, "numgen random mod 100 < " + percent);
+        addRulesBetween(one, other, "numgen random mod 100 < " + percent + " drop");
     }
 
     /// Like NAT: the host can open connections, but no other host can open one to it.
     void dropNewConnectionsTo(Host host) throws IOException, InterruptedException {
-        nft(rule("ip daddr " + host.address() + " tcp flags & (syn | ack) == syn"));
+        nft(rule("ip daddr " + host.address() + " tcp flags & (syn | ack) == syn drop"));
+    }
+
+    /// Counts the IP packets between the two groups until the next [#repair]. The hosts send packets of the real size
+    /// from now on, instead of leaving their segmentation to the interface.
+    void count(Collection<? extends Host> one, Collection<? extends Host> other)
+            throws IOException, InterruptedException {
+        for (Host host : Stream.concat(one.stream(), other.stream()).toList()) {
+            Commands.run("", host.namespace.enter(List.of("ip", "link", "set", "eth0", "gso_max_segs", "1")));
+        }
+        addRulesBetween(one, other, "counter");
+    }
+
+    long countedBytes() throws IOException, InterruptedException {
+        String rules = Commands.run("", List.of("nft", "list", "chain", "bridge", bridge, "faults"));
+        return COUNTER.matcher(rules)
+                .results()
+                .mapToLong(each -> Long.parseLong(each.group(1)))
+                .sum();
     }
 
     /// Ends all faults.
@@ -67,15 +88,15 @@ final class Network {
             """.formatted(bridge));
     }
 
-    private void dropBetween(Collection<? extends Host> one, Collection<? extends Host> other, String condition)
+    private void addRulesBetween(Collection<? extends Host> one, Collection<? extends Host> other, String statement)
             throws IOException, InterruptedException {
         String match = "ip saddr %s ip daddr %s %s";
-        nft(rule(match.formatted(addresses(one), addresses(other), condition))
-                + rule(match.formatted(addresses(other), addresses(one), condition)));
+        nft(rule(match.formatted(addresses(one), addresses(other), statement))
+                + rule(match.formatted(addresses(other), addresses(one), statement)));
     }
 
-    private String rule(String match) {
-        return "add rule bridge " + bridge + " faults " + match + " drop\n";
+    private String rule(String text) {
+        return "add rule bridge " + bridge + " faults " + text + "\n";
     }
 
     private static String addresses(Collection<? extends Host> hosts) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Collectors;
 
 /// Hosts that lose power.
 final class PowerRows {
@@ -33,7 +34,7 @@ final class PowerRows {
             Thread.sleep(ThreadLocalRandom.current().nextInt(1_000));
             Daemon victim = cluster.daemons().reversed().get(k % Cluster.DAEMONS);
             long start = System.nanoTime();
-            seconds[k] = secondsUntilGone(cluster, victim, cluster.except(List.of(victim)));
+            seconds[k] = secondsUntilGone(cluster, List.of(victim), cluster.except(List.of(victim)));
             if (losses.isCorrect()) {
                 losses = cluster.lossesSince(start, cluster.except(List.of(victim)))
                         .labelled("without " + victim.name);
@@ -48,7 +49,7 @@ final class PowerRows {
         Rack rack = cluster.racks().getFirst();
         List<Host> others = cluster.except(List.of(rack));
         long start = System.nanoTime();
-        double seconds = secondsUntilGone(cluster, rack, others);
+        double seconds = secondsUntilGone(cluster, List.of(rack), others);
         Thread.sleep(AFTER_RESTART);
         return Outcome.correct(Timing.text(seconds), seconds).unless(cluster.lossesSince(start, others));
     }
@@ -58,7 +59,7 @@ final class PowerRows {
         Daemon dead = cluster.daemon(5);
         Daemon unaware = cluster.daemon(4);
         unaware.stop();
-        secondsUntilGone(cluster, dead, cluster.except(List.of(dead, unaware)));
+        secondsUntilGone(cluster, List.of(dead), cluster.except(List.of(dead, unaware)));
         Outcome outcome = startBeside(cluster, unaware, dead).labelled("stopped before the death");
         cluster.daemon(3).stop();
         outcome = outcome.and(startBeside(cluster, cluster.daemon(3), dead).labelled("stopped after it"));
@@ -86,17 +87,19 @@ final class PowerRows {
         return !answers.getFirst().listsAny(names) && answers.stream().anyMatch(view -> view.listsAny(names));
     }
 
-    private static double secondsUntilGone(Cluster cluster, Host victim, List<Host> observers)
+    /// Cuts the power of the victims.
+    static double secondsUntilGone(Cluster cluster, List<Host> victims, List<Host> observers)
             throws IOException, InterruptedException {
-        Set<String> dead = Set.copyOf(victim.members());
+        Set<String> dead = Host.membersOf(victims);
         Set<String> names = Host.membersOf(observers);
         long start = System.nanoTime();
-        cluster.cutPower(victim);
+        cluster.cutPower(victims);
         boolean isGone = Timing.await(() -> cluster.views.nanosUntilGone(dead, names, start).stream()
                 .anyMatch(gone -> System.nanoTime() - start - gone > CONFIRMATION.toNanos()));
         OptionalLong nanos = cluster.views.nanosUntilGone(dead, names, start);
         if (!isGone || nanos.isEmpty()) {
-            throw new IOException(victim.name + " is still listed after " + Timing.text(Timing.secondsSince(start)));
+            String hosts = victims.stream().map(each -> each.name).collect(Collectors.joining(" or "));
+            throw new IOException(hosts + " is still listed after " + Timing.text(Timing.secondsSince(start)));
         }
         return Timing.seconds(nanos.getAsLong());
     }

@@ -1,5 +1,6 @@
 package dev.rumor.trial.fleet;
 
+import dev.rumor.client.RumorClient;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.net.URISyntaxException;
@@ -25,10 +26,14 @@ final class Rack extends Host {
          {match: "*.*", c2: {Exclude: true}}]
         """;
 
-    private final List<String> seeds;
     private final Views views;
     private final List<String> members = new CopyOnWriteArrayList<>();
+
+    /// Includes the members that have left. The index determines the port.
+    private final List<String> everMembers = new CopyOnWriteArrayList<>();
+
     private final BlockingQueue<String> replies = new LinkedBlockingQueue<>();
+    private List<String> seeds;
     private Process process;
     private Thread reader;
     private volatile boolean isStopping;
@@ -72,10 +77,36 @@ final class Rack extends Host {
         isStopping = true;
     }
 
+    @Override
+    int port(String member) {
+        return FIRST_PORT + everMembers.indexOf(member);
+    }
+
+    @Override
+    void join(List<String> newSeeds) throws IOException, InterruptedException {
+        seeds = newSeeds;
+        serve(addMember());
+    }
+
+    @Override
+    void leave(String member) {
+        try (RumorClient client = connect(member)) {
+            client.leave(Timing.LIMIT);
+        }
+        members.remove(member);
+    }
+
+    /// Adds a member that begins to run with the next [#start], and returns its name.
+    String reserveMember() {
+        String member = name + (everMembers.size() + 1);
+        everMembers.add(member);
+        members.add(member);
+        return member;
+    }
+
     /// Starts a new member without a service, and returns its name.
     String addMember() throws IOException, InterruptedException {
-        String member = name + (members.size() + 1);
-        members.add(member);
+        String member = reserveMember();
         startNode(member);
         return member;
     }
@@ -92,9 +123,10 @@ final class Rack extends Host {
     private void startNode(String member) throws IOException, InterruptedException {
         StringBuilder line = new StringBuilder(RackProcess.START + " " + member);
         installation
-                .settings(member, address() + ":" + (FIRST_PORT + members.indexOf(member)), seeds)
+                .settings(member, address() + ":" + port(member), seeds)
                 .forEach((setting, value) -> line.append(" " + setting + "=" + value));
         request(line.toString());
+        noteStart();
     }
 
     private void request(String line) throws IOException, InterruptedException {

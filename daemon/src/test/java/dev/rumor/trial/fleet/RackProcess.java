@@ -2,6 +2,8 @@ package dev.rumor.trial.fleet;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
+import dev.rumor.client.ErrorCode;
+import dev.rumor.client.RumorException;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceInstance;
 import dev.rumor.node.Config;
@@ -11,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Scanner;
+import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
 import org.slf4j.LoggerFactory;
 
@@ -75,10 +78,25 @@ public final class RackProcess {
         }
     }
 
-    private static void serve(Rumor node) {
+    private static void serve(Rumor node) throws InterruptedException {
         node.ready().join();
-        node.register(ServiceDefinition.of(Installation.SERVICE, 80)).join();
+        while (!register(node)) {
+            Thread.sleep(POLL_MILLIS);
+        }
         node.watchService(Installation.SERVICE, instances -> print(node.name(), instances));
+    }
+
+    /// Returns false while a new member has not synchronised with its cluster.
+    private static boolean register(Rumor node) {
+        try {
+            node.register(ServiceDefinition.of(Installation.SERVICE, 80)).join();
+            return true;
+        } catch (CompletionException failure) {
+            if (failure.getCause() instanceof RumorException cause && cause.code() == ErrorCode.NOT_READY) {
+                return false;
+            }
+            throw failure;
+        }
     }
 
     private static void print(String observer, List<ServiceInstance> instances) {

@@ -2,6 +2,9 @@ package dev.rumor.trial.fleet;
 
 import static dev.rumor.trial.fleet.Layout.FIVE_HOSTS;
 import static dev.rumor.trial.fleet.Layout.FLEET;
+import static dev.rumor.trial.fleet.Layout.QUARTER;
+import static dev.rumor.trial.fleet.Layout.TWO_ZONES;
+import static dev.rumor.trial.fleet.Target.NORMAL_LATENCY;
 import static dev.rumor.trial.fleet.Target.NO_LOSS;
 
 import dev.rumor.trial.fleet.Table.Cell;
@@ -19,6 +22,11 @@ enum Row {
             PowerRows::oneHost,
             Target.relative("0.8 of Consul's time", 0.8, cell -> new Cell(cell.row(), Variant.CONSUL))),
     BROKEN_LINK(FIVE_HOSTS, "one broken link", NetworkRows::brokenLink, NO_LOSS),
+    DETOUR(
+            FIVE_HOSTS,
+            "a write between two hosts without a link",
+            RouteRows::missingLink,
+            Target.of("3 times the direct latency, never 1 s", 3.0, 1.0)),
     GATEWAY(FIVE_HOSTS, "two sites with one gateway", NetworkRows::gateway, NO_LOSS),
     HUB(FIVE_HOSTS, "hub and spokes", NetworkRows::hubAndSpokes, NO_LOSS),
     PACKET_LOSS(FIVE_HOSTS, "a host loses 30 % of its packets", NetworkRows::packetLoss, Target.of("no other loss")),
@@ -31,6 +39,18 @@ enum Row {
             Target.of("never listed")),
     STALLED_DISK(FIVE_HOSTS, "a disk stalls under load", LoadRows::stalledDisk, NO_LOSS),
     FLOOD(FIVE_HOSTS, "a flood of records", LoadRows::flood, NO_LOSS),
+
+    ZONES(
+            TWO_ZONES,
+            "a record for three members in the other zone",
+            ZoneRow::measure,
+            Target.of("1.2 times its bytes, one crossing", 1.2, 1.0)),
+
+    MASS_JOIN(
+            QUARTER,
+            "as many members join at once, on one core",
+            OverloadRows::massJoin,
+            Target.of("stable after 60 s, no loss", 60.0)),
 
     IDLE(FLEET, "cost of an idle member", IdleRow::measure, Target.of("2 kB/s, 0.5 % of a core", 2.0, 0.5)),
     FLEET_POWER_LOSS(
@@ -49,7 +69,21 @@ enum Row {
             FLEET,
             "a rack with 25 % of the members loses power: gone everywhere",
             PowerRows::rack,
-            Target.relative("twice the time of one host", 2, cell -> new Cell(FLEET_POWER_LOSS, cell.variant())));
+            Target.relative("twice the time of one host", 2, cell -> new Cell(FLEET_POWER_LOSS, cell.variant()))),
+    OLDEST_POWER_LOSS(
+            FLEET, "the oldest 9 % lose power: 5 s after their absence", RouteRows::oldestLosePower, NORMAL_LATENCY),
+    MASS_POWER_LOSS(
+            FLEET,
+            "30 % with the oldest lose power: 5 s after their absence",
+            RouteRows::manyLosePower,
+            NORMAL_LATENCY),
+    MASS_START(
+            FLEET,
+            "all are killed and started, on one core",
+            OverloadRows::massStart,
+            Target.of("stable after 60 s", 60.0)),
+    REPLACE(FLEET, "all are replaced under writes, the oldest first", ChangeRows::replaceAll, NO_LOSS),
+    RESIZE(FLEET, "the size crosses 64 and 72 under writes", ChangeRows::resize, NO_LOSS);
 
     interface Measurement {
         /// Begins with a healthy cluster. It may leave hosts stopped and the network broken.
@@ -80,7 +114,7 @@ enum Row {
 
     /// Most rows wait, so several clusters can run them at the same time.
     boolean needsAllCores() {
-        return this == FLOOD;
+        return this == FLOOD || this == DETOUR;
     }
 
     @Override

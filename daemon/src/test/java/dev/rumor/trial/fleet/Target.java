@@ -13,6 +13,9 @@ record Target(String text, Optional<UnaryOperator<Table.Cell>> reference, List<D
 
     static final Target NO_LOSS = of("no loss");
 
+    /// For the ratios of two medians, and the seconds of the slowest write.
+    static final Target NORMAL_LATENCY = of("twice the latency before, never 1 s", 2.0, 2.0, 1.0);
+
     static Target of(String text, Double... limits) {
         return new Target(text, Optional.empty(), List.of(limits));
     }

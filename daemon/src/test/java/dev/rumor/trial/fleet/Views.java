@@ -65,6 +65,11 @@ final class Views {
         return members.stream().allMatch(each -> members.equals(current(each).healthy()));
     }
 
+    /// The time of the newest answer of these observers.
+    synchronized long lastChange(Set<String> observers) {
+        return observers.stream().mapToLong(each -> current(each).nanos()).max().orElseThrow();
+    }
+
     /// Returns the time after the start since which no observer lists a dead member, or nothing if one still does. A
     /// failed query proves nothing, so an answer counts only if it lists the observer itself.
     synchronized OptionalLong nanosUntilGone(Set<String> dead, Set<String> observers, long start) {
