@@ -6,6 +6,7 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.message.Message.CheckpointReceipt;
 import dev.rumor.protocol.message.Message.Mark;
+import dev.rumor.protocol.message.Message.Receipt;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class CheckpointTable {
 
     /// Confirmations of this number of checkpoints can be on the way. An older one counts as a still older one.
-    private static final int RECENT = 4;
+    private static final int RECENT = 16;
 
     /// What a member has confirmed.
     record Confirmed(long id, Set<Origin> exceptions) {
@@ -106,30 +107,30 @@ final class CheckpointTable {
 
     /// Returns whether the receipt is one for a checkpoint of this node.
     boolean add(CheckpointReceipt receipt) {
-        if (isEmpty() || receipt.id() < firstId || receipt.id() > lastId) {
+        boolean isValid = receipt.exceptions().isEmpty() || receipt.members().size() == 1;
+        if (!isValid || isEmpty() || receipt.id() < firstId || receipt.id() > lastId) {
             return false;
         }
         Set<Origin> exceptions = new LinkedHashSet<>();
-        receipt.exceptions().forEach(each -> exceptions.add(each.origin()));
+        receipt.exceptions().stream()
+                .map(Receipt::origin)
+                .filter(steps::containsKey)
+                .forEach(exceptions::add);
         Confirmed next = new Confirmed(receipt.id(), exceptions);
+        // A member can confirm before its entry has arrived here.
+        int limit = 2 * membership.memberCount();
+        if (confirmed.size() >= limit) {
+            forgetFormerMembers();
+        }
         for (long member : receipt.members()) {
             Confirmed known = confirmed.get(member);
-            if (known == null ? makeRoom() : known.id <= next.id) {
+            if (known == null ? confirmed.size() < limit : known.id <= next.id) {
                 isAmbiguous |= known != null && known.id == next.id && !known.exceptions.containsAll(exceptions);
                 confirmed.put(member, next);
                 groups = null;
             }
         }
         return true;
-    }
-
-    /// A member can confirm before its entry has arrived here. Returns whether there is room for another one.
-    private boolean makeRoom() {
-        int limit = 2 * membership.memberCount();
-        if (confirmed.size() == limit) {
-            forgetFormerMembers();
-        }
-        return confirmed.size() < limit;
     }
 
     private void forgetFormerMembers() {

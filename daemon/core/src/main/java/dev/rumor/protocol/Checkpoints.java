@@ -158,12 +158,16 @@ final class Checkpoints {
     }
 
     /// A client asks who has stored this record. Returns when the members should have confirmed it.
-    long confirmedAt(OriginLog log, long number) {
-        Mark mark = marks.get(log.origin);
-        if (role == Role.ROOT && (table.isEmpty() || mark == null || mark.upTo().number() < number)) {
-            issue(false);
+    long requestFor(OriginLog log, long number) {
+        if (role != Role.ROOT || children.isEmpty()) {
+            return Long.MIN_VALUE;
         }
-        return role == Role.ROOT && !table.isEmpty() ? issuedAt + ROUND_NANOS : Long.MIN_VALUE;
+        Mark mark = marks.get(log.origin);
+        if (!table.isEmpty() && mark != null && mark.upTo().number() >= number) {
+            return issuedAt + ROUND_NANOS;
+        }
+        nextScan = Math.min(nextScan, Math.max(context.now(), issuedAt + MIN_INTERVAL_NANOS));
+        return nextScan + ROUND_NANOS;
     }
 
     // --- the other members

@@ -185,7 +185,8 @@ public final class Node implements Links.Listener, Routing.Listener {
             case Event.BroadcastRequested request -> publisher.requested(request);
             case Event.WaitCancelled cancelled -> waits.cancel(cancelled.request());
             case Event.StatusRequested request ->
-                statusQueries.requested(null, request.request(), request.origin(), request.number());
+                statusQueries.requested(
+                        null, new Message.StatusQuery(request.request(), request.origin(), request.number()));
             case Event.LeaveRequested request -> departures.requested(request);
             case Event.EvictRequested request -> presence.requested(request);
         }
@@ -295,7 +296,7 @@ public final class Node implements Links.Listener, Routing.Listener {
                 }
             }
             case Message.CheckpointReceipts message -> message.receipts().forEach(each -> received(link, each));
-            case Message.Summary summary -> antiEntropy.received(link, summary);
+            case Message.Summary summary -> received(link, summary);
             case Message.Runs runs -> runs.runs().forEach(run -> received(link, runs.delivery(), run));
             case Message.Fetch fetch -> fetch.missing().forEach(missing -> requested(link, missing));
             case Message.Unavailable unavailable -> {
@@ -318,9 +319,8 @@ public final class Node implements Links.Listener, Routing.Listener {
             }
             case Message.Receipts message -> receipts.received(link, message.receipts());
             case Message.Commits commits -> receipts.receivedCommits(commits.commits());
-            case Message.StatusQuery query ->
-                statusQueries.requested(link, query.number(), query.origin(), query.record());
-            case Message.StatusAnswer answer -> statusQueries.received(answer);
+            case Message.StatusQuery query -> statusQueries.requested(link, query);
+            case Message.StatusAnswer answer -> statusQueries.received(link, answer);
             case Message.StateSync sync -> context.add(new Effect.ReceiveState(link.id, sync));
             case Message.DirectoryQuery _, Message.DirectoryStatus _, Message.Hello _, Message.Refusal _ -> {}
         }
@@ -338,7 +338,7 @@ public final class Node implements Links.Listener, Routing.Listener {
     // --- receipts
 
     private void received(Link link, Message.Relayed message) {
-        if (!relay.accepts(link, message)) {
+        if (routes.isForwarding() || !relay.receive(link, message)) {
             return;
         }
         Message.Statements statements = message.statements();
@@ -450,6 +450,14 @@ public final class Node implements Links.Listener, Routing.Listener {
             sender.positionsKnown(link, vector.stored());
         }
         departures.received(link, vector);
+    }
+
+    /// A link that has got its use below the cluster version 0.4 can still wait for a complete vector.
+    private void received(Link link, Message.Summary summary) {
+        antiEntropy.received(link, summary);
+        if (routes.usesCheckpoints() && !link.isPositionKnown) {
+            sender.startAfterStored(link);
+        }
     }
 
     private void stored(Event.Stored stored) {
@@ -593,7 +601,7 @@ public final class Node implements Links.Listener, Routing.Listener {
         OriginLog log = logs.get(directory.origin());
         return log == null || log.committed >= log.stored().number()
                 ? List.of()
-                : statusQueries.status(0, log.origin, log.committed + 1).missing();
+                : statusQueries.status(log.origin, log.committed + 1).missing();
     }
 
     public Status status() {

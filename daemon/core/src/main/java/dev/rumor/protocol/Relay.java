@@ -48,7 +48,7 @@ final class Relay {
     }
 
     /// Returns whether the message is for this node, and authentic. Forwards a message for another member.
-    boolean accepts(Link link, Relayed message) {
+    boolean receive(Link link, Relayed message) {
         if (!directory.isOwn(message.to())) {
             // Nodes with different graphs can form a cycle for a moment.
             if (message.hops() < Math.min(Message.Relayed.MAX_HOPS, membership.memberCount())) {

@@ -8,7 +8,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.SequencedMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
@@ -25,11 +25,13 @@ final class StatusQueries {
 
     private static final int MAX_QUESTIONS = 1_000;
 
+    private static final Message.StatusAnswer UNKNOWN = new Message.StatusAnswer(0, false, 0, List.of());
+
     /// A question that was forwarded towards the collector.
-    private record Question(Consumer<Message.StatusAnswer> asker, long deadline) {}
+    private record Question(Consumer<Message.StatusAnswer> asker, Link asked, long deadline) {}
 
     /// A question that waits until the members have confirmed a checkpoint.
-    private record Delayed(Question question, Origin origin, long record) {}
+    private record Delayed(Consumer<Message.StatusAnswer> asker, Message.StatusQuery query, long deadline) {}
 
     private final Context context;
     private final Logs logs;
@@ -39,10 +41,9 @@ final class StatusQueries {
     private final Checkpoints checkpoints;
     private final Predicate<Member> isAwaited;
 
-    private final Map<Long, Question> questions = new LinkedHashMap<>();
+    private final SequencedMap<Long, Question> questions = new LinkedHashMap<>();
     private long lastQuestion;
 
-    /// Sorted by deadline.
     private final ArrayDeque<Delayed> delayed = new ArrayDeque<>();
 
     StatusQueries(
@@ -65,9 +66,9 @@ final class StatusQueries {
     /// Finds out which members have stored a record. If this node does not know it, it asks the collector.
     ///
     /// @param from the peer that has asked; null for a client of this node
-    /// @param number the number of the question at the peer or client
-    void requested(@Nullable Link from, long number, Origin origin, long record) {
-        ask(from, origin, record, answer -> {
+    void requested(@Nullable Link from, Message.StatusQuery query) {
+        long number = query.number();
+        ask(from, query, answer -> {
             Message.StatusAnswer numbered =
                     new Message.StatusAnswer(number, answer.isKnown(), answer.stored(), answer.missing());
             if (from == null) {
@@ -79,40 +80,48 @@ final class StatusQueries {
     }
 
     /// The same for a component of this node.
-    void ask(Origin origin, long record, Consumer<Message.StatusAnswer> asker) {
-        ask(null, origin, record, asker);
+    void ask(Message.StatusQuery query, Consumer<Message.StatusAnswer> asker) {
+        ask(null, query, asker);
     }
 
-    private void ask(@Nullable Link from, Origin origin, long record, Consumer<Message.StatusAnswer> asker) {
-        Message.StatusAnswer answer = status(0, origin, record);
-        Link next = routes.receiptLink(origin);
-        long confirmedAt = answer.missing().isEmpty() ? context.now() : confirmedAt(logs.get(origin), record);
-        if (confirmedAt > context.now() && delayed.size() < MAX_QUESTIONS) {
-            delayed.add(new Delayed(new Question(asker, confirmedAt), origin, record));
+    private void ask(@Nullable Link from, Message.StatusQuery query, Consumer<Message.StatusAnswer> asker) {
+        Message.StatusAnswer answer = status(query);
+        OriginLog log = logs.get(query.origin());
+        Link next = routes.receiptLink(query.origin());
+        long dueAt = log == null || answer.missing().isEmpty() || hasSingleReceipts(log, query.record())
+                ? context.now()
+                : checkpoints.requestFor(log, query.record());
+        if (dueAt > context.now() && delayed.size() < MAX_QUESTIONS) {
+            delayed.add(new Delayed(asker, query, dueAt));
         } else if (answer.isKnown() || next == null || next == from || questions.size() >= MAX_QUESTIONS) {
             asker.accept(answer);
         } else {
-            questions.put(++lastQuestion, new Question(asker, context.now() + ANSWER_NANOS));
-            context.send(next, new Message.StatusQuery(lastQuestion, origin, record));
+            questions.put(++lastQuestion, new Question(asker, next, context.now() + ANSWER_NANOS));
+            context.send(next, new Message.StatusQuery(lastQuestion, query.origin(), query.record(), query.end()));
         }
     }
 
-    /// The members send single receipts at once if a client waits for them.
-    private long confirmedAt(@Nullable OriginLog log, long record) {
-        return log == null || log.isRecentlyUrgent(context.now()) && record <= log.urgentUpTo
-                ? context.now()
-                : checkpoints.confirmedAt(log, record);
+    /// The members send them at once if a client waits.
+    private boolean hasSingleReceipts(OriginLog log, long record) {
+        return log.isRecentlyUrgent(context.now()) && record <= log.urgentUpTo;
     }
 
-    void received(Message.StatusAnswer answer) {
-        Question question = questions.remove(answer.number());
-        if (question != null) {
+    void received(Link link, Message.StatusAnswer answer) {
+        Question question = questions.get(answer.number());
+        if (question != null && question.asked == link) {
+            questions.remove(answer.number());
             question.asker.accept(answer);
         }
     }
 
+    private Message.StatusAnswer status(Message.StatusQuery query) {
+        OriginLog log = logs.get(query.origin());
+        boolean isSameLog = query.end().number() == 0 || log != null && log.positions.contains(query.end());
+        return isSameLog ? status(query.origin(), query.record()) : UNKNOWN;
+    }
+
     /// Which members have stored this record, as far as this node knows.
-    Message.StatusAnswer status(long query, Origin origin, long number) {
+    Message.StatusAnswer status(Origin origin, long number) {
         OriginLog log = logs.get(origin);
         boolean isCollected = routes.collects(origin) && !routes.isDetached();
         if (log == null
@@ -121,7 +130,7 @@ final class StatusQueries {
                         <= Math.min(
                                 log.memberGaps.skippedByAny(),
                                 log.positions.begin().number())) {
-            return new Message.StatusAnswer(query, false, 0, List.of());
+            return UNKNOWN;
         }
         List<String> missing = new ArrayList<>();
         int stored = 0;
@@ -130,7 +139,7 @@ final class StatusQueries {
             boolean isOrigin = member.origin().equals(origin);
             boolean isStored = isOrigin || isPast(member, log, number) && !table.isSkippedBy(member, log, number);
             if (isStored && !isOrigin && !table.knowsGaps(member, log, number)) {
-                return new Message.StatusAnswer(query, false, 0, List.of());
+                return UNKNOWN;
             }
             if (isStored) {
                 stored += member.isActive() ? 1 : 0;
@@ -138,7 +147,7 @@ final class StatusQueries {
                 missing.add(member.name());
             }
         }
-        return new Message.StatusAnswer(query, true, stored, missing);
+        return new Message.StatusAnswer(0, true, stored, missing);
     }
 
     /// Whether the member has stored or skipped the record.
@@ -153,19 +162,19 @@ final class StatusQueries {
 
     /// Answers the questions to which the collector has not answered in time.
     void expired() {
-        while (!delayed.isEmpty() && context.now() >= delayed.getFirst().question.deadline) {
+        while (!delayed.isEmpty() && context.now() >= delayed.getFirst().deadline) {
             Delayed next = delayed.remove();
-            next.question.asker.accept(status(0, next.origin, next.record));
+            next.asker.accept(status(next.query));
         }
         while (!questions.isEmpty() && context.now() >= firstQuestion().deadline) {
-            received(new Message.StatusAnswer(questions.keySet().iterator().next(), false, 0, List.of()));
+            questions.pollFirstEntry().getValue().asker.accept(UNKNOWN);
         }
     }
 
     long alarm() {
         return Math.min(
                 questions.isEmpty() ? Context.NEVER : firstQuestion().deadline,
-                delayed.isEmpty() ? Context.NEVER : delayed.getFirst().question.deadline);
+                delayed.isEmpty() ? Context.NEVER : delayed.getFirst().deadline);
     }
 
     private Question firstQuestion() {

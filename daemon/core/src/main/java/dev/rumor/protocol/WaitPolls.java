@@ -1,5 +1,7 @@
 package dev.rumor.protocol;
 
+import dev.rumor.protocol.log.Position;
+import dev.rumor.protocol.message.Message;
 import java.time.Duration;
 import org.jspecify.annotations.NullMarked;
 
@@ -10,10 +12,10 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class WaitPolls {
 
-    private static final long INTERVAL_NANOS = Duration.ofMillis(500).toNanos();
+    /// The interval grows while no wait begins and no member changes.
+    private static final long MIN_INTERVAL_NANOS = Duration.ofMillis(500).toNanos();
 
-    /// After this time without a new wait or a change of the members, the answers would not change any more.
-    private static final long DURATION_NANOS = Duration.ofSeconds(10).toNanos();
+    private static final long MAX_INTERVAL_NANOS = Duration.ofSeconds(5).toNanos();
 
     /// Each question costs the root time for each member.
     private static final int MAX_QUESTIONS = 32;
@@ -26,7 +28,7 @@ final class WaitPolls {
 
     private long version;
     private long pollAt = Context.NEVER;
-    private long pollUntil;
+    private long changedAt;
 
     WaitPolls(Context context, Routing routes, Membership membership, QuorumWaits waits, StatusQueries queries) {
         this.context = context;
@@ -39,19 +41,26 @@ final class WaitPolls {
     /// Called after each event.
     void finish() {
         long current = waits.added() + membership.version();
-        if (version != current && waits.size() > 0 && routes.isForwarding()) {
-            pollUntil = context.now() + DURATION_NANOS;
-            pollAt = Math.min(pollAt, context.now() + INTERVAL_NANOS);
-        }
+        changedAt = version == current ? changedAt : context.now();
         version = current;
-        if (context.now() < pollAt) {
+        if (waits.size() == 0 || !routes.usesCheckpoints() || routes.parent() == null) {
+            pollAt = Context.NEVER;
             return;
         }
-        pollAt = context.now() < pollUntil && waits.size() > 0 ? context.now() + INTERVAL_NANOS : Context.NEVER;
-        if (routes.parent() != null) {
-            for (QuorumWaits.Wait wait : waits.nextCounts(MAX_QUESTIONS)) {
-                queries.ask(wait.log().origin, wait.number(), answer -> waits.counted(wait, answer.stored()));
-            }
+        if (context.now() >= pollAt) {
+            pollAt = Context.NEVER;
+            waits.nextCounts(MAX_QUESTIONS).forEach(this::poll);
+        }
+        long interval = Math.clamp((context.now() - changedAt) / 8, MIN_INTERVAL_NANOS, MAX_INTERVAL_NANOS);
+        pollAt = Math.min(pollAt, context.now() + interval);
+    }
+
+    private void poll(QuorumWaits.Wait wait) {
+        Position end = wait.log().positions.after(wait.number() - 1);
+        if (end != null) {
+            queries.ask(
+                    new Message.StatusQuery(0, wait.log().origin, wait.number(), end),
+                    answer -> waits.counted(wait, answer.stored()));
         }
     }
 

@@ -58,7 +58,7 @@ final class LivenessCodec {
                     .setRemainingMs(each.millis()));
         }
         message.suspects().forEach(each -> reports.addSuspects(index.applyAsInt(each)));
-        return reports;
+        return reports.setRecent(RouteCodec.encodeHashes(message.recent()));
     }
 
     static Message decode(Heartbeat message) throws MalformedException {
@@ -80,7 +80,8 @@ final class LivenessCodec {
                         message.getCountdownsList(),
                         each -> new Message.Countdown(
                                 frame.origin(each.getMember()), checkDuration(each.getRemainingMs()))),
-                decodeAll(message.getSuspectsList(), frame::origin));
+                decodeAll(message.getSuspectsList(), frame::origin),
+                message.getRecent().isEmpty() ? List.of() : RouteCodec.decodeHashes(message.getRecent()));
     }
 
     private static Report report(dev.rumor.proto.peer.v2.Report message, PeerDecoder frame) throws MalformedException {

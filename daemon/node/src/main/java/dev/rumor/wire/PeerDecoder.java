@@ -339,7 +339,10 @@ final class PeerDecoder {
 
     private Message statusQuery(StatusQuery message) throws MalformedException {
         return new Message.StatusQuery(
-                message.getNumber(), origin(message.getOrigin()), checkNumber(message.getRecord()));
+                message.getNumber(),
+                origin(message.getOrigin()),
+                checkNumber(message.getRecord()),
+                position(message.getEnd()));
     }
 
     private static Message statusAnswer(StatusAnswer message) throws MalformedException {

@@ -360,10 +360,11 @@ final class PeerEncoder {
     }
 
     private StatusQuery.Builder statusQuery(Message.StatusQuery message) {
-        return StatusQuery.newBuilder()
+        StatusQuery.Builder query = StatusQuery.newBuilder()
                 .setNumber(message.number())
                 .setOrigin(index(message.origin()))
                 .setRecord(message.record());
+        return message.end().number() == 0 ? query : query.setEnd(position(message.end()));
     }
 
     private static StatusAnswer.Builder statusAnswer(Message.StatusAnswer message) {

@@ -76,7 +76,7 @@ final class RouteCodec {
                 .setAnswer(message.isAnswerRequired());
     }
 
-    private static ByteString encodeHashes(List<Long> hashes) {
+    static ByteString encodeHashes(List<Long> hashes) {
         ByteBuffer bytes = ByteBuffer.allocate(hashes.size() * Long.BYTES);
         hashes.forEach(bytes::putLong);
         return UnsafeByteOperations.unsafeWrap(bytes.array());
@@ -142,7 +142,7 @@ final class RouteCodec {
                 message.getAnswer());
     }
 
-    private static List<Long> decodeHashes(ByteString bytes) throws MalformedException {
+    static List<Long> decodeHashes(ByteString bytes) throws MalformedException {
         MalformedException.check(bytes.size() % Long.BYTES == 0, "hashes must have 8 bytes each", bytes.size());
         long[] hashes =
                 new long[(int) checkRange("the number of hashes", bytes.size() / Long.BYTES, 1, PeerCodec.MAX_ENTRIES)];

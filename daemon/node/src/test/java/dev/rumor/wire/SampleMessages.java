@@ -75,7 +75,8 @@ public final class SampleMessages {
                             "c2lnbmF0dXJl")),
                     true,
                     List.of(new Message.Countdown(new Origin("db", 3), 1_750)),
-                    List.of(new Origin("db", 3))),
+                    List.of(new Origin("db", 3)),
+                    List.of(-5L, 8L)),
             new Message.Subscribe(List.of(new Message.Wanted(ORIGIN, LATE)), true),
             new Message.InTransit(),
             new Message.Relayed(

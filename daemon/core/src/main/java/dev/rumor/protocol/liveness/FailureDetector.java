@@ -185,7 +185,7 @@ public final class FailureDetector {
         if (message.isAnswerRequired()) {
             reports.answer(peer, message.reports(), verdicts.countdowns());
         }
-        inquiries.received(peer, message.suspects());
+        inquiries.received(peer, message.suspects(), message.recent());
         takeView(message.countdowns());
         due = Math.min(due, Math.max(clock.now(), graph.needsUpdate() ? Math.min(nextUpdate, nextReport) : nextReport));
         if (message.isAnswerRequired() || !message.countdowns().isEmpty()) {
@@ -270,7 +270,7 @@ public final class FailureDetector {
             if (strangers.contains(peer)) {
                 reports.compare(peer);
             } else {
-                reports.sendRecent(List.of(peer));
+                reports.sendRecent(peer, List.of());
             }
         }
         newNeighbours.clear();

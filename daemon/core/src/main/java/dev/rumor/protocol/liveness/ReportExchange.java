@@ -42,9 +42,6 @@ final class ReportExchange {
     /// The versions that each peer has sent since the last [#forward].
     private final Map<Peer, Map<Origin, Long>> knownByPeer = new LinkedHashMap<>();
 
-    /// When each peer has last got the recent reports. Inquiries follow each other quickly if many members fail.
-    private final Map<Peer, Long> recentSentAt = new LinkedHashMap<>();
-
     private long version;
 
     ReportExchange(Origin self, Clock clock, Timing timing, Network network, Graph graph, RandomGenerator random) {
@@ -87,16 +84,17 @@ final class ReportExchange {
     }
 
     /// Sends the reports that peers can have missed, because they have travelled on a link that has failed.
-    void sendRecent(List<Peer> peers) {
-        long oldest = clock.now() - timing.timeout();
-        recentSentAt.values().removeIf(time -> time < oldest);
-        Map<Long, List<Peer>> byTime = new LinkedHashMap<>();
-        for (Peer peer : peers) {
-            byTime.computeIfAbsent(recentSentAt.getOrDefault(peer, oldest), any -> new ArrayList<>())
-                    .add(peer);
-            recentSentAt.put(peer, clock.now());
-        }
-        byTime.forEach((time, same) -> send(same, graph.reportsSince(time), false, List.of()));
+    ///
+    /// @param known the [hashes][Report#versionHash] of reports that the peer has
+    void sendRecent(Peer peer, Collection<Long> known) {
+        List<Report> lacking = recent().stream()
+                .filter(each -> !known.contains(each.versionHash()))
+                .toList();
+        send(List.of(peer), lacking, false, List.of());
+    }
+
+    List<Report> recent() {
+        return graph.reportsSince(clock.now() - timing.timeout());
     }
 
     /// Sends all reports. The peer answers with those that this node lacks.

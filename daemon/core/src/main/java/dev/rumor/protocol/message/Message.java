@@ -111,13 +111,19 @@ public sealed interface Message {
     /// @param isAnswerRequired whether the receiver answers with the reports that this message lacks
     /// @param countdowns in such an answer: the members that the sender does not reach. The receiver uses them only
     ///     for members that it has never reached
-    /// @param suspects members that are soon absent at the sender. A receiver that reaches one of them answers with
-    ///     its recent reports
-    record Reports(List<Report> reports, boolean isAnswerRequired, List<Countdown> countdowns, List<Origin> suspects)
+    /// @param suspects members that are soon absent at the sender
+    /// @param recent in an inquiry: the hash of all reports of the sender, and then those of its recent ones. The
+    ///     receiver answers with its other recent reports. If there are suspects, it can send an inquiry back
+    record Reports(
+            List<Report> reports,
+            boolean isAnswerRequired,
+            List<Countdown> countdowns,
+            List<Origin> suspects,
+            List<Long> recent)
             implements Message {
 
         public Reports(List<Report> reports, boolean isAnswerRequired, List<Countdown> countdowns) {
-            this(reports, isAnswerRequired, countdowns, List.of());
+            this(reports, isAnswerRequired, countdowns, List.of(), List.of());
         }
     }
 
@@ -391,7 +397,14 @@ public sealed interface Message {
     /// Asks which members have stored a record. The receiver answers, or forwards the question.
     ///
     /// @param number repeated in the answer
-    record StatusQuery(long number, Origin origin, long record) implements Message {}
+    /// @param end the end of the run that contains the record, because two continuations of a log can use the same
+    ///     number; [Position#START] if the sender does not know it
+    record StatusQuery(long number, Origin origin, long record, Position end) implements Message {
+
+        public StatusQuery(long number, Origin origin, long record) {
+            this(number, origin, record, Position.START);
+        }
+    }
 
     /// @param isKnown whether the receipts for this record are known
     /// @param stored number of active members that have stored the record

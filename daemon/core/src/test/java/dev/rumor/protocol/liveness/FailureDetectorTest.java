@@ -173,7 +173,11 @@ class FailureDetectorTest {
                 random.nextInt(5) == 0 ? "forged" : GENUINE);
         Message.Countdown countdown = new Message.Countdown(randomOrigin(random), random.nextInt(Integer.MAX_VALUE));
         return new Message.Reports(
-                List.of(report), random.nextBoolean(), List.of(countdown), List.of(randomOrigin(random)));
+                List.of(report),
+                random.nextBoolean(),
+                List.of(countdown),
+                List.of(randomOrigin(random)),
+                random.longs(random.nextInt(3)).boxed().toList());
     }
 
     private static Origin randomOrigin(SplittableRandom random) {

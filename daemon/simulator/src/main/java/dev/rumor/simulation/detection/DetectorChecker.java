@@ -106,6 +106,7 @@ public final class DetectorChecker implements SimulationObserver {
     @Override
     public void processEnded(SimulatedHost host, String reason) {
         processes.remove(host);
+        stability.processEnded(host);
         processesChanged();
     }
 
@@ -166,6 +167,7 @@ public final class DetectorChecker implements SimulationObserver {
     @Override
     public void eventHandled(SimulatedHost host, Event event, List<Effect> effects) {
         ProcessView process = process(host);
+        stability.eventHandled(host, event, effects);
         // A damaged record is a fault that the node notices only when it reads the record.
         if (isRequest(event) || event instanceof Event.Damaged) {
             steadyState.changed();

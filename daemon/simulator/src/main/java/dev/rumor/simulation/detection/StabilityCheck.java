@@ -1,8 +1,13 @@
 package dev.rumor.simulation.detection;
 
+import dev.rumor.protocol.Effect;
+import dev.rumor.protocol.Event;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.protocol.message.Message.Commit;
 import dev.rumor.simulation.SimulatedHost;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -11,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 final class StabilityCheck {
 
     private final Consumer<String> violations;
+
+    /// Simulated clients never give up. While one waits for a number of members, its node asks the root of the tree.
+    private final Map<Long, SimulatedHost> countedWaits = new HashMap<>();
 
     StabilityCheck(Consumer<String> violations) {
         this.violations = violations;
@@ -23,6 +31,24 @@ final class StabilityCheck {
         } else {
             report(name + (after.isAbsent() ? " turns absent at " : " returns at ") + judge.host);
         }
+    }
+
+    void eventHandled(SimulatedHost host, Event event, List<Effect> effects) {
+        if (event instanceof Event.BroadcastRequested request
+                && request.quorum().count() > 1) {
+            countedWaits.put(request.request(), host);
+        }
+        for (int k = 0; k < effects.size() && !countedWaits.isEmpty(); k++) {
+            switch (effects.get(k)) {
+                case Effect.Confirm confirm -> countedWaits.remove(confirm.request());
+                case Effect.Reject reject -> countedWaits.remove(reject.request());
+                default -> {}
+            }
+        }
+    }
+
+    void processEnded(SimulatedHost host) {
+        countedWaits.values().removeIf(host::equals);
     }
 
     void messageSent(SimulatedHost from, SimulatedHost to, Message message) {
@@ -38,13 +64,14 @@ final class StabilityCheck {
 
     /// Dials and comparisons never end. A comparison is larger while two members differ, for example in the
     /// tombstones that they have removed. [IdleCostCheck] limits the bytes of all these messages.
-    private static boolean isIdle(Message message) {
+    private boolean isIdle(Message message) {
         return switch (message) {
             case Message.Heartbeat _, Message.Ping _, Message.Pong _, Message.Digest _ -> true;
             case Message.Hello _, Message.Refusal _, Message.Attach _, Message.Vector _ -> true;
             case Message.StateSync _, Message.Entries _, Message.Summary _ -> true;
             // Like a vector that asks for receipts, a relayed query repeats while a majority is absent.
             case Message.Relayed relayed -> relayed.statements().receipts().isEmpty();
+            case Message.StatusQuery _, Message.StatusAnswer _ -> !countedWaits.isEmpty();
             case Message.Commits commits -> commits.commits().stream().noneMatch(Commit::isComplete);
             case Message.DirectoryQuery _,
                     Message.Subscribe _,
@@ -57,8 +84,6 @@ final class StabilityCheck {
                     Message.Receipts _,
                     Message.Reports _,
                     Message.Runs _,
-                    Message.StatusAnswer _,
-                    Message.StatusQuery _,
                     Message.Unavailable _ -> false;
         };
     }

@@ -161,7 +161,7 @@ public final class MessageSize {
     }
 
     private static int reports(Message.Reports message) {
-        int sum = BOOL;
+        int sum = BOOL + Long.BYTES * message.recent().size();
         for (Report report : message.reports()) {
             sum += NESTED
                     + origin(report.origin())
