@@ -121,6 +121,7 @@ final class Fetcher {
     private final Routing routes;
     private final Membership membership;
     private final ZoneTransfers zones;
+    private final Relay relay;
     private final Map<Key, Request> requests = new LinkedHashMap<>();
     private final String ownName;
     private final long maxTimeout;
@@ -135,7 +136,9 @@ final class Fetcher {
             Logs logs,
             Routing routes,
             Membership membership,
-            ZoneTransfers zones) {
+            ZoneTransfers zones,
+            Relay relay) {
+        this.relay = relay;
         this.zones = zones;
         this.isPushEnabled = settings.gossip().isPushEnabled();
         this.maxTimeout = settings.hasConnections() ? MAX_TIMEOUT_NANOS : DATAGRAM_TIMEOUT_NANOS;
@@ -365,6 +368,21 @@ final class Fetcher {
         }
     }
 
+    /// A member without a link cannot refuse a request, but its receipt shows whether it lacks the next records.
+    void described(Message.Receipt receipt) {
+        for (boolean isRepair : new boolean[] {false, true}) {
+            Request request = requests.get(new Key(receipt.origin(), isRepair));
+            Position after = request == null || request.refusals.isEmpty() ? null : request.after;
+            if (after != null
+                    && (receipt.upTo().number() <= after.number()
+                            || receipt.skipped().contains(after.number() + 1))) {
+                String name = receipt.member().name();
+                Message.Unavailable answer = new Message.Unavailable(receipt.origin(), after, Position.START, false);
+                request.refusals.putIfAbsent(name, new Refusal(membership.get(name), answer));
+            }
+        }
+    }
+
     /// Whether the peer had records of a branch that it did not know yet. If it has trimmed the begin of the branch,
     /// it cannot divide its log any more, and all members have to skip to the same position.
     private boolean isMoved(Message.Unavailable answer) {
@@ -535,7 +553,7 @@ final class Fetcher {
             next = other.number() > 0 && isCloser ? other : next;
             isTrimmed |= refusal.answer.isTrimmed() && isConfirmed;
         }
-        if (isTrimmed ? awaitsOrigin(key.origin(), request) : !visitOthers(request)) {
+        if (isTrimmed ? awaitsOrigin(key.origin(), request) : !visitOthers(key.origin(), request)) {
             return;
         }
         if (!isTrimmed && !request.wasRefused) {
@@ -594,12 +612,15 @@ final class Fetcher {
 
     /// Connects to members that this node has not asked yet. Returns whether it has asked all of them. Members
     /// that are not active yet can have records too, at least their own.
-    private boolean visitOthers(Request request) {
+    private boolean visitOthers(Origin origin, Request request) {
         int unasked = 0;
         for (Member member : membership.others()) {
             if (!request.refusals.containsKey(member.name()) && unasked < MAX_VISITS) {
                 unasked++;
                 routes.visit(member);
+                if (routes.indirectMembers().contains(member.origin())) {
+                    relay.send(List.of(member.origin()), new Message.Statements(List.of(), List.of(), List.of(origin)));
+                }
             }
         }
         return unasked == 0;

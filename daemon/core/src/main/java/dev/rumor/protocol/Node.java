@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /// A member of the cluster as a deterministic state machine. This class passes each event to the components. If
@@ -30,7 +29,7 @@ public final class Node implements Links.Listener, Routing.Listener {
     private final Links links;
     private final Logs logs;
     private final Topology routes;
-    private final Relay relay;
+    private final RelayedStatements relayed;
     private final ZoneTransfers zones;
     private final Liveness liveness;
     private final Presence presence;
@@ -75,12 +74,12 @@ public final class Node implements Links.Listener, Routing.Listener {
         this.links = new Links(context, settings, random, directory, logs, membership, versions, this);
         Paths paths = new Paths(settings, membership, links, versions);
         this.routes = new Topology(context, settings, random, directory, links, logs, membership, paths, this);
-        this.relay = new Relay(context, settings, directory, membership, paths);
+        Relay relay = new Relay(context, settings, directory, membership, paths);
         this.zones = new ZoneTransfers(context, paths, routes);
         this.liveness = new Liveness(context, settings, random, membership, links, routes, paths);
         this.presence = new Presence(context, settings, random, directory, routes, membership, versions, liveness);
         this.sender = new Sender(context, directory, links, logs, routes);
-        this.fetcher = new Fetcher(context, settings, random, links, logs, routes, membership, zones);
+        this.fetcher = new Fetcher(context, settings, random, links, logs, routes, membership, zones, relay);
         this.confirmations = new CheckpointTable(directory, membership);
         ReceiptTable table = new ReceiptTable(directory, membership, confirmations);
         this.receiptSender = new ReceiptSender(context, directory, logs, routes, membership, table, relay);
@@ -93,6 +92,7 @@ public final class Node implements Links.Listener, Routing.Listener {
                 context, logs, routes, membership, table, receiptSender, announcer, waits, receiptQueries);
         this.statusQueries =
                 new StatusQueries(context, logs, routes, membership, table, checkpoints, liveness::isAwaited);
+        this.relayed = new RelayedStatements(logs, relay, receipts, receiptSender, announcer, fetcher);
         this.polls = new WaitPolls(context, routes, membership, waits, statusQueries);
         this.antiEntropy = new AntiEntropy(
                 context,
@@ -289,7 +289,11 @@ public final class Node implements Links.Listener, Routing.Listener {
             case Message.Attach attach -> routes.attached(link, attach);
             case Message.Subscribe subscribe -> sender.subscribed(link, subscribe);
             case Message.InTransit _ -> zones.noticed(link);
-            case Message.Relayed relayed -> received(link, relayed);
+            case Message.Relayed message -> {
+                if (!routes.isForwarding()) {
+                    relayed.received(link, message);
+                }
+            }
             case Message.Checkpoint checkpoint -> {
                 if (checkpoints.received(link, checkpoint)) {
                     checkpointSender.confirmSoon();
@@ -336,29 +340,6 @@ public final class Node implements Links.Listener, Routing.Listener {
     }
 
     // --- receipts
-
-    private void received(Link link, Message.Relayed message) {
-        if (routes.isForwarding() || !relay.receive(link, message)) {
-            return;
-        }
-        Message.Statements statements = message.statements();
-        Predicate<Origin> isKnown = origin -> logs.get(origin) != null;
-        receipts.received(
-                link,
-                statements.receipts().stream()
-                        .filter(each -> isKnown.test(each.origin()))
-                        .toList());
-        receipts.receivedCommits(statements.commits());
-        List<Origin> queried = statements.queried().stream()
-                .filter(origin ->
-                        isKnown.test(origin) && logs.get(origin).confirmed().number() > 0)
-                .toList();
-        List<Origin> others =
-                queried.stream().filter(origin -> !directory.isOwn(origin)).toList();
-        relay.send(
-                List.of(message.from()),
-                new Message.Statements(receiptSender.ownReceipts(others), announcer.ownCommits(queried), List.of()));
-    }
 
     private void received(Link link, Message.CheckpointReceipt receipt) {
         if (routes.parent() != null) {

@@ -70,7 +70,9 @@ final class StabilityCheck {
             case Message.Hello _, Message.Refusal _, Message.Attach _, Message.Vector _ -> true;
             case Message.StateSync _, Message.Entries _, Message.Summary _ -> true;
             // Like a vector that asks for receipts, a relayed query repeats while a majority is absent.
-            case Message.Relayed relayed -> relayed.statements().receipts().isEmpty();
+            case Message.Relayed relayed ->
+                relayed.statements().receipts().stream()
+                        .allMatch(each -> each.member().equals(each.origin()));
             case Message.StatusQuery _, Message.StatusAnswer _ -> !countedWaits.isEmpty();
             case Message.Commits commits -> commits.commits().stream().noneMatch(Commit::isComplete);
             case Message.DirectoryQuery _,

@@ -148,14 +148,11 @@ public final class InvariantChecker implements SimulationObserver {
                 commits.commits().forEach(each -> committedRecords.commitsAreCorrect(process, each));
             case Message.Relayed relayed
             when relayed.hops() == 0 -> {
-                checkMessage(process, new Message.Receipts(relayed.statements().receipts()));
+                checkReceiptsOrStart(process, relayed.statements().receipts());
                 checkMessage(process, new Message.Commits(relayed.statements().commits()));
             }
             case Message.CheckpointReceipts confirmations ->
-                confirmations.receipts().stream()
-                        .flatMap(each -> each.exceptions().stream())
-                        .filter(each -> each.upTo().number() > 0)
-                        .forEach(each -> receiptsAreCorrect(process, each));
+                confirmations.receipts().forEach(each -> checkReceiptsOrStart(process, each.exceptions()));
             case Message.Attach _,
                     Message.Relayed _,
                     Message.DirectoryQuery _,
@@ -179,6 +176,11 @@ public final class InvariantChecker implements SimulationObserver {
                     Message.StatusAnswer _,
                     Message.StateSync _ -> {}
         }
+    }
+
+    /// The start of a log states only that the member has none of its records.
+    private void checkReceiptsOrStart(ProcessHistory process, List<Message.Receipt> receipts) {
+        receipts.stream().filter(each -> each.upTo().number() > 0).forEach(each -> receiptsAreCorrect(process, each));
     }
 
     // --- guarantees about logs

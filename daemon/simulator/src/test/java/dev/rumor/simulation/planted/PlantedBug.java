@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 record PlantedBug(String description, long seed, String file, String original, String replacement) {
 
     static List<PlantedBug> all() {
-        return Stream.of(GENERAL, DetectorBugs.ALL, RolloutBugs.ALL)
+        return Stream.of(GENERAL, DetectorBugs.ALL, RouteBugs.ALL, RolloutBugs.ALL)
                 .flatMap(List::stream)
                 .toList();
     }
@@ -80,14 +80,14 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "half of the members count as a majority",
                     1,
                     "protocol/ReceiptCollector.java",
-                    "int majority = stored.size() / 2 + 1;",
-                    "int majority = (stored.size() + 1) / 2;"),
+                    "int majority = members / 2 + 1;",
+                    "int majority = (members + 1) / 2;"),
             new PlantedBug(
                     "a member that has just become active counts as if it had stored all committed records",
                     13,
                     "protocol/ReceiptTable.java",
-                    "isIncluded ? log.committed : 0;",
-                    "isIncluded || member.isActive() ? log.committed : 0;"),
+                    "if (upTo >= log.committed || group.activeSince() <= log.committedVersion) {",
+                    "if (upTo >= 0) {"),
             new PlantedBug(
                     "a node trims records that only a majority has stored",
                     11,
@@ -171,8 +171,8 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "a client gets its confirmation as soon as one member has stored the records",
                     1,
                     "protocol/QuorumWaits.java",
-                    "stored.get(stored.size() - size)",
-                    "stored.getLast()"),
+                    "stored.storedBy(size)",
+                    "stored.storedBy(1)"),
             new PlantedBug(
                     "a member that stores records of a full log removes them before others have them",
                     53,
@@ -188,9 +188,9 @@ record PlantedBug(String description, long seed, String file, String original, S
             new PlantedBug(
                     "a member of the tree chooses a parent that has joined later",
                     13,
-                    "protocol/Tree.java",
-                    "k < rank && best.size()",
-                    "k < ranked.size() && best.size()"),
+                    "protocol/Uplinks.java",
+                    "older = ranked.subList(0, rank);",
+                    "older = ranked.stream().filter(each -> !each.name().equals(settings.name())).toList();"),
             new PlantedBug(
                     "an old entry of a member replaces a newer one",
                     2,

@@ -9,6 +9,7 @@ import dev.rumor.protocol.Quorum;
 import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.cluster.Removal;
+import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.SimulationObserver;
@@ -189,6 +190,22 @@ class RouteScenarioTest {
         cluster.run(30);
 
         assertAllIsCommitted(hosts(cluster, 0, 4));
+    }
+
+    /// A node reports a gap only after it has asked all members, including those to which it has no link.
+    @Test
+    void aLostRecordDoesNotBlockItsLogAcrossAMissingLink() {
+        TestCluster cluster = settled(options(3));
+        cluster.host(2).kill();
+        cluster.disconnect(0, 2);
+        cluster.broadcastEach(cluster.host(0), 2, Quorum.ONE);
+        cluster.run(1);
+        Run first = cluster.host(0).disk().runs(cluster.host(0).origin()).getFirst();
+        hosts(cluster, 0, 2).forEach(host -> host.corruptDisk(first));
+        cluster.host(2).start();
+        cluster.run(60);
+
+        assertThat(records(cluster.host(2))).hasSize(1);
     }
 
     private static void assertAllIsCommitted(List<SimulatedHost> hosts) {

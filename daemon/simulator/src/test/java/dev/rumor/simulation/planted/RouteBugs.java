@@ -1,0 +1,59 @@
+package dev.rumor.simulation.planted;
+
+import java.util.List;
+
+/// Bugs in trees, zones, detours and checkpoints.
+final class RouteBugs {
+
+    static final List<PlantedBug> ALL = List.of(
+            new PlantedBug(
+                    "routes: a member of a mesh does not subscribe to the records of a member without a link",
+                    1,
+                    "protocol/Upstreams.java",
+                    "upstreams.put(origin, link);",
+                    "upstreams.remove(origin);"),
+            new PlantedBug(
+                    "routes: each member of a zone receives its own copy from other zones",
+                    1,
+                    "protocol/Paths.java",
+                    "if (direct != null && !isInOtherZone(source)) {",
+                    "if (direct != null) {"),
+            new PlantedBug(
+                    "routes: the members between two others do not relay their receipts",
+                    1,
+                    "protocol/Relay.java",
+                    "forward(message.afterHop());",
+                    "message.afterHop();"),
+            new PlantedBug(
+                    "routes: a member of a tree without a link to an older member takes no detour",
+                    1,
+                    "protocol/Uplinks.java",
+                    "detour = isOrphan || hasDetourChild ? towardsRoot() : null;",
+                    "detour = null;"),
+            new PlantedBug(
+                    "routes: the parent of a detour keeps its own parent",
+                    1,
+                    "protocol/Uplinks.java",
+                    "detour = isOrphan || hasDetourChild ? towardsRoot() : null;",
+                    "detour = isOrphan ? towardsRoot() : null;"),
+            new PlantedBug(
+                    "routes: the root ignores the exceptions of a checkpoint",
+                    1,
+                    "protocol/CheckpointTable.java",
+                    "list == null || statement.exceptions.contains(log.origin)",
+                    "list == null"),
+            new PlantedBug(
+                    "routes: a confirmation counts for later checkpoints",
+                    1,
+                    "protocol/CheckpointTable.java",
+                    "step.id <= statement.id ?",
+                    "step.id <= lastId ?"),
+            new PlantedBug(
+                    "routes: a minority removes durable members",
+                    1,
+                    "protocol/Presence.java",
+                    "return 2 * liveness.unreachable().size() < membership.all().size();",
+                    "return liveness.unreachable().size() < membership.all().size();"));
+
+    private RouteBugs() {}
+}
