@@ -21,7 +21,7 @@ import java.util.concurrent.Executor;
 import javax.net.ssl.SSLException;
 
 /// Runs the [Authentication] after the TLS handshake. Until it has succeeded, the following handlers receive no
-/// data, and their own data waits in a queue.
+/// data, and their own data waits in a queue. They then receive the [Identity] as an event.
 final class AuthenticationHandler extends ChannelDuplexHandler {
 
     private static final AttributeKey<Identity> IDENTITY = AttributeKey.valueOf("rumor.identity");
@@ -126,6 +126,7 @@ final class AuthenticationHandler extends ChannelDuplexHandler {
         unsent.removeAndWriteAll();
         context.flush();
         context.pipeline().remove(this);
+        context.fireUserEventTriggered(other);
         if (rest.isReadable()) {
             context.fireChannelRead(rest.retain());
         }

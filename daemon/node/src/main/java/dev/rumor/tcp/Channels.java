@@ -62,7 +62,7 @@ final class Channels {
         this.security = security;
         this.flushQueue = new FlushQueue(loop);
         this.pendingAccepted = new PendingConnections(PendingConnections.MAX_PENDING, drops);
-        this.pendingConnected = PendingConnections.ofDialled(drops);
+        this.pendingConnected = new PendingConnections(Integer.MAX_VALUE, drops);
         this.all = new DefaultChannelGroup(loop);
     }
 
@@ -110,7 +110,7 @@ final class Channels {
     /// The connection moves to another event loop.
     void remove(Channel channel) {
         all.remove(channel);
-        pendingAccepted.remove(channel);
+        handshakeCompleted(channel);
     }
 
     /// The largest amount of data that one connection has not sent.

@@ -24,6 +24,9 @@ final class DialQueue {
     static final Duration CONNECT_TIME = Duration.ofMillis(100);
     static final Duration HANDSHAKE_TIME = Duration.ofSeconds(2);
 
+    /// A timer that is later shows that the node has more work than it can do. Each new link adds to this work.
+    static final Duration LATE = Duration.ofMillis(250);
+
     private final PeerDialer.Network network;
     private final SequencedMap<InetSocketAddress, BooleanSupplier> waiting = new LinkedHashMap<>();
 
@@ -31,6 +34,7 @@ final class DialQueue {
     private final Map<InetSocketAddress, Object> places = new HashMap<>();
 
     private final Set<InetSocketAddress> handshakes = new HashSet<>();
+    private boolean wasLastTimerLate;
 
     DialQueue(PeerDialer.Network network) {
         this.network = network;
@@ -66,16 +70,18 @@ final class DialQueue {
 
     /// One dial is always allowed, so that the handshakes of others cannot stop this node's own.
     private boolean hasFreePlace() {
-        return network.isOverloaded() ? places.isEmpty() && handshakes.isEmpty() : places.size() < PLACES;
+        boolean isOverloaded = wasLastTimerLate || network.isOverloaded();
+        return isOverloaded ? places.isEmpty() && handshakes.isEmpty() : places.size() < PLACES;
     }
 
     private void occupy(InetSocketAddress address, Duration time) {
         Object timer = new Object();
         places.put(address, timer);
+        long due = network.nanos() + time.toNanos();
         network.schedule(time, () -> {
-            if (places.remove(address, timer)) {
-                startWaiting();
-            }
+            wasLastTimerLate = network.nanos() - due > LATE.toNanos();
+            places.remove(address, timer);
+            startWaiting();
         });
     }
 }

@@ -39,6 +39,7 @@ final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
     private final TcpHost host;
     private final TcpHost.Options options;
     private final Channels channels;
+    private final Channels authenticating;
     private final PeerConnections connections;
     private final PeerDialer dialer;
     private final NameResolver resolver;
@@ -51,10 +52,17 @@ final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
     private Future<?> silenceCheck;
     private boolean hasReachedSeeds;
 
-    PeerManager(TcpHost host, TcpHost.Options options, Channels channels, PeerConnections connections) {
+    /// @param authenticating the connections of the other event loop, see [SecureDial]
+    PeerManager(
+            TcpHost host,
+            TcpHost.Options options,
+            Channels channels,
+            Channels authenticating,
+            PeerConnections connections) {
         this.host = host;
         this.options = options;
         this.channels = channels;
+        this.authenticating = authenticating;
         this.connections = connections;
         this.log = options.log();
         this.info = new RateLimitedLog(log::info, System::nanoTime);
@@ -81,7 +89,8 @@ final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
     private void checkSilence() {
         List<Long> silent = new ArrayList<>();
         for (PeerConnection each : connections.all()) {
-            switch (each.checkSilence()) {
+            // A handshake has its own timeout.
+            switch (each.isAccepted() ? each.checkSilence() : PeerConnection.Silence.WAIT) {
                 case WAIT -> {}
                 case PING -> silent.add(each.number);
                 case LAST_PING -> {
@@ -418,20 +427,56 @@ final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
 
     @Override
     public void connect(InetSocketAddress address, String member) {
-        Origin expected = member.isEmpty() ? null : originOf(member);
+        Attempt attempt = new Attempt(address, member.isEmpty() ? null : originOf(member));
+        if (options.security() != null) {
+            new SecureDial(authenticating, channels, host::post, attempt).start(address);
+            return;
+        }
         ChannelFuture connecting = channels.connect(address);
         connecting.addListener(done -> {
             if (done.isSuccess()) {
-                dialer.established(address);
-                opened(connecting.channel(), address, expected);
+                attempt.established();
+                attempt.opened(connecting.channel());
             } else {
-                if (dialer.connectFailed(address)) {
-                    info.log("cannot connect to seed " + Sockets.text(address) + ", retrying: "
-                            + Sockets.reason(done.cause()));
-                }
-                dialer.connectionClosed(address);
+                attempt.connectFailed(done.cause());
             }
         });
+    }
+
+    private final class Attempt implements SecureDial.Listener {
+        private final InetSocketAddress address;
+
+        /// Null for a seed.
+        private final Origin expected;
+
+        private Attempt(InetSocketAddress address, Origin expected) {
+            this.address = address;
+            this.expected = expected;
+        }
+
+        @Override
+        public void established() {
+            dialer.established(address);
+        }
+
+        @Override
+        public void connectFailed(Throwable cause) {
+            if (dialer.connectFailed(address)) {
+                info.log("cannot connect to seed " + Sockets.text(address) + ", retrying: " + Sockets.reason(cause));
+            }
+            dialer.connectionClosed(address);
+        }
+
+        @Override
+        public void handshakeFailed() {
+            dialer.handshakeFailed(address);
+            dialer.connectionClosed(address);
+        }
+
+        @Override
+        public void opened(Channel channel) {
+            PeerManager.this.opened(channel, address, expected);
+        }
     }
 
     /// The list lacks a removed member. That member must then recognise this node.

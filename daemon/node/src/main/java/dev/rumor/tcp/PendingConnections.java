@@ -22,8 +22,11 @@ final class PendingConnections {
 
     private static final int HANDSHAKE_SECONDS = 5;
 
+    /// For the hello of a peer that has proved its credentials. This was the expensive part, and only a busy node can
+    /// delay the rest.
+    private static final int AUTHENTICATED_SECONDS = 20;
+
     private final int limit;
-    private final int seconds;
     private final DropCounter drops;
     private final AddressShares shares = new AddressShares();
 
@@ -33,19 +36,8 @@ final class PendingConnections {
     private final ChannelFutureListener onClose = closed -> remove(closed.channel());
 
     PendingConnections(int limit, DropCounter drops) {
-        this(limit, HANDSHAKE_SECONDS, drops);
-    }
-
-    private PendingConnections(int limit, int seconds, DropCounter drops) {
         this.limit = limit;
-        this.seconds = seconds;
         this.drops = drops;
-    }
-
-    /// The accepting node has one timeout for the authentication, and a second one for the hello. The dialling node
-    /// waits for both, because it would otherwise abandon a handshake that its peer is about to complete.
-    static PendingConnections ofDialled(DropCounter drops) {
-        return new PendingConnections(Integer.MAX_VALUE, 2 * HANDSHAKE_SECONDS, drops);
     }
 
     void add(Channel channel) {
@@ -59,6 +51,7 @@ final class PendingConnections {
                     DropReason.TOO_MANY_HANDSHAKES,
                     "too many connections without a handshake: the limit is " + limit);
         }
+        int seconds = AuthenticationHandler.identity(channel) == null ? HANDSHAKE_SECONDS : AUTHENTICATED_SECONDS;
         timeouts.put(
                 channel,
                 channel.eventLoop()

@@ -187,7 +187,7 @@ public final class TcpHost implements NodeLoop {
         this.signer = options.security() == null
                 ? RunCodec::withChecksum
                 : new NodeSignatures(options.security(), options.cluster())::sign;
-        this.peers = new PeerManager(this, options, channels, peerConnections);
+        this.peers = new PeerManager(this, options, channels, accepted, peerConnections);
         this.clients = new ClientConnections(this, options, accepted);
         this.subscriptions = new Subscriptions(options.cluster(), store, loop, this::runOnLoop);
         this.requests = new RequestHandler(this::handle, () -> node.activeMembers(), loop);

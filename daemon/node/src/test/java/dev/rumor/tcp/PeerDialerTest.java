@@ -230,6 +230,17 @@ class PeerDialerTest {
     }
 
     @Test
+    void aNodeWhoseTimersAreLateRunsOneHandshakeAtATime() {
+        PeerDialer dialer = dialerOfMembers(20);
+        network.onConnect = dialer::established;
+        network.delay = DialQueue.LATE.multipliedBy(2);
+        network.advanceTime(LONG);
+        assertThat(network.attempts).hasSize(DialQueue.PLACES);
+        List.copyOf(network.attempts).forEach(dialer::handshakeCompleted);
+        assertThat(network.attempts).hasSize(DialQueue.PLACES + 1);
+    }
+
+    @Test
     void deadHostsHardlyDelayOtherDials() {
         dialerOfMembers(20);
         network.advanceTime(DialQueue.CONNECT_TIME.multipliedBy(20 / DialQueue.PLACES));
@@ -379,6 +390,9 @@ class PeerDialerTest {
         private boolean isOverloaded;
         private int presentMembers;
 
+        /// Added to each timer.
+        private Duration delay = Duration.ZERO;
+
         /// Has the timers and the attempts of all dialers in a test.
         private final SimulatedNetwork shared;
 
@@ -409,8 +423,8 @@ class PeerDialerTest {
         }
 
         @Override
-        public void schedule(Duration delay, Runnable task) {
-            shared.tasks.add(new Task(nanos() + delay.toNanos(), shared.order++, task));
+        public void schedule(Duration time, Runnable task) {
+            shared.tasks.add(new Task(nanos() + time.plus(delay).toNanos(), shared.order++, task));
         }
 
         @Override

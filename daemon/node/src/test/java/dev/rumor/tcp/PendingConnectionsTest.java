@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rumor.host.DropCounter;
 import dev.rumor.host.DropReason;
 import dev.rumor.net.RateLimitedLog;
+import dev.rumor.wire.FrameGenerator;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -85,10 +86,10 @@ class PendingConnectionsTest {
     }
 
     @Test
-    void aDiallingNodeWaitsForBothTimeoutsOfItsPeer() {
-        EmbeddedChannel channel = channelWithFrozenTime();
-        PendingConnections.ofDialled(drops).add(channel);
-        advanceTime(channel, 9_999);
+    void anAuthenticatedPeerHasTwentySecondsForItsHello(@TempDir Path directory) throws IOException {
+        EmbeddedChannel channel = new TlsPipe(FrameGenerator.forPeers(1), directory).receiver;
+        new PendingConnections(1, drops).add(channel);
+        advanceTime(channel, 19_999);
         assertThat(channel.isOpen()).isTrue();
         advanceTime(channel, 1);
         assertThat(channel.isOpen()).isFalse();
@@ -99,8 +100,8 @@ class PendingConnectionsTest {
         EmbeddedChannel channel = channelWithFrozenTime();
         AuthenticationHandler.addTo(channel, TlsPipe.securityWithSecret(directory), false, Runnable::run);
         assertThat(channel.releaseOutbound()).as("the client hello").isTrue();
-        PendingConnections.ofDialled(drops).add(channel);
-        advanceTime(channel, 10_000);
+        new PendingConnections(1, drops).add(channel);
+        advanceTime(channel, 5_000);
         assertThat(channel.isOpen()).isFalse();
         assertThat(channel.outboundMessages()).isEmpty();
     }

@@ -24,7 +24,7 @@ public final class TlsPipe {
     private static final int BATCH_FRAMES = 256;
 
     private final EmbeddedChannel sender = new EmbeddedChannel();
-    private final EmbeddedChannel receiver = new EmbeddedChannel();
+    final EmbeddedChannel receiver = new EmbeddedChannel();
     private final FrameGenerator generator;
 
     /// @param directory for the secret file
