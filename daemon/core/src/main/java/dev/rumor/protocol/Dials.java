@@ -18,7 +18,7 @@ import org.jspecify.annotations.NullMarked;
 final class Dials {
 
     /// How long a visit can take, and how long a link without a use remains open.
-    private static final long VISIT_NANOS = Duration.ofSeconds(5).toNanos();
+    static final long VISIT_NANOS = Duration.ofSeconds(5).toNanos();
 
     private final Context context;
     private final Links links;
@@ -123,6 +123,7 @@ final class Dials {
         return link.up != TreeLink.NONE
                 || link.down != TreeLink.NONE
                 || !link.cursors.isEmpty()
+                || membership.removal(link.origin()) != null // see EntryVerifier#undoLoneRemoval
                 || watched.contains(link.name())
                 || uplinks.contains(link.name());
     }

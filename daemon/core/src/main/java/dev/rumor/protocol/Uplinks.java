@@ -141,8 +141,8 @@ final class Uplinks {
     /// @param wanted the best candidates
     private void choose(List<String> wanted, boolean isStable) {
         List<Link> connected =
-                wanted.stream().map(links::to).filter(Objects::nonNull).toList();
-        Link best = wanted.isEmpty() ? null : links.to(wanted.getFirst());
+                wanted.stream().map(this::linkTo).filter(Objects::nonNull).toList();
+        Link best = wanted.isEmpty() ? null : linkTo(wanted.getFirst());
         Link next = first == null ? second : first;
         if (best != null && (next == null || first != null && isStable || isMakeshift || savesCrossing(best, next))) {
             next = best;
@@ -155,6 +155,13 @@ final class Uplinks {
         setFirst(next);
         Link kept = second == first ? null : second;
         second = connected.stream().filter(link -> link != first).findFirst().orElse(kept);
+    }
+
+    /// A member behind NAT can visit this node at any time. It becomes a parent only if there is no other one.
+    private @Nullable Link linkTo(String candidate) {
+        Link link = links.to(candidate);
+        boolean isVisit = link != null && !link.isDialler && context.now() < link.connectedAt + 2 * Dials.VISIT_NANOS;
+        return isVisit && first != null && link != first && link != second && !isMakeshift ? null : link;
     }
 
     private boolean savesCrossing(Link best, Link current) {

@@ -21,6 +21,12 @@ final class Upstreams {
     /// Links and reports change in bursts, and each subscription can repeat the records that are on the way.
     private static final long UPDATE_NANOS = Duration.ofMillis(250).toNanos();
 
+    /// While a mesh is being built, most missing links will exist soon, and their detours would delay the
+    /// handshakes. A detour therefore begins this long after the last new link, or after [#MAX_BUILD_NANOS].
+    private static final long BUILD_NANOS = Duration.ofSeconds(4).toNanos();
+
+    private static final long MAX_BUILD_NANOS = Duration.ofSeconds(30).toNanos();
+
     /// After so many late records, this node avoids the member that should have forwarded them.
     private static final int MAX_LATE = 3;
 
@@ -38,6 +44,10 @@ final class Upstreams {
     /// The reachable members to which this node has no working link.
     private List<Origin> indirect = List.of();
 
+    /// The same members, and those whose detours have not begun yet, with the time at which this node noticed them.
+    private Map<Origin, Long> missingSince = new LinkedHashMap<>();
+
+    private long linkedAt;
     private long updatedVersion = -1;
     private long nextUpdate;
     private long avoidUntil = Context.NEVER;
@@ -56,6 +66,7 @@ final class Upstreams {
         if (link.subscription == null && paths.isInOtherZone(link.origin())) {
             subscribe(link, List.of());
         }
+        linkedAt = context.now();
         invalidate();
     }
 
@@ -86,6 +97,7 @@ final class Upstreams {
         updatedVersion = version();
         nextUpdate = context.now() + UPDATE_NANOS;
         List<Origin> before = indirect;
+        findIndirectMembers();
         choose();
         subscribeAll();
         // A change anywhere on a detour can have lost the receipts.
@@ -96,18 +108,34 @@ final class Upstreams {
         return (long) paths.version() + membership.version();
     }
 
+    private void findIndirectMembers() {
+        Map<Origin, Long> before = missingSince;
+        missingSince = new LinkedHashMap<>();
+        for (Member member : membership.others()) {
+            if (paths.isReached(member.origin()) && paths.direct(member.origin()) == null) {
+                missingSince.put(member.origin(), before.getOrDefault(member.origin(), context.now()));
+            }
+        }
+        boolean isBuilt = context.now() >= linkedAt + BUILD_NANOS;
+        indirect = missingSince.entrySet().stream()
+                .filter(each -> isBuilt
+                        || indirect.contains(each.getKey())
+                        || context.now() >= each.getValue() + MAX_BUILD_NANOS)
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
     private void choose() {
         Member own = membership.get(settings.name());
         upstreams = new LinkedHashMap<>();
-        indirect = new ArrayList<>();
         for (Member member : membership.others()) {
             Origin origin = member.origin();
+            if (missingSince.containsKey(origin) && !indirect.contains(origin) && !paths.isInOtherZone(origin)) {
+                continue;
+            }
             Link link = own == null || own.isActive() ? paths.upstream(origin) : upstreamWhileJoining(origin);
             if (link != null) {
                 upstreams.put(origin, link);
-            }
-            if (paths.isReached(origin) && paths.direct(origin) == null) {
-                indirect.add(origin);
             }
         }
     }
@@ -167,6 +195,8 @@ final class Upstreams {
         if (!paths.isSupported()) {
             return Context.NEVER;
         }
-        return updatedVersion == version() ? avoidUntil : Math.min(avoidUntil, nextUpdate);
+        return updatedVersion == version() && missingSince.size() == indirect.size()
+                ? avoidUntil
+                : Math.min(avoidUntil, nextUpdate);
     }
 }

@@ -36,6 +36,10 @@ final class ClusterClock {
     /// age of the saved time and the tolerance of [#startCorrection].
     private static final long START_MILLIS = 2 * TOLERANCE_MILLIS;
 
+    /// In an overloaded cluster, late messages look like wrong clocks. Each announcement causes more such messages, so
+    /// further changes within this time wait for [#update].
+    private static final long ANNOUNCEMENT_MILLIS = 5_000;
+
     private static final class Peer {
         private final String name;
         private boolean hasSample;
@@ -69,6 +73,7 @@ final class ClusterClock {
     private long correction;
 
     private boolean hasChanged;
+    private long nextAnnouncement = Long.MIN_VALUE;
     private long nextRefresh;
     private long lastRefreshed;
 
@@ -286,12 +291,15 @@ final class ClusterClock {
         peer.isLeading = isNew && (!isPeerNew || peer.base > ownBase);
         recompute();
         isConfirmed |= Math.abs(peer.base + peer.correction - ownBase - correction) <= 2 * TOLERANCE_MILLIS;
-        announceChange();
+        if (monotonic() >= nextAnnouncement) {
+            announceChange();
+        }
     }
 
     private void announceChange() {
         if (hasChanged) {
             hasChanged = false;
+            nextAnnouncement = monotonic() + ANNOUNCEMENT_MILLIS;
             probe();
         }
     }

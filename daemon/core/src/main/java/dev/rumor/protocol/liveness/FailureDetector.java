@@ -69,6 +69,11 @@ public final class FailureDetector {
     private long nextCandidates;
     private long nextSweep;
 
+    /// When this node last had more links than ever before.
+    private long grownAt = Long.MIN_VALUE;
+
+    private int mostLinks;
+
     public FailureDetector(
             Origin self,
             Clock clock,
@@ -152,6 +157,10 @@ public final class FailureDetector {
     }
 
     public void linked(Peer peer) {
+        if (network.peers().size() > mostLinks) {
+            mostLinks = network.peers().size();
+            grownAt = clock.now();
+        }
         watches.linked(peer);
         verdicts.linked(peer.origin());
         probes.start();
@@ -315,7 +324,10 @@ public final class FailureDetector {
                 failing.add(watch.member);
             }
         }
-        if (network.connectsToAll() && network.peers().size() < graph.reachable() - 1) {
+        // While new links keep coming, the mesh is still being built.
+        if (network.connectsToAll()
+                && clock.now() >= grownAt + timing.timeout()
+                && network.peers().size() < graph.reachable() - 1) {
             roster.others().stream()
                     .map(Member::origin)
                     .filter(each -> network.peer(each) == null)
