@@ -13,6 +13,7 @@ import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.cluster.Report;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
+import java.util.List;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.NullMarked;
 
