@@ -44,6 +44,14 @@ class SwarmIT {
     }
 
     @Test
+    void deepTreesConvergeAfterRandomFaults() throws InterruptedException {
+        Swarm swarm = new Swarm(1, 1 + SEEDS / 10, Set.of(Feature.MESH, Feature.DATAGRAMS), TRACES);
+        swarm.run(2, () -> false);
+        assertThat(swarm.failures().stream().map(swarm::report).toList()).isEmpty();
+        assertThat(swarm.completed()).isEqualTo(SEEDS / 10);
+    }
+
+    @Test
     void rolloutsKeepTheirGuaranteesDuringFaults() throws InterruptedException {
         Swarm swarm = new Swarm(1, 1 + SEEDS / 2, Set.of(Feature.UNSTAGED), TRACES);
 
