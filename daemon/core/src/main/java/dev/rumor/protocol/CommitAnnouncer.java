@@ -74,16 +74,20 @@ final class CommitAnnouncer {
         bytesAtCommit = unannounced.isEmpty() ? logs.writtenBytes() : bytesAtCommit;
         unannounced.add(log);
         boolean followsFlood = isForwarding && context.now() < floodUntil;
-        announceAt =
-                Math.min(announceAt, context.now() + (followsFlood ? Math.min(AFTER_FLOOD_NANOS, delay()) : delay()));
+        announceAt = Math.min(
+                announceAt, context.now() + (followsFlood ? Math.min(AFTER_FLOOD_NANOS, delay(log)) : delay(log)));
         if (log.isReceiptUrgent() && log.linkToOrigin != null && receivers.contains(log.linkToOrigin)) {
             awaited.add(log);
         }
     }
 
     /// Checkpoints collect the receipts already, and the levels below the root would only add to its delay.
-    private long delay() {
-        return !routes.usesCheckpoints() ? COMMIT_NANOS : routes.parent() == null ? ROOT_NANOS : FORWARD_NANOS;
+    /// A commit for which a client waits has passed the root early, so it is collected here.
+    private long delay(OriginLog log) {
+        if (!routes.usesCheckpoints()) {
+            return COMMIT_NANOS;
+        }
+        return routes.parent() == null || log.isRecentlyUrgent(context.now()) ? ROOT_NANOS : FORWARD_NANOS;
     }
 
     /// Sends the commits that clients wait for, and shortens the delay of the others in a flood. Called after each
