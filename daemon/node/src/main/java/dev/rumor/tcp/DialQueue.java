@@ -18,14 +18,12 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class DialQueue {
 
-    static final int PLACES = 4;
+    /// With fewer places, a small cluster needs longer to connect all pairs, and the detours in the meantime cost more.
+    static final int PLACES = 8;
 
     // A dial loses its place after these times, but continues. Dead and frozen hosts thus hardly delay other dials.
     static final Duration CONNECT_TIME = Duration.ofMillis(100);
     static final Duration HANDSHAKE_TIME = Duration.ofSeconds(2);
-
-    /// A timer that is later shows that the node has more work than it can do. Each new link adds to this work.
-    static final Duration LATE = Duration.ofMillis(250);
 
     private final PeerDialer.Network network;
     private final SequencedMap<InetSocketAddress, BooleanSupplier> waiting = new LinkedHashMap<>();
@@ -34,7 +32,6 @@ final class DialQueue {
     private final Map<InetSocketAddress, Object> places = new HashMap<>();
 
     private final Set<InetSocketAddress> handshakes = new HashSet<>();
-    private boolean wasLastTimerLate;
 
     DialQueue(PeerDialer.Network network) {
         this.network = network;
@@ -70,18 +67,16 @@ final class DialQueue {
 
     /// One dial is always allowed, so that the handshakes of others cannot stop this node's own.
     private boolean hasFreePlace() {
-        boolean isOverloaded = wasLastTimerLate || network.isOverloaded();
-        return isOverloaded ? places.isEmpty() && handshakes.isEmpty() : places.size() < PLACES;
+        return network.isOverloaded() ? places.isEmpty() && handshakes.isEmpty() : places.size() < PLACES;
     }
 
     private void occupy(InetSocketAddress address, Duration time) {
         Object timer = new Object();
         places.put(address, timer);
-        long due = network.nanos() + time.toNanos();
         network.schedule(time, () -> {
-            wasLastTimerLate = network.nanos() - due > LATE.toNanos();
-            places.remove(address, timer);
-            startWaiting();
+            if (places.remove(address, timer)) {
+                startWaiting();
+            }
         });
     }
 }

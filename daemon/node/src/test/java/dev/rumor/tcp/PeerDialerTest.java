@@ -230,21 +230,10 @@ class PeerDialerTest {
     }
 
     @Test
-    void aNodeWhoseTimersAreLateRunsOneHandshakeAtATime() {
-        PeerDialer dialer = dialerOfMembers(20);
-        network.onConnect = dialer::established;
-        network.delay = DialQueue.LATE.multipliedBy(2);
-        network.advanceTime(LONG);
-        assertThat(network.attempts).hasSize(DialQueue.PLACES);
-        List.copyOf(network.attempts).forEach(dialer::handshakeCompleted);
-        assertThat(network.attempts).hasSize(DialQueue.PLACES + 1);
-    }
-
-    @Test
     void deadHostsHardlyDelayOtherDials() {
-        dialerOfMembers(20);
-        network.advanceTime(DialQueue.CONNECT_TIME.multipliedBy(20 / DialQueue.PLACES));
-        assertThat(network.attempts).hasSize(20);
+        dialerOfMembers(5 * DialQueue.PLACES);
+        network.advanceTime(DialQueue.CONNECT_TIME.multipliedBy(5));
+        assertThat(network.attempts).hasSize(5 * DialQueue.PLACES);
     }
 
     @Test
@@ -390,9 +379,6 @@ class PeerDialerTest {
         private boolean isOverloaded;
         private int presentMembers;
 
-        /// Added to each timer.
-        private Duration delay = Duration.ZERO;
-
         /// Has the timers and the attempts of all dialers in a test.
         private final SimulatedNetwork shared;
 
@@ -423,8 +409,8 @@ class PeerDialerTest {
         }
 
         @Override
-        public void schedule(Duration time, Runnable task) {
-            shared.tasks.add(new Task(nanos() + time.plus(delay).toNanos(), shared.order++, task));
+        public void schedule(Duration delay, Runnable task) {
+            shared.tasks.add(new Task(nanos() + delay.toNanos(), shared.order++, task));
         }
 
         @Override
