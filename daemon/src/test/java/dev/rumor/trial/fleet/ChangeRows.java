@@ -17,8 +17,10 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class ChangeRows {
 
-    /// A step changes this part of the members.
-    private static final int STEPS = 20;
+    /// A step of a replacement changes this part of the members, so that it never includes both seeds.
+    private static final int REPLACEMENT_STEPS = 20;
+
+    private static final int RESIZE_STEP = 5;
 
     // A cluster uses a tree above 72 members, and stops at 64.
     private static final int MESH = 62;
@@ -36,14 +38,15 @@ final class ChangeRows {
     private Outcome losses = Outcome.correct("no loss");
     private long checkedUntil = System.nanoTime();
 
-    private ChangeRows(Cluster cluster) {
+    private ChangeRows(Cluster cluster, int stepSize) {
         this.cluster = cluster;
-        this.stepSize = Math.max(1, size() / STEPS);
+        this.stepSize = stepSize;
     }
 
     /// Each successor has a new name and an empty directory. It gets the host, so the seeds keep their addresses.
     static Outcome replaceAll(Cluster cluster, Effort effort) throws IOException, InterruptedException {
-        ChangeRows row = new ChangeRows(cluster);
+        ChangeRows row = new ChangeRows(
+                cluster, Math.max(1, Host.membersOf(cluster.hosts()).size() / REPLACEMENT_STEPS));
         return row.underWrites(() -> {
             for (List<String> members : row.steps(cluster.membersByAge())) {
                 List<Host> hosts = members.stream().map(cluster::hostOf).toList();
@@ -54,7 +57,7 @@ final class ChangeRows {
     }
 
     static Outcome resize(Cluster cluster, Effort effort) throws IOException, InterruptedException {
-        ChangeRows row = new ChangeRows(cluster);
+        ChangeRows row = new ChangeRows(cluster, RESIZE_STEP);
         List<Integer> sizes = row.size() < TREE ? List.of(TREE, MESH) : List.of(MESH, TREE);
         return row.underWrites(() -> {
             for (int size : sizes) {
