@@ -16,6 +16,9 @@ final class Candidates {
     /// How long a connection can take, and how long a parent can be silent.
     private static final long TIMEOUT_NANOS = Duration.ofSeconds(1).toNanos();
 
+    /// How long a connection can take if this node has a parent.
+    private static final long SLOW_NANOS = Duration.ofSeconds(5).toNanos();
+
     private static final int MAX_PATIENCE = 4;
 
     /// A failed candidate is tried again after this time, or after two timeouts if this node needs a link.
@@ -46,7 +49,9 @@ final class Candidates {
     }
 
     /// Returns the two best candidates that have not failed. Their time to connect begins.
-    List<String> best(boolean needsLink) {
+    ///
+    /// @param isUrgent whether this node has no parent. Otherwise, a slow handshake is cheaper than another one
+    List<String> best(boolean needsLink, boolean isUrgent) {
         failed.values().removeIf(until -> context.now() >= until);
         if (needsLink && failed.keySet().containsAll(preferences)) {
             failed.replaceAll((name, until) -> Math.min(until, context.now() + 2 * timeoutNanos()));
@@ -54,7 +59,7 @@ final class Candidates {
         List<String> best =
                 preferences.stream().filter(name -> !hasFailed(name)).limit(2).toList();
         dialled.keySet().retainAll(best);
-        best.forEach(name -> dialled.putIfAbsent(name, context.now() + timeoutNanos()));
+        best.forEach(name -> dialled.merge(name, context.now() + (isUrgent ? timeoutNanos() : SLOW_NANOS), Math::min));
         return best;
     }
 
@@ -92,8 +97,7 @@ final class Candidates {
             patience /= 2;
             patienceChangedAt = context.now();
         }
-        dialled.replaceAll(
-                (name, until) -> links.to(name) != null ? context.now() + timeoutNanos() : until + lateNanos);
+        dialled.replaceAll((name, until) -> links.to(name) != null ? context.now() + SLOW_NANOS : until + lateNanos);
         for (Map.Entry<String, Long> each : List.copyOf(dialled.entrySet())) {
             if (context.now() >= each.getValue()) {
                 timedOut(each.getKey());

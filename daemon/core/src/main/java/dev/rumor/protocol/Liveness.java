@@ -68,6 +68,11 @@ final class Liveness {
         List.copyOf(saved).forEach(this::save);
     }
 
+    /// The detector runs only after some peer has answered for the directory. Its own links serve for this question.
+    void connectEarly(Origin self) {
+        network.stayConnected(FailureDetector.firstNeighbours(self, membership, verdicts));
+    }
+
     /// Follows the cluster version and the origin, and does the work that an event has caused.
     ///
     /// @param self null while the directory has no origin

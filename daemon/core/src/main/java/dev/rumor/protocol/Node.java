@@ -11,6 +11,7 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.protocol.version.ClusterVersion;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -206,6 +207,9 @@ public final class Node implements Links.Listener, Routing.Listener {
         versions.start(started.clusterVersion());
         logs.start(started);
         directory.start(started);
+        if (!versions.current().isBefore(ClusterVersion.V0_4)) {
+            liveness.connectEarly(directory.origin());
+        }
     }
 
     private void opened() {

@@ -39,6 +39,7 @@ final class Uplinks {
     private final Membership membership;
     private final Paths paths;
     private final Candidates candidates;
+    private final FleetStart start;
 
     /// The members that have joined before this node, and the inputs from which they were determined.
     private List<Member> older = List.of();
@@ -66,6 +67,7 @@ final class Uplinks {
         this.membership = membership;
         this.paths = paths;
         this.candidates = new Candidates(context, links);
+        this.start = new FleetStart(context, settings, membership, paths);
         this.firstSince = context.now();
     }
 
@@ -91,8 +93,9 @@ final class Uplinks {
         boolean isStable = context.now() >= firstSince + STABLE_NANOS;
         boolean isSearching =
                 first == null || second == null || isMakeshift || isStable || paths.isInOtherZone(first.origin());
-        List<String> wanted =
-                new ArrayList<>(isSearching ? candidates.best(first == null || second == null) : List.of());
+        boolean isUrgent = parent() == null;
+        List<String> wanted = new ArrayList<>(
+                isSearching && start.isOver() ? candidates.best(first == null || second == null, isUrgent) : List.of());
         choose(wanted, isStable);
         boolean isOrphan = first == null && context.now() >= firstSince + LAST_RESORT_NANOS;
         detour = isOrphan || hasDetourChild ? towardsRoot() : null;

@@ -56,6 +56,10 @@ final class DialQueue {
         startWaiting();
     }
 
+    boolean hasHandshakes() {
+        return !handshakes.isEmpty();
+    }
+
     private void startWaiting() {
         while (!waiting.isEmpty() && hasFreePlace()) {
             Map.Entry<InetSocketAddress, BooleanSupplier> next = waiting.pollFirstEntry();

@@ -97,6 +97,16 @@ final class PeerDialer {
         seeds.forEach(this::attempt);
     }
 
+    /// Starts a node that knows the addresses of a large cluster. If the whole cluster starts, the seeds would be its
+    /// busiest members. This node therefore tries them only if no member takes a connection.
+    void startWithMembers() {
+        for (Target seed : seeds) {
+            seed.attempts = 1;
+            seed.isSpare = true;
+            schedule(seed, MAX_BACKOFF);
+        }
+    }
+
     /// Keeps a connection to this member from now on.
     void addMember(String name, List<Address> addresses) {
         Target target = members.computeIfAbsent(name, Target::new);
@@ -239,6 +249,13 @@ final class PeerDialer {
         if (target.removed) {
             return;
         }
+        if (target.isSpare && (!connections.isEmpty() || queue.hasHandshakes())) {
+            target.isSpare = connections.isEmpty();
+            target.attempts = target.isSpare ? 1 : 0;
+            schedule(target, target.isSpare ? MAX_BACKOFF : SEED_REFRESH_INTERVAL);
+            return;
+        }
+        target.isSpare = false;
         if (target.isSeed() && sharesSeeds()) {
             attemptByLot(target);
             return;
@@ -350,6 +367,9 @@ final class PeerDialer {
         private boolean failureReported;
         private List<String> reachedNames = List.of();
         private boolean removed;
+
+        /// See [PeerDialer#startWithMembers].
+        private boolean isSpare;
 
         /// 0 while the target is connected.
         private int attempts;

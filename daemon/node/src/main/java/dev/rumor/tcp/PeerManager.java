@@ -72,9 +72,14 @@ final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
         this.dialer = new PeerDialer(options.name(), options.seeds(), this, new SplittableRandom());
     }
 
-    void start() {
+    /// @param knowsLargeCluster see [PeerDialer#startWithMembers]
+    void start(boolean knowsLargeCluster) {
         startNanos = System.nanoTime();
-        dialer.start();
+        if (knowsLargeCluster) {
+            dialer.startWithMembers();
+        } else {
+            dialer.start();
+        }
         silenceCheck = PeriodicChecks.start(channels.loop(), this::checkSilence);
     }
 

@@ -305,7 +305,7 @@ public final class TcpHost implements NodeLoop {
     private void startNode(Event.Started started) {
         handle(started);
         listener.startAccepting();
-        peers.start();
+        peers.start(node.activeMembers() > PeerDialer.SEED_CONTACTS);
         if (options.security() != null) {
             options.security().onChange(() -> {
                 clients.closeRevoked();

@@ -101,6 +101,14 @@ public final class FailureDetector {
         probes.start();
     }
 
+    /// The members that a detector of this origin watches first.
+    public static List<Origin> firstNeighbours(Origin self, Roster roster, Verdicts verdicts) {
+        return Rings.candidates(self, roster.others(), verdicts::isAbsent).stream()
+                .flatMap(each -> each.stream().limit(1))
+                .distinct()
+                .toList();
+    }
+
     private final class WatchListener implements Watches.Listener {
 
         @Override

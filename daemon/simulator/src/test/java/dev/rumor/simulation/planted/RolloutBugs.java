@@ -38,7 +38,7 @@ final class RolloutBugs {
                     ">= 0"),
             new PlantedBug(
                     "rollouts: a member returns to the staged values after a restart",
-                    6,
+                    7,
                     "state/RolloutNotes.java",
                     "notes.putAll(RolloutNote.decode(saved.bytes()));",
                     "RolloutNote.decode(saved.bytes());"),
@@ -56,7 +56,7 @@ final class RolloutBugs {
                     "true"),
             new PlantedBug(
                     "rollouts: a watcher keeps staged values at a member that lacks them",
-                    6,
+                    3,
                     "state/StagedValues.java",
                     "StagedMarks.in(cursor).equals(marks)",
                     "StagedMarks.in(cursor).containsAll(marks)"),
@@ -74,13 +74,13 @@ final class RolloutBugs {
                     ""),
             new PlantedBug(
                     "rollouts: the final write of a rollout wins against an abort",
-                    251,
+                    65,
                     "state/RolloutEnd.java",
                     "compareTo(COMPLETED) < 0",
                     "compareTo(COMPLETED) < 0 && this != ABORTED"),
             new PlantedBug(
                     "rollouts: the final write of a rollout wins against an earlier plain write",
-                    494,
+                    251,
                     "state/Rank.java",
                     "new Rank(written, 0, \"\") : stated",
                     "new Rank(written, 0, \"\") : new Rank(written, stated.step, stated.rollout)"),

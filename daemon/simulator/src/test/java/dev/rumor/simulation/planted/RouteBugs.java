@@ -8,31 +8,31 @@ final class RouteBugs {
     static final List<PlantedBug> ALL = List.of(
             new PlantedBug(
                     "routes: a member of a mesh does not subscribe to the records of a member without a link",
-                    1,
+                    30,
                     "protocol/Upstreams.java",
                     "upstreams.put(origin, link);",
                     "upstreams.remove(origin);"),
             new PlantedBug(
                     "routes: each member of a zone receives its own copy from other zones",
-                    1,
+                    104,
                     "protocol/Paths.java",
                     "if (direct != null && !isInOtherZone(source)) {",
                     "if (direct != null) {"),
             new PlantedBug(
                     "routes: the members between two others do not relay their receipts",
-                    1,
+                    6,
                     "protocol/Relay.java",
                     "forward(message.afterHop());",
                     "message.afterHop();"),
             new PlantedBug(
                     "routes: a member of a tree without a link to an older member takes no detour",
-                    1,
+                    107,
                     "protocol/Uplinks.java",
                     "detour = isOrphan || hasDetourChild ? towardsRoot() : null;",
                     "detour = null;"),
             new PlantedBug(
                     "routes: the parent of a detour keeps its own parent",
-                    1,
+                    290,
                     "protocol/Uplinks.java",
                     "detour = isOrphan || hasDetourChild ? towardsRoot() : null;",
                     "detour = isOrphan ? towardsRoot() : null;"),
@@ -50,7 +50,7 @@ final class RouteBugs {
                     "step.id <= lastId ?"),
             new PlantedBug(
                     "routes: a minority removes durable members",
-                    1,
+                    11,
                     "protocol/Presence.java",
                     "return 2 * liveness.unreachable().size() < membership.all().size();",
                     "return liveness.unreachable().size() < membership.all().size();"));
