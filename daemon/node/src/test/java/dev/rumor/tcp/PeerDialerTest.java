@@ -312,6 +312,19 @@ class PeerDialerTest {
         assertThat(network.attempts).isNotEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void aRestartedMemberTriesItsSeedOnlyIfNoMemberAnswers(boolean hasNeighbour) {
+        network.presentMembers = 100;
+        PeerDialer dialer = new PeerDialer("self", addresses("10.0.0.1:7400"), network, new SplittableRandom(1));
+        dialer.startWithMembers();
+        if (hasNeighbour) {
+            dialer.connected("neighbour");
+        }
+        network.advanceTime(PeerDialer.MAX_BACKOFF.multipliedBy(2));
+        assertThat(network.attempts.isEmpty()).isEqualTo(hasNeighbour);
+    }
+
     /// The member has a neighbour, and closes each connection to the seed.
     private PeerDialer startMemberOfLargeCluster(int number, boolean isSeedRunning) {
         SimulatedNetwork own = new SimulatedNetwork(network);

@@ -154,6 +154,22 @@ class RouteScenarioTest {
                 .allSatisfy(host -> assertThat(host.connections()).hasSizeLessThan(30));
     }
 
+    @Test
+    void aFleetThatStartsSlowlyDeliversOnDetoursAndThenBuildsItsTree() {
+        TestCluster cluster = settled(smallTree(40));
+        cluster.simulation.hosts().forEach(SimulatedHost::kill);
+        for (SimulatedHost host : cluster.simulation.hosts().reversed()) {
+            host.start();
+            cluster.simulation.run(Duration.ofMillis(500));
+        }
+        cluster.run(4);
+        confirmation(cluster, cluster.host(39), Quorum.ALL);
+        cluster.run(60);
+
+        assertThat(delivery(cluster, cluster.host(39), cluster.simulation.hosts()))
+                .isLessThan(HOP.multipliedBy(8));
+    }
+
     // --- detours
 
     @ParameterizedTest
