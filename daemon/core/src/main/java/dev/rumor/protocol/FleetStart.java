@@ -17,6 +17,9 @@ final class FleetStart {
     /// The rest of the fleet may not start at all.
     private static final long PAUSE_NANOS = Duration.ofSeconds(10).toNanos();
 
+    /// An overloaded fleet makes long pauses while its first members find each other.
+    private static final long MINORITY_PAUSE_NANOS = Duration.ofSeconds(30).toNanos();
+
     /// After a slow start, the members spread their connections over this time.
     private static final long SPREAD_NANOS = Duration.ofSeconds(10).toNanos();
 
@@ -55,7 +58,8 @@ final class FleetStart {
             mostReached = paths.reachable();
             grownAt = now;
         }
-        boolean isComplete = mostReached >= membership.memberCount() || mostReached > 1 && now >= grownAt + PAUSE_NANOS;
+        long pause = 2 * mostReached > membership.memberCount() ? PAUSE_NANOS : MINORITY_PAUSE_NANOS;
+        boolean isComplete = mostReached >= membership.memberCount() || mostReached > 1 && now >= grownAt + pause;
         return isComplete ? now + Math.floorMod(Hash.of(settings.name()), SPREAD_NANOS) : Context.NEVER;
     }
 }

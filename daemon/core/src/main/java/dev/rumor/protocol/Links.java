@@ -216,6 +216,12 @@ final class Links {
     void receiving(Link link) {
         boolean hasPaused = link.receivedAt > link.partAt && context.now() - link.partAt > PAUSE_NANOS;
         link.partsSince = hasPaused ? context.now() : link.partsSince;
+        // The ping of a child waits behind its large message, and the child would replace this silent parent.
+        boolean isAnswerDue = (context.now() - link.partsSince) / PAUSE_NANOS
+                > Math.max(0, link.partAt - link.partsSince) / PAUSE_NANOS;
+        if (isAnswerDue && link.down == Message.TreeLink.CHILD) {
+            context.send(link, new Message.Pong(0));
+        }
         link.partAt = context.now();
         link.receivedAt = context.now();
     }

@@ -376,7 +376,7 @@ public final class Node implements Links.Listener, Routing.Listener {
                     antiEntropy.arrivedLate();
                 }
                 fetcher.progressed(run.origin(), false);
-                sender.added(log, before, link, delivery.isForwarded());
+                sender.added(log, before, link, delivery.isForwarded(), other -> zones.wouldReturn(run, other));
             }
             case REPAIRED -> fetcher.progressed(run.origin(), true);
             case EARLY, DISCARDED -> fetcher.notStored(link, run);
@@ -452,7 +452,7 @@ public final class Node implements Links.Listener, Routing.Listener {
         }
         boolean isNew = stored.upTo().equals(log.received());
         if (isNew && directory.isOwn(stored.origin())) {
-            sender.added(log, stored.after(), null, true);
+            sender.added(log, stored.after(), null, true, any -> false);
         }
         publisher.stored(stored, log);
     }

@@ -87,6 +87,13 @@ final class Paths {
         return member != null && own != null && !own.zone().equals(member.zone());
     }
 
+    /// Whether the link leads from another zone into that of the origin.
+    boolean leadsIntoZoneOf(Link link, Origin origin) {
+        Member writer = isInOtherZone(origin) ? membership.get(origin) : null;
+        Member peer = writer == null ? null : membership.get(link.origin());
+        return writer != null && peer != null && writer.zone().equals(peer.zone());
+    }
+
     /// The link on which a message for this member leaves, or null. Zones do not matter, because only one copy exists.
     @Nullable
     Link nextHop(Origin member) {

@@ -11,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /// Sends records from the log to the links: new ones as soon as they arrive, and missing ones that a peer
 /// requests.
@@ -101,13 +102,17 @@ final class Sender {
     ///
     /// @param from the link on which they arrived; null for records of this node
     /// @param isForwarded see [Routing#sends]
-    void added(OriginLog log, Position after, Link from, boolean isForwarded) {
+    /// @param hasThem whether the peer of another link has these records anyway
+    void added(OriginLog log, Position after, Link from, boolean isForwarded, Predicate<Link> hasThem) {
         if (from != null) {
             from.cursors.remove(log.origin);
         }
         List<Cursor> cursors = new ArrayList<>();
         for (Link link : links.all()) {
-            if (link != from && link.isPositionKnown && routes.sends(link, log.origin, isForwarded)) {
+            if (link != from
+                    && link.isPositionKnown
+                    && routes.sends(link, log.origin, isForwarded)
+                    && !hasThem.test(link)) {
                 Cursor cursor = link.cursors.get(log.origin);
                 if (cursor == null || cursor.upTo != Long.MAX_VALUE) {
                     cursor = replaceCursor(link, log, cursor == null ? after : cursor.sent, Long.MAX_VALUE);

@@ -1,5 +1,6 @@
 package dev.rumor.protocol;
 
+import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
 import java.time.Duration;
 import org.jspecify.annotations.NullMarked;
@@ -47,6 +48,14 @@ final class ZoneTransfers {
             context.send(
                     routes.forwardLinks().stream().filter(each -> each != from).toList(), new Message.InTransit());
         }
+    }
+
+    /// The links of a tree change while a zone catches up, and would carry the old records back to their own zone.
+    boolean wouldReturn(Run run, Link link) {
+        long ageMillis = context.wallMillis() - (run.clock() >>> Run.CLOCK_COUNTER_BITS);
+        return routes.isForwarding()
+                && ageMillis > PATIENCE_NANOS / 1_000_000
+                && paths.leadsIntoZoneOf(link, run.origin());
     }
 
     boolean isBusy() {

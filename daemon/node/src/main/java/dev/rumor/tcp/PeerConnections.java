@@ -26,13 +26,13 @@ final class PeerConnections {
 
     private final Channels channels;
     private final NodeObserver observer;
-    private final ZoneTraffic zones;
+    private final CrossZoneBytes zones;
     private final Backpressure backpressure;
     private final ConnectionLimits limits;
     private final Map<Long, PeerConnection> connections = new HashMap<>();
     private long lastNumber;
 
-    PeerConnections(Channels channels, NodeObserver observer, ZoneTraffic zones, Backpressure backpressure) {
+    PeerConnections(Channels channels, NodeObserver observer, CrossZoneBytes zones, Backpressure backpressure) {
         this.channels = channels;
         this.observer = observer;
         this.zones = zones;

@@ -182,7 +182,7 @@ public final class TcpHost implements NodeLoop {
                 () -> diskFullReason.isEmpty() && !isDiskStalled ? store.backlogBytes() : 0,
                 MAX_BACKLOG_BYTES,
                 this::post);
-        ZoneTraffic zones = new ZoneTraffic(options.name(), () -> node, options.observer());
+        CrossZoneBytes zones = new CrossZoneBytes(options.name(), () -> node, options.observer());
         this.peerConnections = new PeerConnections(channels, options.observer(), zones, backpressure);
         this.signer = options.security() == null
                 ? RunCodec::withChecksum

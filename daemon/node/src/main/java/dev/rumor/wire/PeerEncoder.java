@@ -364,7 +364,7 @@ final class PeerEncoder {
                 .setNumber(message.number())
                 .setOrigin(index(message.origin()))
                 .setRecord(message.record());
-        return message.end().number() == 0 ? query : query.setEnd(position(message.end()));
+        return message.end().equals(Position.START) ? query : query.setEnd(position(message.end()));
     }
 
     private static StatusAnswer.Builder statusAnswer(Message.StatusAnswer message) {

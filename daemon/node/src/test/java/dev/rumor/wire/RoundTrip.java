@@ -103,6 +103,7 @@ public final class RoundTrip {
                 ReadRequest.Builder encoded = ReadRequest.newBuilder()
                         .setLimit(read.limit())
                         .setAfter(read.from())
+                        .setCursorSuffixes(read.acceptsSuffixes())
                         .setFollow(read.follows());
                 read.topic().ifPresent(encoded::setTopic);
                 request.setRead(encoded);
@@ -155,6 +156,7 @@ public final class RoundTrip {
                         .setAfter(watch.after())
                         .setStable(watch.isStable())
                         .setGate(watch.gate())
+                        .setCursorSuffixes(watch.acceptsSuffixes())
                         .setFollow(watch.follows()));
             case Request.Rollout rollout -> request.setRollout(RolloutMapper.toProtobuf(rollout.call()));
             case Request.Gate gate ->

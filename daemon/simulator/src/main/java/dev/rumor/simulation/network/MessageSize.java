@@ -112,10 +112,10 @@ public final class MessageSize {
                 origin(it.from())
                         + origin(it.to())
                         + BOOL
-                        + receipts(it.statements().receipts())
-                        + commits(it.statements().commits())
-                        + sum(it.statements().queried(), MessageSize::origin)
-                        + (it.signature().isEmpty() ? 0 : SIGNATURE);
+                        + sum(it.statements().receipts(), each -> NESTED + NUMBER + POSITION + ORIGIN_REFERENCE)
+                        + sum(it.statements().commits(), each -> NESTED + POSITION + FIXED32 + ORIGIN_REFERENCE)
+                        + sum(it.statements().queried(), each -> ORIGIN_REFERENCE)
+                        + Math.min(SIGNATURE, it.signature().length());
             case Message.Checkpoint it ->
                 FIXED64 + BOOL + sum(it.marks(), each -> NESTED + origin(each.origin()) + POSITION);
             case Message.CheckpointReceipts it ->

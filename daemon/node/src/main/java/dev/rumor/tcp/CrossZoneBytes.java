@@ -11,7 +11,7 @@ import org.jspecify.annotations.NullMarked;
 
 /// Reports the frames that this node exchanges with members of other zones. Runs on the node's event loop.
 @NullMarked
-final class ZoneTraffic {
+final class CrossZoneBytes {
 
     private final String self;
     private final Supplier<ProtocolNode> node;
@@ -23,7 +23,7 @@ final class ZoneTraffic {
     private long membersVersion;
 
     /// @param node is created after the connections of its host
-    ZoneTraffic(String self, Supplier<ProtocolNode> node, NodeObserver observer) {
+    CrossZoneBytes(String self, Supplier<ProtocolNode> node, NodeObserver observer) {
         this.self = self;
         this.node = node;
         this.observer = observer;
