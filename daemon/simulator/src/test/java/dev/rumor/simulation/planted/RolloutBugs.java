@@ -20,7 +20,7 @@ final class RolloutBugs {
                     "&& !hosts(HostPhase.HEALTHY).isEmpty() && !isTooSilent()"),
             new PlantedBug(
                     "rollouts: a rollout tolerates one silent member too many",
-                    1,
+                    3,
                     "state/RolloutTally.java",
                     "> rollout.tolerated()",
                     "> rollout.tolerated() + 1"),
