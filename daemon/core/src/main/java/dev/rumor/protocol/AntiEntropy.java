@@ -75,6 +75,9 @@ final class AntiEntropy {
 
     private long lastHash;
 
+    /// Whether a link of the tree has begun without a comparison of the commits.
+    private boolean owesCommitComparison;
+
     /// The records that this node lacked when it first compared its records with a complete peer; null before
     /// that.
     private Map<Origin, Long> catchUp;
@@ -150,7 +153,8 @@ final class AntiEntropy {
         }
         link.awaitsDifferences = routes.forwardLinks().contains(link);
         if (isCaughtUp()) {
-            summaries.send(link, Message.Subject.COMMITS, false);
+            owesCommitComparison |= isCommittingAgain();
+            summaries.send(link, isCommittingAgain() ? Message.Subject.VECTOR : Message.Subject.COMMITS, false);
         } else {
             requestVector(link);
         }
@@ -227,6 +231,10 @@ final class AntiEntropy {
         if (context.now() < nextRound) {
             return;
         }
+        if (owesCommitComparison && routes.usesCheckpoints() && !isCommittingAgain()) {
+            owesCommitComparison = false;
+            routes.forwardLinks().forEach(link -> summaries.send(link, Message.Subject.COMMITS, false));
+        }
         long hash = logs.vectorHash(Long.MAX_VALUE);
         boolean isQuiet = hash == lastHash || !settings.hasConnections();
         int growth = settings.hasConnections() || hasMissedRecords ? 2 : 4;
@@ -287,9 +295,12 @@ final class AntiEntropy {
 
     /// After a quiet time, all members know the same commits, unless an announcement was lost.
     private long commitHash() {
-        boolean isCommitting =
-                routes.usesCheckpoints() && context.now() < membership.activeChangedAt() + RECOMMIT_NANOS;
-        return backoff < MAX_BACKOFF || isCommitting ? 0 : logs.commitHash(membership.activeHash());
+        return backoff < MAX_BACKOFF || isCommittingAgain() ? 0 : logs.commitHash(membership.activeHash());
+    }
+
+    /// The commits of all logs then differ between the members for a moment.
+    private boolean isCommittingAgain() {
+        return routes.usesCheckpoints() && context.now() < membership.activeChangedAt() + RECOMMIT_NANOS;
     }
 
     /// Returns whether the peer has stored the same records as this node.

@@ -111,7 +111,8 @@ final class CheckpointSender {
         excepted.addAll(lacking);
         List<Receipt> exceptions = receipts.confirmed(lacking, checkpoints::mark);
         add(new CheckpointReceipt(checkpoints.id(), List.of(Hash.of(directory.origin())), exceptions));
-        sendAt = routes.commitLinks().isEmpty() ? context.now() : sendAt;
+        // A receipt that waited could name records that this node has meanwhile found damaged.
+        sendAt = routes.commitLinks().isEmpty() || !exceptions.isEmpty() ? context.now() : sendAt;
     }
 
     /// Sends a confirmation towards the root.

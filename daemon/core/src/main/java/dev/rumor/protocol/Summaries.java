@@ -79,11 +79,14 @@ final class Summaries {
         }
     }
 
-    private static long incompleteCommits(OriginLog log) {
-        long upTo = Math.max(log.majority, log.committed);
+    /// Does not depend on the member list of this node, which can differ from that of the peer for a moment.
+    private static long commits(OriginLog log) {
         long withoutSmall =
                 log.withoutSmall == null ? 0 : log.withoutSmall.upTo().number();
-        return log.isInVector() ? Hash.combine(log.originHash + upTo, Math.max(withoutSmall, log.committed)) : 0;
+        long hash = Hash.combine(
+                log.originHash + Math.min(log.committed, log.stored().number()), log.committedHash);
+        hash = Hash.combine(hash + Math.max(log.majority, log.committed), Math.max(withoutSmall, log.committed));
+        return log.isInVector() ? hash : 0;
     }
 
     private Items<Entry> entries() {
@@ -91,11 +94,9 @@ final class Summaries {
     }
 
     private Items<OriginLog> logs(Subject subject) {
-        int activeHash = membership.activeHash();
         return new Items<>(
                 logs.all(),
                 log -> log.originHash,
-                log -> log.hashInVector
-                        + (subject == Subject.COMMITS ? log.commitHash(activeHash) + incompleteCommits(log) : 0));
+                log -> log.hashInVector + (subject == Subject.COMMITS ? commits(log) : 0));
     }
 }
