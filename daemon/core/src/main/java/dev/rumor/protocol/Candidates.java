@@ -22,7 +22,7 @@ final class Candidates {
     private static final int MAX_PATIENCE = 4;
 
     /// A failed candidate is tried again after this time, or after two timeouts if this node needs a link.
-    static final long RETRY_NANOS = Duration.ofSeconds(30).toNanos();
+    private static final long RETRY_NANOS = Duration.ofSeconds(30).toNanos();
 
     private final Context context;
     private final Links links;

@@ -27,10 +27,10 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class CheckpointTable {
 
-    /// Confirmations of this number of checkpoints can be on the way. An older one counts as a still older one.
+    /// Confirmations of this number of checkpoints can be on the way. An older one may cover fewer records.
     private static final int RECENT = 16;
 
-    /// What a member has confirmed.
+    /// The newest confirmation of a member.
     record Confirmed(long id, Set<Origin> exceptions) {
         static final Confirmed NOTHING = new Confirmed(0, Collections.emptySet());
     }
@@ -54,7 +54,7 @@ final class CheckpointTable {
     private long firstId;
     private long lastId;
 
-    /// Whether a member has taken back a confirmation. The two can have overtaken each other on different ways.
+    /// Whether a member has taken back a confirmation. Its two messages can have arrived out of order.
     private boolean isAmbiguous;
 
     private @Nullable Collection<Group> groups;

@@ -82,7 +82,7 @@ final class Checkpoints {
         this.table = table;
     }
 
-    /// Follows the tree, and sends what is due. Called after each event.
+    /// Updates the role of this node, and sends the checkpoints that are due. Called after each event.
     void finish() {
         followTree();
         if (context.now() >= nextScan) {
@@ -157,7 +157,7 @@ final class Checkpoints {
         schedule();
     }
 
-    /// A client asks who has stored this record. Returns when the members should have confirmed it.
+    /// Ensures that a checkpoint contains this record. Returns the time at which its confirmations are due.
     long requestFor(OriginLog log, long number) {
         if (role != Role.ROOT || children.isEmpty()) {
             return Long.MIN_VALUE;

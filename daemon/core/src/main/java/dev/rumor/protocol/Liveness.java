@@ -182,7 +182,7 @@ final class Liveness {
 
     /// Whether this node has evidence that a path leads to the member at the moment.
     boolean isReached(Member member) {
-        return detector != null && detector.isReachable(member.origin());
+        return paths.isReached(member.origin());
     }
 
     boolean isKnown() {

@@ -73,12 +73,17 @@ final class ReceiptCollector {
             log.announcements = List.of();
             receivedCommits(announcements);
         }
+        expectCommit(log);
+        sender.stored(log);
+    }
+
+    /// The collector counts again. A node with a detour to the collector may have to ask for the result.
+    private void expectCommit(OriginLog log) {
         if (routes.collects(log.origin)) {
             changed.add(log);
         } else if (routes.indirectMembers().contains(log.origin)) {
             queries.schedule(log);
         }
-        sender.stored(log);
     }
 
     /// Receipts take another way now. Those for records that are not committed are sent again.
@@ -292,11 +297,7 @@ final class ReceiptCollector {
             table.activeMembersChanged();
             for (OriginLog log : logs.all()) {
                 log.memberGaps.retain(membership);
-                if (routes.collects(log.origin)) {
-                    changed.add(log);
-                } else if (routes.indirectMembers().contains(log.origin)) {
-                    queries.schedule(log);
-                }
+                expectCommit(log);
             }
         }
         if (!changed.isEmpty()) {

@@ -7,8 +7,8 @@ import org.jspecify.annotations.NullMarked;
 
 /// Asks the root of the tree how many members have the records for which clients wait with a number.
 ///
-/// The root announces only what all members or a majority have stored. That is not enough for a larger number while a
-/// member is absent, or for any number on the smaller side of a partition.
+/// The root announces a record only when a majority or all members have stored it. Without these questions, a wait for
+/// more than a majority would not end while a member is absent. No wait would end on the smaller side of a partition.
 @NullMarked
 final class WaitPolls {
 

@@ -271,8 +271,8 @@ final class Graph {
         return from == self ? neighbours.contains(to) && !to.hasEnded() : from.confirms(to) && to.confirms(from);
     }
 
-    /// Adds to the spanning tree what it reaches of these branches and of the changed vertices. Returns the
-    /// vertices that the search has visited.
+    /// Attaches these branches and the changed vertices to the spanning tree, if an edge leads to them. Returns
+    /// the vertices that the search has visited.
     private List<Vertex> attach(List<Vertex> branches) {
         Map<Vertex, Vertex> parents = new LinkedHashMap<>();
         for (Collection<Vertex> candidates : List.of(pending, endangered, branches)) {

@@ -129,7 +129,7 @@ class RouteScenarioTest {
         assertThat(confirmation(cluster, cluster.host(20), Quorum.ALL)).isLessThan(HOP.multipliedBy(24));
     }
 
-    /// The size alone does not tell the new process which topology the others use.
+    /// At this size, the other members can use either topology.
     @Test
     void aMemberThatStartsBetweenTheTwoLimitsUsesTheTreeOfTheOthers() {
         TestCluster cluster = settled(smallTree(19));
@@ -293,7 +293,7 @@ class RouteScenarioTest {
         assertThat(result.removal().received().ratio()).isLessThan(3);
     }
 
-    /// No client waits, so only checkpoints tell the root who has the record.
+    /// No client waits, so the members confirm the record only through checkpoints.
     @Test
     void theStatusCountsAMemberThatHasDiedAfterItHadStoredTheRecord() {
         TestCluster cluster = settled(smallTree(30));
