@@ -60,6 +60,7 @@ final class FleetStart {
         }
         long pause = 2 * mostReached > membership.memberCount() ? PAUSE_NANOS : MINORITY_PAUSE_NANOS;
         boolean isComplete = mostReached >= membership.memberCount() || mostReached > 1 && now >= grownAt + pause;
-        return isComplete ? now + Math.floorMod(Hash.of(settings.name()), SPREAD_NANOS) : Context.NEVER;
+        boolean canConnect = isComplete && !paths.isOverloaded();
+        return canConnect ? now + Math.floorMod(Hash.of(settings.name()), SPREAD_NANOS) : Context.NEVER;
     }
 }

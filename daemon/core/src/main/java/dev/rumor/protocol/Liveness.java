@@ -185,6 +185,10 @@ final class Liveness {
         return paths.isReached(member.origin());
     }
 
+    boolean isOverloaded() {
+        return paths.isOverloaded();
+    }
+
     boolean isKnown() {
         return detector == null ? hasStarted && !usesDetector : detector.isInformed();
     }

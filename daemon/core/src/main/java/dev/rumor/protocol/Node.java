@@ -620,6 +620,11 @@ public final class Node implements Links.Listener, Routing.Listener {
         return liveness.isKnown();
     }
 
+    /// Whether most members around this node are too slow.
+    public boolean isOverloaded() {
+        return liveness.isOverloaded();
+    }
+
     /// Explains why this node considers a member present or absent.
     public Observations observations(Origin member) {
         return liveness.observations(member);

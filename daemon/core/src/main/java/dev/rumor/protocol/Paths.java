@@ -68,6 +68,11 @@ final class Paths {
         return detector == null ? 1 : detector.reachable();
     }
 
+    /// See [FailureDetector#isOverloaded].
+    boolean isOverloaded() {
+        return detector != null && detector.isOverloaded();
+    }
+
     /// The host needs much longer to close a silent link than the detector needs to notice the silence.
     boolean works(Link link) {
         return detector == null || !detector.isSilent(link.origin());

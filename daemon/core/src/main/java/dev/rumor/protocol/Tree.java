@@ -311,7 +311,7 @@ final class Tree implements Routing {
             Link link = links.to(member.name());
             if (link != null) {
                 listener.comparisonDue(link);
-            } else if (!paths.isReached(member.origin()) && dials.canVisit()) {
+            } else if (!paths.isReached(member.origin()) && dials.canVisit() && !paths.isOverloaded()) {
                 visit(member);
             } else if (!peers.isEmpty()) {
                 listener.comparisonDue(peers.remove(random.nextInt(peers.size())));

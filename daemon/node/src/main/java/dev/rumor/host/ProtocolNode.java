@@ -35,6 +35,11 @@ public interface ProtocolNode {
         return new Observations(List.of(), new Observations.Verdict(false, 0, 0, List.of()));
     }
 
+    /// See [Node#isOverloaded].
+    default boolean isOverloaded() {
+        return false;
+    }
+
     /// See [Node#isLivenessKnown].
     default boolean isLivenessKnown() {
         return true;
@@ -100,6 +105,11 @@ public interface ProtocolNode {
             @Override
             public Observations observations(Origin member) {
                 return node.observations(member);
+            }
+
+            @Override
+            public boolean isOverloaded() {
+                return node.isOverloaded();
             }
 
             @Override

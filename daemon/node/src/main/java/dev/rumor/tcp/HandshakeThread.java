@@ -55,6 +55,7 @@ final class HandshakeThread {
 
     /// For a connection that this node has opened. The peer has worked on it before the first step of this node.
     static Executor ofDialled(Channel channel) {
+        channel.attr(HAS_BEGUN).set(true); // the first message needs a new key
         return work -> add(channel, work, true);
     }
 
@@ -65,7 +66,7 @@ final class HandshakeThread {
         EXECUTOR.execute(new Step(channel, work, continues ? arrival : Long.MAX_VALUE - arrival));
     }
 
-    /// Whether this thread has worked for the connection.
+    /// Whether this process has worked for the connection.
     static boolean hasBegun(Channel channel) {
         return channel.hasAttr(HAS_BEGUN);
     }

@@ -12,7 +12,8 @@ import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/// Connections that have not completed their handshake. They are closed after five seconds. If there are too
+/// Connections that have not completed their handshake. They are closed after five seconds, or later if their
+/// TLS handshake has begun. If there are too
 /// many, the address with the most connections loses the one that has been silent for longest, if possible one that
 /// has cost no CPU time yet. A host that opens many connections therefore loses its own.
 final class PendingConnections {
@@ -22,9 +23,9 @@ final class PendingConnections {
 
     private static final int HANDSHAKE_SECONDS = 5;
 
-    /// For the hello of a peer that has proved its credentials. This was the expensive part, and only a busy node can
-    /// delay the rest.
-    private static final int AUTHENTICATED_SECONDS = 20;
+    /// For a connection that has cost CPU time. A new one would cost the same, and an overloaded cluster would never
+    /// complete any.
+    private static final int BEGUN_SECONDS = 20;
 
     private final int limit;
     private final DropCounter drops;
@@ -51,17 +52,26 @@ final class PendingConnections {
                     DropReason.TOO_MANY_HANDSHAKES,
                     "too many connections without a handshake: the limit is " + limit);
         }
-        int seconds = AuthenticationHandler.identity(channel) == null ? HANDSHAKE_SECONDS : AUTHENTICATED_SECONDS;
-        timeouts.put(
-                channel,
-                channel.eventLoop()
-                        .schedule(
-                                () -> close(
-                                        channel, DropReason.HANDSHAKE_TIMEOUT, "no handshake within " + seconds + " s"),
-                                seconds,
-                                TimeUnit.SECONDS));
+        timeouts.put(channel, after(channel, HANDSHAKE_SECONDS, () -> expire(channel)));
         shares.add(channel);
         channel.closeFuture().addListener(onClose);
+    }
+
+    private void expire(Channel channel) {
+        if (HandshakeThread.hasBegun(channel)) {
+            timeouts.put(
+                    channel, after(channel, BEGUN_SECONDS - HANDSHAKE_SECONDS, () -> timeOut(channel, BEGUN_SECONDS)));
+        } else {
+            timeOut(channel, HANDSHAKE_SECONDS);
+        }
+    }
+
+    private static Future<?> after(Channel channel, int seconds, Runnable task) {
+        return channel.eventLoop().schedule(task, seconds, TimeUnit.SECONDS);
+    }
+
+    private void timeOut(Channel channel, int seconds) {
+        close(channel, DropReason.HANDSHAKE_TIMEOUT, "no handshake within " + seconds + " s");
     }
 
     /// Marks the connection as active, so that silent connections are closed first.

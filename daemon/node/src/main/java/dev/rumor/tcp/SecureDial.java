@@ -13,7 +13,7 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.NullMarked;
 
 /// Opens a connection and authenticates the peer on the event loop that also does this for accepted connections. The
-/// peer allows five seconds for four round trips, and each would otherwise wait for the work of a busy node.
+/// handshake has four round trips, and each would otherwise wait for the work of a busy node.
 @NullMarked
 final class SecureDial extends ChannelInboundHandlerAdapter {
 

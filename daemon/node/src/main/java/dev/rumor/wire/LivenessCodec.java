@@ -33,7 +33,8 @@ final class LivenessCodec {
                 .setHearingValue(message.hearing().ordinal())
                 .setWanted(message.isWanted())
                 .setTimeoutMs(message.timeoutMillis())
-                .setReports(message.reports());
+                .setReports(message.reports())
+                .setSlow(message.isSlow());
     }
 
     static Reports.Builder encode(Message.Reports message, ToIntFunction<Origin> index) {
@@ -70,7 +71,8 @@ final class LivenessCodec {
                 constant("hearing", Message.Hearing.values(), message.getHearingValue()),
                 message.getWanted(),
                 checkDuration(message.getTimeoutMs()),
-                message.getReports());
+                message.getReports(),
+                message.getSlow());
     }
 
     static Message decode(Reports message, PeerDecoder frame) throws MalformedException {

@@ -65,7 +65,7 @@ public final class SampleMessages {
                     new Message.Receipt(OTHER, 3, 1, OTHER, EARLY))),
             new Message.Commits(List.of(new Message.Commit(ORIGIN, LATE, 3, -7, true))),
             new Message.StatusQuery(9, ORIGIN, FIRST),
-            new Message.Heartbeat(1_000_001, 900_001, 40_000, Message.Hearing.BOTH_WAYS, true, 4_000, -5),
+            new Message.Heartbeat(1_000_001, 900_001, 40_000, Message.Hearing.BOTH_WAYS, true, 4_000, -5, true),
             new Message.Reports(
                     List.of(new Report(
                             ORIGIN,

@@ -7,24 +7,19 @@ import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /// A host with many embedded nodes in one [RackProcess], because a small machine cannot run 100 JVMs.
 final class Rack extends Host {
 
     private static final int FIRST_PORT = 7400;
-
-    /// The optimizing compiler gets only the cryptography, which is several times slower without it.
-    private static final String DIRECTIVES = """
-        [{match: ["sun/security/util/math/*.*", "sun/security/ec/*.*", "sun/security/provider/*.*",
-                  "com/sun/crypto/*.*", "org/bouncycastle/*.*"], c2: {Exclude: false}},
-         {match: "*.*", c2: {Exclude: true}}]
-        """;
 
     private final Views views;
     private final List<String> members = new CopyOnWriteArrayList<>();
@@ -57,11 +52,9 @@ final class Rack extends Host {
         replies.clear();
         isStopping = false;
         List<String> command = new ArrayList<>(List.of(Commands.JAVA, "-Xms192m", "-Xmx1200m"));
-        SMALL_JVM.stream().filter(each -> !each.startsWith("-XX:Tiered")).forEach(command::add);
-        Path directives = Files.writeString(installation.directory().resolve(name + "-compiler.json"), DIRECTIVES);
-        command.addAll(List.of(
-                "-XX:+UnlockDiagnosticVMOptions", "-XX:-DisplayVMOutput", "-XX:CompilerDirectivesFile=" + directives));
-        command.addAll(List.of("-cp", classPath(), RackProcess.class.getName()));
+        command.addAll(SMALL_JVM);
+        command.addAll(classOptions());
+        command.add(RackProcess.class.getName());
         process = launch(command, Redirect.PIPE);
         reader = Thread.ofPlatform().daemon().start(this::read);
         for (String member : members) {
@@ -155,15 +148,29 @@ final class Rack extends Host {
         }
     }
 
-    /// The nodes come from the measured checkout, and only `RackProcess` from this one.
-    private String classPath() throws IOException {
+    /// The nodes come from the measured checkout, and only `RackProcess` from this one. They start with the cache of a
+    /// daemon, which needs the same paths as in the launcher.
+    private List<String> classOptions() throws IOException {
+        Path home = installation.program().resolve("daemon/target");
+        List<String> options =
+                new ArrayList<>(List.of("-XX:AOTCache=" + home.resolve("rumor.aot"), "-Xlog:aot=off", "-Xlog:cds=off"));
+        try (Stream<Path> libraries = Files.list(home.resolve("lib"))) {
+            libraries
+                    .filter(each -> each.getFileName().toString().matches("(bc|picocli).*"))
+                    .sorted(Comparator.reverseOrder())
+                    .forEach(each -> options.add("-Xbootclasspath/a:" + each));
+        }
+        options.addAll(List.of("-cp", home.resolve("rumor.jar") + ":" + testClasses()));
+        return options;
+    }
+
+    private static Path testClasses() throws IOException {
         try {
-            Path tests = Path.of(RackProcess.class
+            return Path.of(RackProcess.class
                     .getProtectionDomain()
                     .getCodeSource()
                     .getLocation()
                     .toURI());
-            return installation.program().resolve("daemon/target/lib") + "/*:" + tests;
         } catch (URISyntaxException e) {
             throw new IOException(e);
         }

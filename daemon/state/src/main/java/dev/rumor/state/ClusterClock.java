@@ -40,6 +40,9 @@ final class ClusterClock {
     /// further changes within this time wait for [#update].
     private static final long ANNOUNCEMENT_MILLIS = 5_000;
 
+    /// The pause after a late answer, as a multiple of its round trip.
+    private static final long RETRY_FACTOR = 5;
+
     private static final class Peer {
         private final String name;
         private boolean hasSample;
@@ -57,6 +60,9 @@ final class ClusterClock {
 
         /// When this node has sent the last request that the member has answered.
         private long answered = Long.MIN_VALUE;
+
+        /// After an answer that was too late to be a measurement, the next request waits until this time.
+        private long nextRetry = Long.MIN_VALUE;
 
         private Peer(String name) {
             this.name = name;
@@ -286,6 +292,8 @@ final class ClusterClock {
             peer.base = base + roundTrip / 2;
             peer.hasSample = true;
             peer.isMeasured = true;
+        } else {
+            peer.nextRetry = monotonic() + Math.min(REFRESH_MILLIS, RETRY_FACTOR * roundTrip);
         }
         peer.correction = time.correctionMillis();
         peer.isLeading = isNew && (!isPeerNew || peer.base > ownBase);
@@ -316,9 +324,9 @@ final class ClusterClock {
         for (Map.Entry<Long, Peer> each : peers.entrySet()) {
             Peer peer = each.getValue();
             long offset = peer.base - ownBase;
-            if (!peer.isMeasured) {
+            if (!peer.isMeasured && monotonic() >= peer.nextRetry) {
                 send(each.getKey(), monotonic(), false);
-            } else if (Math.abs(offset) >= WARN_MILLIS) {
+            } else if (peer.isMeasured && Math.abs(offset) >= WARN_MILLIS) {
                 host.warn("the clock of '" + peer.name + "' is " + Math.round(Math.abs(offset) / 1e3) + " s "
                         + (offset > 0 ? "ahead of" : "behind") + " the clock of this node; synchronise the clocks");
             }

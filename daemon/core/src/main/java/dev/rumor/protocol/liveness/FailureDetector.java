@@ -33,10 +33,12 @@ public final class FailureDetector {
     private final Origin self;
     private final Clock clock;
     private final Timing timing;
+    private final ReportSchedule schedule;
     private final Roster roster;
     private final Network network;
     private final Verdicts verdicts;
     private final Graph graph;
+    private final Overload overload;
     private final Watches watches;
     private final Probes probes;
     private final ReportExchange reports;
@@ -62,8 +64,6 @@ public final class FailureDetector {
 
     private long due;
     private long nextBeat;
-    private long lastReport = Long.MIN_VALUE;
-    private long nextReport = Timing.NEVER;
     private long batchNanos;
     private long nextUpdate;
     private long nextCandidates;
@@ -90,8 +90,10 @@ public final class FailureDetector {
         this.verdicts = verdicts;
         this.graph = new Graph(self, clock);
         this.failures = new FailedContacts(clock, timing, graph, roster);
-        this.watches = new Watches(clock, timing, network, graph, roster, new WatchListener());
+        this.overload = new Overload(clock, timing, roster);
+        this.watches = new Watches(clock, timing, network, graph, roster, overload, new WatchListener());
         this.probes = new Probes(clock, timing, network, graph, watches);
+        this.schedule = new ReportSchedule(clock, timing, overload, watches);
         this.reports = new ReportExchange(self, clock, timing, network, graph, random);
         this.inquiries = new Inquiries(network, graph, watches, reports);
         this.challenges = new Challenges(clock, timing, graph);
@@ -117,7 +119,7 @@ public final class FailureDetector {
             boolean wasLost = failures.heard(watch.member);
             boolean isSpare = !wasLost && watch.isNeighbour && graph.isReachable(watch.member);
             newNeighbours.add(peer);
-            requestReport(isSpare ? timing.spareLink() : timing.step());
+            schedule.request(isSpare ? timing.spareLink() : timing.step(), wasLost);
         }
 
         @Override
@@ -126,15 +128,8 @@ public final class FailureDetector {
             if (isLost) {
                 failures.lost(watch);
             }
-            requestReport(isLost ? timing.step() : timing.spareLink());
+            schedule.request(isLost ? timing.step() : timing.spareLink(), isLost);
         }
-    }
-
-    /// Each report causes work at all members, so the less urgent changes share one.
-    ///
-    /// @param distance the shortest time since the last report
-    private void requestReport(long distance) {
-        nextReport = Math.min(nextReport, Math.max(clock.now(), lastReport + distance));
     }
 
     // --- events
@@ -147,11 +142,13 @@ public final class FailureDetector {
         if (now - expected > timing.step()) {
             long nanos = now - Math.max(expected, lateUntil);
             lateUntil = now;
-            watches.wasLate(nanos, now - expected);
+            overload.wasLate(now - expected);
+            watches.wasLate(nanos);
             verdicts.wasLate(nanos);
             challenges.wasLate(nanos);
         }
         if (isAlarm && now >= nextRound) {
+            overload.roundBegan(now - nextRound);
             nextRound = beatAfter(now);
         }
     }
@@ -194,7 +191,7 @@ public final class FailureDetector {
 
     public void received(Peer peer, Message.Reports message) {
         if (reports.received(peer, message.reports())) {
-            requestReport(timing.step());
+            schedule.request(timing.step(), true);
         }
         if (message.isAnswerRequired() || !message.countdowns().isEmpty()) {
             updateGraph();
@@ -204,7 +201,8 @@ public final class FailureDetector {
         }
         inquiries.received(peer, message.suspects(), message.recent());
         takeView(message.countdowns());
-        due = Math.min(due, Math.max(clock.now(), graph.needsUpdate() ? Math.min(nextUpdate, nextReport) : nextReport));
+        long next = Math.min(schedule.alarm(), graph.needsUpdate() ? nextUpdate : Timing.NEVER);
+        due = Math.min(due, Math.max(clock.now(), next));
         if (message.isAnswerRequired() || !message.countdowns().isEmpty()) {
             wake();
         }
@@ -252,7 +250,7 @@ public final class FailureDetector {
         List<Peer> strangers = newNeighbours.stream()
                 .filter(each -> !graph.isReachable(each.origin()))
                 .toList();
-        if (now >= nextReport) {
+        if (now >= schedule.alarm()) {
             publish();
         } else if (now >= nextUpdate || now >= verdicts.alarm()) {
             updateGraph();
@@ -263,7 +261,7 @@ public final class FailureDetector {
         long verdictDue = verdicts.alarm();
         long nextVerdict = verdictDue > now ? verdictDue : now + timing.step() / 2;
         due = Math.min(Math.min(nextBeat, watches.alarm()), Math.min(probes.alarm(), nextVerdict));
-        due = Math.min(due, nextReport);
+        due = Math.min(due, schedule.alarm());
         due = Math.min(due, graph.needsUpdate() ? nextUpdate : Timing.NEVER);
         due = Math.min(due, areCandidatesOutdated() ? Math.max(now, nextCandidates) : Timing.NEVER);
     }
@@ -296,19 +294,22 @@ public final class FailureDetector {
     private void beat() {
         watches.beatAll();
         for (Watch watch : watches.all()) {
-            if (watch.isUp() && watch.peer != null && !watch.peer.isFull() && watch.hashes.compare(graph.hash())) {
-                reports.compare(watch.peer);
+            Peer peer = watch.peer;
+            if (watch.isUp() && peer != null && !peer.isFull() && watch.hashes.compare(graph.hash(), isOverloaded())) {
+                reports.compare(peer);
             }
             if (hasOutdatedRoundTrip(watch)) {
-                requestReport(timing.broken());
+                schedule.request(timing.broken(), false);
             }
         }
-        inquiries.ask(verdicts.suspectsUntil(clock.now() + 2 * timing.beat()));
-        if (failures.update(failingMembers())) {
-            requestReport(timing.broken());
+        if (!isOverloaded()) {
+            inquiries.ask(verdicts.suspectsUntil(clock.now() + 2 * timing.beat()));
+            if (failures.update(failingMembers())) {
+                schedule.request(timing.broken(), false);
+            }
         }
         if (network.hasSecurity() && challenges.check(self)) {
-            requestReport(timing.spareLink());
+            schedule.request(timing.spareLink(), true);
         }
         graph.expire(clock.now() - timing.timeout(), roster);
         if (sweptVersion != roster.listVersion() && clock.now() >= nextSweep) {
@@ -320,6 +321,7 @@ public final class FailureDetector {
     /// that a constant network is idle.
     private boolean hasOutdatedRoundTrip(Watch watch) {
         return watch.isUp()
+                && !isOverloaded()
                 && watch.age() / timing.broken() == 1
                 && watch.roundTripMicros()
                         < Math.min(watch.reportedMicros / 2, watch.reportedMicros - MIN_CORRECTION_MICROS);
@@ -367,8 +369,7 @@ public final class FailureDetector {
         }
         contacts.addAll(failures.contacts());
         reports.publish(phase, contacts);
-        lastReport = clock.now();
-        nextReport = Timing.NEVER;
+        schedule.published();
         updateGraph();
     }
 
@@ -379,7 +380,7 @@ public final class FailureDetector {
         long shortest = BATCH_NANOS + BATCH_NANOS_PER_MEMBER * graph.size();
         boolean isBusy = clock.now() < nextUpdate + timing.step();
         batchNanos = isBusy ? Math.clamp(2 * batchNanos, shortest, MAX_BATCH_FACTOR * shortest) : shortest;
-        nextUpdate = clock.now() + batchNanos;
+        nextUpdate = clock.now() + Math.max(batchNanos, isOverloaded() ? timing.overdue() : 0);
         Graph.Changes changes = graph.update();
         reports.forward(changes.news(), watches.all());
         changes.reached().forEach(verdicts::reached);
@@ -430,6 +431,11 @@ public final class FailureDetector {
     public boolean isSilent(Origin member) {
         Watch watch = watches.get(member);
         return watch != null && watch.isSilent();
+    }
+
+    /// Whether most members around this node are too slow. It then postpones the work that it can do without.
+    public boolean isOverloaded() {
+        return overload.isOverloaded();
     }
 
     /// False after the start, until a peer has named the members that it misses, or no member is in question.

@@ -7,6 +7,8 @@ final class HashComparison {
     /// If a comparison does not help, the next one waits twice as long, up to this number of heartbeats.
     private static final int MAX_PATIENCE = 64;
 
+    private static final int PATIENCE_IN_OVERLOAD = 16;
+
     private long peerHash;
     private boolean hasPeerHash;
     private long lastDifference;
@@ -19,7 +21,9 @@ final class HashComparison {
     }
 
     /// Call this once per heartbeat. Returns whether the two nodes have to compare their reports.
-    boolean compare(long ownHash) {
+    ///
+    /// @param isOverloaded whether reports can wait for seconds on their way
+    boolean compare(long ownHash, boolean isOverloaded) {
         if (!hasPeerHash) {
             return false;
         }
@@ -28,7 +32,7 @@ final class HashComparison {
         repetitions = difference == lastDifference ? repetitions + 1 : 1;
         patience = difference == lastDifference ? patience : 2;
         lastDifference = difference;
-        if (difference == 0 || repetitions < patience) {
+        if (difference == 0 || repetitions < Math.max(patience, isOverloaded ? PATIENCE_IN_OVERLOAD : 0)) {
             return false;
         }
         repetitions = 0;

@@ -42,6 +42,10 @@ final class ReportExchange {
     /// The versions that each peer has sent since the last [#forward].
     private final Map<Peer, Map<Origin, Long>> knownByPeer = new LinkedHashMap<>();
 
+    /// The time of the last [#sendRecent] on each link. A link loses no message, so one copy is enough. A slow cluster
+    /// asks again before the answer arrives, and further copies would make it still slower.
+    private final Map<Peer, Long> recentSentAt = new LinkedHashMap<>();
+
     private long version;
 
     ReportExchange(Origin self, Clock clock, Timing timing, Network network, Graph graph, RandomGenerator random) {
@@ -87,10 +91,16 @@ final class ReportExchange {
     ///
     /// @param known the [hashes][Report#versionHash] of reports that the peer has
     void sendRecent(Peer peer, Collection<Long> known) {
-        List<Report> lacking = recent().stream()
+        long since = Math.max(clock.now() - timing.timeout(), recentSentAt.getOrDefault(peer, Long.MIN_VALUE));
+        recentSentAt.put(peer, clock.now());
+        List<Report> lacking = graph.reportsSince(since).stream()
                 .filter(each -> !known.contains(each.versionHash()))
                 .toList();
         send(List.of(peer), lacking, false, List.of());
+    }
+
+    void unlinked(Peer peer) {
+        recentSentAt.remove(peer);
     }
 
     List<Report> recent() {

@@ -78,6 +78,21 @@ public record Timing(long timeout) {
         return timeout * 5 / 2;
     }
 
+    /// The timeout in an overloaded cluster, see [Overload]: 32 s.
+    long timeoutInOverload() {
+        return 8 * timeout;
+    }
+
+    /// How long an overloaded cluster postpones a report that is not urgent: 8 s, or 40 s while it is incomplete.
+    long postponement(boolean awaitsNeighbour) {
+        return (awaitsNeighbour ? 10 : 2) * timeout;
+    }
+
+    /// The longest time for the first heartbeat of a neighbour, while this node is late or overloaded: 2 min.
+    long slowStart() {
+        return 30 * timeout;
+    }
+
     /// How long a member has to be reachable before it is present again: 0, 2, 4, 8, 16, and then 30 s.
     ///
     /// @param absences the number of its recent absences, including the current one

@@ -45,9 +45,13 @@ final class Watch {
     /// The silence before this time does not count, because this node was late itself.
     private long excusedUntil = Long.MIN_VALUE;
 
+    /// A watch that has never been up does not fail before this time, see [#await].
+    private long awaitedUntil;
+
     /// The longer one of the times that both ends tolerate, because their settings can differ.
     private long silence;
 
+    private boolean isPeerSlow;
     private long peerStamp;
     private long peerStampAt;
     private int roundTripMicros;
@@ -58,18 +62,20 @@ final class Watch {
         this.timing = timing;
         this.changedAt = clock.now();
         this.silence = timing.silence();
+        this.awaitedUntil = changedAt;
     }
 
     /// The new link can lead to another process, whose stamps have another beginning.
     void use(@Nullable Peer link) {
         peer = link;
         peerStamp = 0;
+        isPeerSlow = false;
         isWantedByPeer &= link != null;
     }
 
     /// @param start when the process has started
     /// @param timeout the member waits half of this time for the next data
-    Heartbeat heartbeat(long start, long timeout, long reportsHash) {
+    Heartbeat heartbeat(long start, long timeout, long reportsHash, boolean isSlow) {
         Hearing hearing = isUp ? Hearing.BOTH_WAYS : isSilent() ? Hearing.NOTHING : Hearing.ONE_WAY;
         return new Heartbeat(
                 stamp(clock.now(), start),
@@ -78,7 +84,8 @@ final class Watch {
                 hearing,
                 isWanted(),
                 (int) (timeout / 1_000_000),
-                reportsHash);
+                reportsHash,
+                isSlow);
     }
 
     private static long stamp(long time, long start) {
@@ -90,6 +97,7 @@ final class Watch {
         peerStamp = heartbeat.stamp();
         peerStampAt = clock.now();
         isWantedByPeer = heartbeat.isWanted();
+        isPeerSlow = heartbeat.isSlow();
         long timeout = Math.min(heartbeat.timeoutMillis() * 1_000_000L, 3 * Timing.MAX_TIMEOUT.toNanos());
         silence = Math.max(timing.silence(), new Timing(timeout).silence());
         hashes.received(heartbeat.reports());
@@ -116,7 +124,22 @@ final class Watch {
         changedAt = clock.now();
     }
 
+    /// Whether the watch had never been up at this time, and had not failed either.
+    boolean isAwaited(long time) {
+        return !wasUp && time < Math.max(awaitedUntil, changedAt + silence);
+    }
+
+    /// Gives more time to a watch that was awaited at this time. While handshakes are slow, a substitute would only
+    /// add another one.
+    void await(long time) {
+        if (isAwaited(time)) {
+            awaitedUntil = Math.min(clock.now() + timing.broken(), changedAt + timing.slowStart());
+        }
+    }
+
+    /// This node has not run for this time.
     void excuse(long nanos) {
+        await(clock.now() - nanos);
         if (peer != null) {
             long latest = Math.min(clock.now(), peer.receivedAt() + timing.excuse());
             excusedUntil = Math.min(latest, heardAt() + nanos);
@@ -140,13 +163,17 @@ final class Watch {
         return clock.wallMillis() - (peer == null ? 0 : (clock.now() - peer.receivedAt()) / 1_000_000);
     }
 
+    boolean isPeerSlow() {
+        return isPeerSlow;
+    }
+
     boolean isUp() {
         return isUp;
     }
 
     /// Whether the watch has been down for this time. A new watch also gets the time to go up.
     boolean hasFailed(long patience) {
-        return !isUp && age() >= patience + (wasUp ? 0 : silence);
+        return !isUp && !isAwaited(clock.now()) && age() >= patience + (wasUp ? 0 : silence);
     }
 
     /// For how long the watch is up or down.

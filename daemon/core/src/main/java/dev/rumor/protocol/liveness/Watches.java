@@ -30,6 +30,7 @@ final class Watches {
     private final Network network;
     private final Graph graph;
     private final Roster roster;
+    private final Overload overload;
     private final Listener listener;
     private final long start;
     private final Map<Origin, Watch> watches = new LinkedHashMap<>();
@@ -38,23 +39,26 @@ final class Watches {
     /// See [#admits].
     private long nextAdmission;
 
-    /// The longest recent delay of this node, and until when it counts.
-    private long lateNanos;
-
-    private long lateUntil = Long.MIN_VALUE;
-
-    /// The value of [#timeout] at the last regular heartbeat.
+    /// The value of [Overload#timeout] at the last regular heartbeat.
     private long announcedTimeout;
 
     /// The hash of the reports at the last regular heartbeat.
     private long reportsHash;
 
-    Watches(Clock clock, Timing timing, Network network, Graph graph, Roster roster, Listener listener) {
+    Watches(
+            Clock clock,
+            Timing timing,
+            Network network,
+            Graph graph,
+            Roster roster,
+            Overload overload,
+            Listener listener) {
         this.clock = clock;
         this.timing = timing;
         this.network = network;
         this.graph = graph;
         this.roster = roster;
+        this.overload = overload;
         this.listener = listener;
         this.start = clock.now();
         this.nextAdmission = start;
@@ -208,12 +212,8 @@ final class Watches {
 
     /// This node has not run for some time, so it cannot blame its peers for their silence. After a long pause, the
     /// peers have given this node up, and all watches have to prove themselves again.
-    ///
-    /// @param total includes the earlier parts of the same delay
-    void wasLate(long nanos, long total) {
+    void wasLate(long nanos) {
         long tolerated = new Timing(announcedTimeout).silence() + timing.suspicion();
-        lateNanos = clock.now() - total < lateUntil ? Math.max(lateNanos, total) : total;
-        lateUntil = clock.now() + timing.broken();
         for (Watch watch : watches.values()) {
             watch.excuse(nanos);
             if (nanos >= tolerated) {
@@ -250,9 +250,14 @@ final class Watches {
 
     void beatAll() {
         reportsHash = graph.hash();
-        announcedTimeout = timeout();
+        overload.update(watches.values());
+        announcedTimeout = overload.timeout();
         for (Watch watch : watches.values()) {
-            releaseBridge(watch);
+            if (overload.isOverloaded()) {
+                watch.await(clock.now());
+            } else {
+                releaseBridge(watch);
+            }
             beat(watch);
         }
     }
@@ -260,14 +265,13 @@ final class Watches {
     private void beat(Watch watch) {
         Peer peer = watch.peer;
         if (peer != null) {
-            network.send(List.of(peer), watch.heartbeat(start, announcedTimeout, reportsHash));
+            network.send(List.of(peer), watch.heartbeat(start, announcedTimeout, reportsHash, overload.isSlow()));
         }
     }
 
-    /// A node that was late will probably be late again, so it asks its neighbours to wait longer for it. Otherwise,
-    /// the reports about lost watches would add to the load of an overloaded cluster.
-    private long timeout() {
-        return timing.timeout() + (clock.now() < lateUntil ? Math.min(4 * lateNanos, 2 * timing.timeout()) : 0);
+    /// Whether a neighbour still has time for its first heartbeat.
+    boolean awaitsNeighbour() {
+        return watches.values().stream().anyMatch(each -> each.isNeighbour && each.isAwaited(clock.now()));
     }
 
     /// The time until which all watches that are up have delivered data.

@@ -12,6 +12,7 @@
 /// 5. An unreachable member is only suspected. It is absent when this node's own timer ends (`Verdicts`). A node
 ///    that was late, or that has lost most members at once, waits longer (Dadgar et al., "Lifeguard", 2018).
 ///    Shortly before the end, it asks all its peers for reports that it has missed (`Inquiries`).
+/// 6. If most members are slow, these steps would make them still slower, so they take more time (`Overload`).
 ///
 /// [FailureDetector] connects these parts. This package is internal and can change in any release.
 @NullMarked

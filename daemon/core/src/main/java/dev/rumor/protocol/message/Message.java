@@ -94,8 +94,16 @@ public sealed interface Message {
     /// @param isWanted whether the sender needs these heartbeats; they end when neither side does
     /// @param timeoutMillis the receiver tolerates a silence of half this time. A late sender raises it
     /// @param reports hash of the sender's reports
+    /// @param isSlow whether the sender has recently been late twice in a row
     record Heartbeat(
-            long stamp, long echo, long heldMicros, Hearing hearing, boolean isWanted, int timeoutMillis, long reports)
+            long stamp,
+            long echo,
+            long heldMicros,
+            Hearing hearing,
+            boolean isWanted,
+            int timeoutMillis,
+            long reports,
+            boolean isSlow)
             implements Message {}
 
     /// The state of the link, as the sender of a heartbeat sees it.

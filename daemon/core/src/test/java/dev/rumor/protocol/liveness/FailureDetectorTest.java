@@ -114,6 +114,23 @@ class FailureDetectorTest {
     }
 
     @Test
+    void repeatedInquiriesGetEachReportOnce() {
+        ScriptedCluster cluster = securedCluster();
+        Report report = report(WITNESS, 2, hears(NEIGHBOUR), hears(DISTANT));
+        cluster.receive(report);
+        cluster.run(ofMillis(500));
+        cluster.sentReports.clear();
+
+        for (int k = 0; k < 3; k++) {
+            cluster.detector.received(
+                    cluster, new Message.Reports(List.of(), false, List.of(), List.of(), List.of(1L)));
+            cluster.run(ofMillis(500));
+        }
+
+        assertThat(cluster.sentReports).containsExactly(report);
+    }
+
+    @Test
     void aPeerCannotDeclareAReachableMemberAbsent() {
         ScriptedCluster cluster = securedCluster();
 
@@ -153,7 +170,8 @@ class FailureDetectorTest {
                 Message.Hearing.values()[random.nextInt(3)],
                 random.nextBoolean(),
                 random.nextInt(Integer.MAX_VALUE),
-                random.nextLong());
+                random.nextLong(),
+                random.nextBoolean());
     }
 
     private static Message.Reports randomReports(SplittableRandom random) {

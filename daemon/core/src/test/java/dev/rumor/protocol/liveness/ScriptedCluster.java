@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// One failure detector with a link to [#NEIGHBOUR], which answers its heartbeats. The test sends all reports.
@@ -27,17 +28,31 @@ final class ScriptedCluster implements Clock, Roster, Network, Peer {
     final FailureDetector detector;
     final List<Report> sentReports = new ArrayList<>();
     Heartbeat lastHeartbeat;
+    boolean isNeighbourSlow;
+    List<Origin> dialled = List.of();
+    private final List<Origin> others;
     private final boolean hasSecurity;
     private final List<Heartbeat> unanswered = new ArrayList<>();
     private long now;
     private long receivedAt;
 
     ScriptedCluster(boolean hasSecurity) {
+        this(hasSecurity, 0);
+        run(Duration.ofSeconds(1));
+    }
+
+    /// The detector has not run yet.
+    ///
+    /// @param furtherMembers these never answer
+    ScriptedCluster(boolean hasSecurity, int furtherMembers) {
         this.hasSecurity = hasSecurity;
+        others = Stream.concat(
+                        Stream.of(NEIGHBOUR, WITNESS, DISTANT),
+                        IntStream.range(0, furtherMembers).mapToObj(k -> new Origin("n" + k, 1)))
+                .toList();
         Timing timing = new Timing(Timing.DEFAULT_TIMEOUT.toNanos());
         verdicts = new Verdicts(this, timing, this);
         detector = new FailureDetector(SELF, this, timing, this, this, verdicts, new SplittableRandom(1));
-        run(Duration.ofSeconds(1));
     }
 
     void receive(Report... reports) {
@@ -45,13 +60,31 @@ final class ScriptedCluster implements Clock, Roster, Network, Peer {
     }
 
     void run(Duration time) {
-        for (long end = now + time.toNanos(); now < end; now += STEP_NANOS) {
+        run(time, STEP_NANOS);
+    }
+
+    /// The host serves this node only every 1.5 seconds.
+    void runSlowly(Duration time) {
+        run(time, 150 * STEP_NANOS);
+    }
+
+    private void run(Duration time, long step) {
+        for (long end = now + time.toNanos(); now < end; now += step) {
             detector.checkClock(now >= detector.alarm());
             receivedAt = now;
             List<Heartbeat> heartbeats = List.copyOf(unanswered);
             unanswered.clear();
             heartbeats.forEach(each -> detector.received(
-                    this, new Heartbeat(1, each.stamp(), 0, Message.Hearing.BOTH_WAYS, true, 4_000, each.reports())));
+                    this,
+                    new Heartbeat(
+                            1,
+                            each.stamp(),
+                            0,
+                            Message.Hearing.BOTH_WAYS,
+                            true,
+                            4_000,
+                            each.reports(),
+                            isNeighbourSlow)));
             detector.run();
         }
     }
@@ -76,7 +109,7 @@ final class ScriptedCluster implements Clock, Roster, Network, Peer {
 
     @Override
     public List<Member> others() {
-        return Stream.of(NEIGHBOUR, WITNESS, DISTANT)
+        return others.stream()
                 .map(each -> new Member(each, 1, true, 0, false, List.of("x:1"), "0.4.0"))
                 .toList();
     }
@@ -88,7 +121,7 @@ final class ScriptedCluster implements Clock, Roster, Network, Peer {
 
     @Override
     public long versionOf(Origin origin) {
-        return List.of(SELF, NEIGHBOUR, WITNESS, DISTANT).contains(origin) ? 1 : 0;
+        return origin.equals(SELF) || others.contains(origin) ? 1 : 0;
     }
 
     @Override
@@ -117,7 +150,9 @@ final class ScriptedCluster implements Clock, Roster, Network, Peer {
     }
 
     @Override
-    public void stayConnected(Collection<Origin> members) {}
+    public void stayConnected(Collection<Origin> members) {
+        dialled = List.copyOf(members);
+    }
 
     @Override
     public boolean connectsToAll() {

@@ -1,0 +1,114 @@
+package dev.rumor.protocol.liveness;
+
+import static dev.rumor.protocol.liveness.ScriptedCluster.NEIGHBOUR;
+import static dev.rumor.protocol.liveness.ScriptedCluster.SELF;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rumor.protocol.cluster.Report;
+import dev.rumor.protocol.message.Message;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/// The simulator has no CPU time, so only these tests and `trial fleet` have slow nodes.
+class OverloadTest {
+
+    /// The neighbour asks for a watch after the node has been slow for some time.
+    private static ScriptedCluster slowCluster(int furtherMembers, boolean isNeighbourSlow) {
+        ScriptedCluster cluster = new ScriptedCluster(false, furtherMembers);
+        cluster.isNeighbourSlow = isNeighbourSlow;
+        cluster.runSlowly(ofSeconds(5));
+        cluster.detector.received(
+                cluster, new Message.Heartbeat(1, 0, 0, Message.Hearing.ONE_WAY, true, 4_000, 0, isNeighbourSlow));
+        cluster.runSlowly(ofSeconds(10));
+        return cluster;
+    }
+
+    private static List<Report> ownReports(ScriptedCluster cluster) {
+        return cluster.sentReports.stream()
+                .filter(each -> each.origin().equals(SELF))
+                .distinct()
+                .toList();
+    }
+
+    @Test
+    void slowMembersWaitLongerForEachOtherUntilTheyArePunctual() {
+        ScriptedCluster cluster = slowCluster(30, true);
+
+        assertThat(cluster.lastHeartbeat.isSlow()).isTrue();
+        assertThat(cluster.lastHeartbeat.timeoutMillis()).isEqualTo(32_000);
+
+        cluster.run(ofSeconds(12));
+
+        assertThat(cluster.lastHeartbeat.isSlow()).isFalse();
+        assertThat(cluster.lastHeartbeat.timeoutMillis()).isEqualTo(4_000);
+    }
+
+    @Test
+    void oneSlowMemberIsNoOverload() {
+        ScriptedCluster cluster = slowCluster(30, false);
+
+        assertThat(cluster.detector.isOverloaded()).isFalse();
+        assertThat(ownReports(cluster)).anyMatch(each -> each.hears(NEIGHBOUR));
+
+        cluster.run(ofSeconds(12));
+        cluster.isNeighbourSlow = true;
+        cluster.run(ofSeconds(5));
+
+        assertThat(cluster.detector.isOverloaded()).isFalse();
+    }
+
+    @Test
+    void aSmallClusterIsNeverOverloaded() {
+        assertThat(slowCluster(10, true).detector.isOverloaded()).isFalse();
+    }
+
+    @Test
+    void aSinglePauseDoesNotMakeANodeSlow() {
+        ScriptedCluster cluster = slowCluster(30, true);
+        cluster.run(ofSeconds(12));
+
+        cluster.runBusy(ofSeconds(3));
+        cluster.run(ofSeconds(2));
+
+        assertThat(cluster.lastHeartbeat.isSlow()).isFalse();
+    }
+
+    @Test
+    void theFirstReportWaitsForTheOtherNeighboursButNotForever() {
+        ScriptedCluster cluster = slowCluster(30, true);
+
+        cluster.runSlowly(ofSeconds(20));
+
+        assertThat(ownReports(cluster)).isEmpty();
+
+        cluster.runSlowly(ofSeconds(10));
+
+        assertThat(ownReports(cluster)).singleElement().matches(each -> each.hears(NEIGHBOUR));
+    }
+
+    @Test
+    void onlyAPunctualNodeDialsSubstitutesForItsFirstNeighbours() {
+        ScriptedCluster punctual = new ScriptedCluster(false, 30);
+        ScriptedCluster slow = new ScriptedCluster(false, 30);
+
+        punctual.run(ofSeconds(9));
+        slow.runSlowly(ofSeconds(9));
+
+        assertThat(punctual.dialled).hasSizeGreaterThan(Rings.DIRECTIONS + 1);
+        assertThat(slow.dialled).hasSizeBetween(1, Rings.DIRECTIONS + 1);
+    }
+
+    @Test
+    void aNodeThatIsAlwaysLateGivesANeighbourUpAfterTwoMinutes() {
+        ScriptedCluster clock = new ScriptedCluster(false, 0);
+        Watch watch = new Watch(NEIGHBOUR, clock, new Timing(Timing.DEFAULT_TIMEOUT.toNanos()));
+
+        while (!watch.hasFailed(0) && clock.now() < ofSeconds(200).toNanos()) {
+            clock.runBusy(ofSeconds(3));
+            watch.excuse(ofSeconds(3).toNanos());
+        }
+
+        assertThat(clock.now()).isEqualTo(ofSeconds(120).toNanos());
+    }
+}
