@@ -292,8 +292,12 @@ public final class SimulatedHost implements Endpoint {
     /// Reads remain slow and can overtake each other, but none stalls for a multiple of the usual time.
     public void endReadStalls() {
         if (readDelay instanceof Delay.Pareto stalling) {
-            readDelay = new Delay.Uniform(stalling.minNanos(), 2 * stalling.medianNanos());
+            setReadDelay(new Delay.Uniform(stalling.minNanos(), 2 * stalling.medianNanos()));
         }
+    }
+
+    public void setReadDelay(Delay delay) {
+        readDelay = delay;
         if (process != null) {
             process.store().setReadDelay(readDelay);
         }

@@ -10,6 +10,7 @@ import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.SimulationObserver;
 import dev.rumor.simulation.invariant.Violation;
+import dev.rumor.simulation.time.Delay;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -22,6 +23,7 @@ import java.util.List;
 final class RouteCheck implements SimulationObserver {
 
     private static final Duration LIMIT = Duration.ofSeconds(8);
+    private static final Duration MAX_READ = Duration.ofMillis(5);
 
     private final Simulation simulation;
     private final SimulatedHost writer;
@@ -42,6 +44,8 @@ final class RouteCheck implements SimulationObserver {
         if (writer.origin() != null
                 && writer.settings().gossip().isPushEnabled()
                 && writer.settings().retention().equals(Settings.Retention.DEFAULT)) {
+            // A member rightly requests a second copy if a slow disk delays the first one.
+            simulation.hosts().forEach(host -> host.setReadDelay(Delay.uniform(Duration.ZERO, MAX_READ)));
             RouteCheck check = new RouteCheck(simulation, writer);
             simulation.observe(check);
             check.run(isComplete);
