@@ -50,6 +50,9 @@ final class PeerDialer {
         /// Whether handshakes wait for the CPU of this process.
         boolean isOverloaded();
 
+        /// Whether most members around this node are too slow.
+        boolean isClusterOverloaded();
+
         /// The number of members that are not absent, or 0 while this node needs its seeds to find its cluster.
         int presentMembers();
 
@@ -256,6 +259,11 @@ final class PeerDialer {
             return;
         }
         target.isSpare = false;
+        if (target.isSeed() && hasFoundOverloadedCluster()) {
+            target.attempts = 0;
+            schedule(target, SEED_REFRESH_INTERVAL);
+            return;
+        }
         if (target.isSeed() && sharesSeeds()) {
             attemptByLot(target);
             return;
@@ -270,6 +278,11 @@ final class PeerDialer {
         }
         schedule(target, connected ? SEED_REFRESH_INTERVAL : backoff(target.attempts));
         resolve(target);
+    }
+
+    /// Most absent members of such a cluster are only slow, and a seed would not lead to them.
+    private boolean hasFoundOverloadedCluster() {
+        return !connections.isEmpty() && network.isClusterOverloaded() && network.presentMembers() > 0;
     }
 
     private boolean sharesSeeds() {

@@ -108,8 +108,9 @@ final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
         connections.send(silent, new Message.Ping(0));
     }
 
-    private static void closeIfSilent(PeerConnection connection) {
-        if (connection.isSilent()) {
+    /// In an overloaded cluster, the peer is probably only slow, and a new handshake would make both still slower.
+    private void closeIfSilent(PeerConnection connection) {
+        if (connection.isSilent() && !isClusterOverloaded()) {
             connection.setCloseReason("it has sent no data for 13 s");
             connection.channel.close();
         }
@@ -413,6 +414,11 @@ final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
     @Override
     public boolean isOverloaded() {
         return options.security() != null && HandshakeThread.isOverloaded();
+    }
+
+    @Override
+    public boolean isClusterOverloaded() {
+        return host.isClusterOverloaded();
     }
 
     @Override

@@ -673,11 +673,12 @@ public final class TcpHost implements NodeLoop {
         return node.knownMembers();
     }
 
+    boolean isClusterOverloaded() {
+        return node.isOverloaded();
+    }
+
     /// See [PeerDialer.Network#presentMembers].
     int presentMembers() {
-        if (node.isOverloaded()) {
-            return node.activeMembers(); // most absent members are only slow, and all of them would dial the seeds
-        }
         if (countedVersion != node.membersVersion()) {
             countedVersion = node.membersVersion();
             presentMembers = (int) node.status().members().stream()

@@ -299,6 +299,18 @@ class PeerDialerTest {
     }
 
     @Test
+    void aMemberOfAnOverloadedClusterSparesTheSeedUntilTheOverloadEnds() {
+        network.presentMembers = 2;
+        network.isClusterOverloaded = true;
+        startMemberOfLargeCluster(1, true);
+        network.advanceTime(LONG);
+        assertThat(network.attempts).isEmpty();
+        network.isClusterOverloaded = false;
+        network.advanceTime(PeerDialer.SEED_REFRESH_INTERVAL);
+        assertThat(network.attempts).isNotEmpty();
+    }
+
+    @Test
     void aMemberOfALargeClusterContactsTheSeedAtOnceOnlyAfterItsLastConnection() {
         network.presentMembers = 1_000_000;
         PeerDialer dialer = startMemberOfLargeCluster(1, false);
@@ -390,6 +402,7 @@ class PeerDialerTest {
         private long now;
         private long order;
         private boolean isOverloaded;
+        private boolean isClusterOverloaded;
         private int presentMembers;
 
         /// Has the timers and the attempts of all dialers in a test.
@@ -434,6 +447,11 @@ class PeerDialerTest {
         @Override
         public boolean isOverloaded() {
             return isOverloaded;
+        }
+
+        @Override
+        public boolean isClusterOverloaded() {
+            return shared.isClusterOverloaded;
         }
 
         @Override

@@ -21,6 +21,9 @@ final class Rack extends Host {
 
     private static final int FIRST_PORT = 7400;
 
+    /// The kernel shares a core among threads. With one loop, a whole rack would get as much time as one daemon.
+    private static final int EVENT_LOOPS = 8;
+
     private final Views views;
     private final List<String> members = new CopyOnWriteArrayList<>();
 
@@ -53,6 +56,7 @@ final class Rack extends Host {
         isStopping = false;
         List<String> command = new ArrayList<>(List.of(Commands.JAVA, "-Xms192m", "-Xmx1200m"));
         command.addAll(SMALL_JVM);
+        command.add("-XX:ActiveProcessorCount=" + EVENT_LOOPS);
         command.addAll(classOptions());
         command.add(RackProcess.class.getName());
         process = launch(command, Redirect.PIPE);
