@@ -3,6 +3,7 @@ package dev.rumor.protocol.liveness;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.cluster.Report;
 import dev.rumor.protocol.cluster.Report.Contact;
+import dev.rumor.protocol.liveness.ReportSchedule.Need;
 import dev.rumor.protocol.liveness.Verdicts.Cause;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
@@ -119,7 +120,8 @@ public final class FailureDetector {
             boolean wasLost = failures.heard(watch.member);
             boolean isSpare = !wasLost && watch.isNeighbour && graph.isReachable(watch.member);
             newNeighbours.add(peer);
-            schedule.request(isSpare ? timing.spareLink() : timing.step(), wasLost);
+            Need need = wasLost ? Need.CORRECTION : isSpare ? Need.SPARE : Need.NEW_PATH;
+            schedule.request(isSpare ? timing.spareLink() : timing.step(), need);
         }
 
         @Override
@@ -128,7 +130,7 @@ public final class FailureDetector {
             if (isLost) {
                 failures.lost(watch);
             }
-            schedule.request(isLost ? timing.step() : timing.spareLink(), isLost);
+            schedule.request(isLost ? timing.step() : timing.spareLink(), isLost ? Need.CORRECTION : Need.SPARE);
         }
     }
 
@@ -191,7 +193,7 @@ public final class FailureDetector {
 
     public void received(Peer peer, Message.Reports message) {
         if (reports.received(peer, message.reports())) {
-            schedule.request(timing.step(), true);
+            schedule.request(timing.step(), Need.CORRECTION);
         }
         if (message.isAnswerRequired() || !message.countdowns().isEmpty()) {
             updateGraph();
@@ -299,17 +301,17 @@ public final class FailureDetector {
                 reports.compare(peer);
             }
             if (hasOutdatedRoundTrip(watch)) {
-                schedule.request(timing.broken(), false);
+                schedule.request(timing.broken(), Need.SPARE);
             }
         }
         if (!isOverloaded()) {
             inquiries.ask(verdicts.suspectsUntil(clock.now() + 2 * timing.beat()));
             if (failures.update(failingMembers())) {
-                schedule.request(timing.broken(), false);
+                schedule.request(timing.broken(), Need.SPARE);
             }
         }
         if (network.hasSecurity() && challenges.check(self)) {
-            schedule.request(timing.spareLink(), true);
+            schedule.request(timing.spareLink(), Need.CORRECTION);
         }
         graph.expire(clock.now() - timing.timeout(), roster);
         if (sweptVersion != roster.listVersion() && clock.now() >= nextSweep) {

@@ -2,9 +2,19 @@ package dev.rumor.protocol.liveness;
 
 /// Decides when this node publishes its next report. Each report causes work at all members, so changes share one.
 ///
-/// In an overloaded cluster, new and unneeded watches wait for each other. A member that starts with the whole fleet
-/// then sends one report instead of one for each neighbour.
+/// In an overloaded cluster, some changes wait for each other. A member that starts with the whole fleet then sends one
+/// report instead of one for each neighbour.
 final class ReportSchedule {
+
+    /// What the other nodes would believe without the change, from the least harmful on.
+    enum Need {
+        /// They reach the same members.
+        SPARE,
+        /// They may not reach a member that has just started.
+        NEW_PATH,
+        /// They reach a dead member, or suspect a living one.
+        CORRECTION
+    }
 
     private final Clock clock;
     private final Timing timing;
@@ -14,7 +24,7 @@ final class ReportSchedule {
 
     private long last = Long.MIN_VALUE;
     private long next = Timing.NEVER;
-    private boolean isUrgent;
+    private Need need = Need.SPARE;
 
     ReportSchedule(Clock clock, Timing timing, Overload overload, Watches watches) {
         this.clock = clock;
@@ -25,22 +35,26 @@ final class ReportSchedule {
     }
 
     /// @param distance the shortest time since the last report
-    /// @param correctsOthers whether other nodes have a wrong report, and not only an incomplete one
-    void request(long distance, boolean correctsOthers) {
+    void request(long distance, Need ofChange) {
         next = Math.min(next, Math.max(clock.now(), last + distance));
-        isUrgent |= correctsOthers;
+        need = ofChange.compareTo(need) > 0 ? ofChange : need;
     }
 
     void published() {
         last = clock.now();
         next = Timing.NEVER;
-        isUrgent = false;
+        need = Need.SPARE;
     }
 
     long alarm() {
-        if (next == Timing.NEVER || isUrgent || !overload.isOverloaded()) {
+        if (next == Timing.NEVER || !overload.isOverloaded() || isUrgent()) {
             return next;
         }
         return Math.max(next, Math.max(start, last) + timing.postponement(watches.awaitsNeighbour()));
+    }
+
+    /// If only a few members start, their reports cost little, and the others would soon consider them absent.
+    private boolean isUrgent() {
+        return need == Need.CORRECTION || need == Need.NEW_PATH && watches.reachesNearlyAll();
     }
 }

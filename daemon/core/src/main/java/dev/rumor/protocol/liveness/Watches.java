@@ -119,6 +119,10 @@ final class Watches {
         return 2 * graph.reachable() > roster.memberCount();
     }
 
+    boolean reachesNearlyAll() {
+        return 5 * graph.reachable() > 4 * roster.memberCount();
+    }
+
     void bridge(Peer peer) {
         Watch watch = getOrCreate(peer.origin());
         watch.isBridge = true;

@@ -5,7 +5,9 @@ import static dev.rumor.protocol.liveness.ScriptedCluster.SELF;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.cluster.Report;
+import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -84,6 +86,25 @@ class OverloadTest {
 
         cluster.runSlowly(ofSeconds(10));
 
+        assertThat(ownReports(cluster)).singleElement().matches(each -> each.hears(NEIGHBOUR));
+    }
+
+    @Test
+    void aMemberThatJoinsAnOverloadedClusterDoesNotPostponeItsReport() {
+        ScriptedCluster cluster = slowCluster(30, true);
+        List<Origin> others = cluster.others().stream().map(Member::origin).toList();
+
+        for (Origin member : others) {
+            List<Report.Contact> contacts = (member.equals(NEIGHBOUR) ? others : List.of(NEIGHBOUR))
+                    .stream()
+                            .map(each -> new Report.Contact(
+                                    each.equals(member) ? SELF : each, Report.State.HEARD, 0, 0, 100))
+                            .toList();
+            cluster.receive(new Report(member, 1, Report.Phase.RUNNING, contacts, ""));
+        }
+        cluster.runSlowly(ofSeconds(4));
+
+        assertThat(cluster.detector.isOverloaded()).isTrue();
         assertThat(ownReports(cluster)).singleElement().matches(each -> each.hears(NEIGHBOUR));
     }
 
