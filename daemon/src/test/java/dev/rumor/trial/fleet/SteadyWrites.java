@@ -16,7 +16,10 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class SteadyWrites implements AutoCloseable {
 
-    private static final Duration INTERVAL = Duration.ofSeconds(1);
+    /// All members verify and store each write on the same few cores. If this fills them, a new member that catches up
+    /// stalls the members with which it shares an event loop.
+    private static final Duration INTERVAL = Duration.ofSeconds(5);
+
     private static final AtomicInteger COUNT = new AtomicInteger();
 
     private final String prefix = "steady/" + COUNT.incrementAndGet() + "/";
