@@ -25,12 +25,16 @@ final class DialQueue {
     static final Duration CONNECT_TIME = Duration.ofMillis(100);
     static final Duration HANDSHAKE_TIME = Duration.ofSeconds(2);
 
+    /// After this time, a handshake no longer holds back the single dial of an overloaded process either.
+    static final Duration SLOW_HANDSHAKE_TIME = Duration.ofSeconds(5);
+
     private final PeerDialer.Network network;
     private final SequencedMap<InetSocketAddress, BooleanSupplier> waiting = new LinkedHashMap<>();
 
     /// The value identifies the timer that frees the place.
     private final Map<InetSocketAddress, Object> places = new HashMap<>();
 
+    private final Map<InetSocketAddress, Object> recentHandshakes = new HashMap<>();
     private final Set<InetSocketAddress> handshakes = new HashSet<>();
 
     DialQueue(PeerDialer.Network network) {
@@ -46,12 +50,14 @@ final class DialQueue {
     /// The TCP connection exists, and the handshake begins.
     void established(InetSocketAddress address) {
         handshakes.add(address);
-        occupy(address, HANDSHAKE_TIME);
+        occupy(recentHandshakes, address, SLOW_HANDSHAKE_TIME);
+        occupy(places, address, HANDSHAKE_TIME);
     }
 
     /// The handshake is complete, or the attempt has failed.
     void finished(InetSocketAddress address) {
         handshakes.remove(address);
+        recentHandshakes.remove(address);
         places.remove(address);
         startWaiting();
     }
@@ -64,21 +70,21 @@ final class DialQueue {
         while (!waiting.isEmpty() && hasFreePlace()) {
             Map.Entry<InetSocketAddress, BooleanSupplier> next = waiting.pollFirstEntry();
             if (next.getValue().getAsBoolean()) {
-                occupy(next.getKey(), CONNECT_TIME);
+                occupy(places, next.getKey(), CONNECT_TIME);
             }
         }
     }
 
     /// One dial is always allowed, so that the handshakes of others cannot stop this node's own.
     private boolean hasFreePlace() {
-        return network.isOverloaded() ? places.isEmpty() && handshakes.isEmpty() : places.size() < PLACES;
+        return network.isOverloaded() ? places.isEmpty() && recentHandshakes.isEmpty() : places.size() < PLACES;
     }
 
-    private void occupy(InetSocketAddress address, Duration time) {
+    private void occupy(Map<InetSocketAddress, Object> timers, InetSocketAddress address, Duration time) {
         Object timer = new Object();
-        places.put(address, timer);
+        timers.put(address, timer);
         network.schedule(time, () -> {
-            if (places.remove(address, timer)) {
+            if (timers.remove(address, timer)) {
                 startWaiting();
             }
         });

@@ -58,7 +58,7 @@ final class PendingConnections {
     }
 
     private void expire(Channel channel) {
-        if (HandshakeThread.hasBegun(channel)) {
+        if (HandshakeThread.hasBegun(channel) || AuthenticationHandler.identity(channel) != null) {
             timeouts.put(
                     channel, after(channel, BEGUN_SECONDS - HANDSHAKE_SECONDS, () -> timeOut(channel, BEGUN_SECONDS)));
         } else {

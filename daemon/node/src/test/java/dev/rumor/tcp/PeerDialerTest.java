@@ -219,14 +219,16 @@ class PeerDialerTest {
     }
 
     @Test
-    void anOverloadedNodeRunsOneHandshakeToItsEnd() {
+    void anOverloadedNodeRunsOneHandshakeAtATimeUnlessThePeerIsFrozen() {
         PeerDialer dialer = dialerOfMembers(20);
         network.onConnect = dialer::established;
         network.isOverloaded = true;
-        network.advanceTime(LONG);
+        network.advanceTime(DialQueue.SLOW_HANDSHAKE_TIME.minusMillis(1));
         assertThat(network.attempts).hasSize(1);
         dialer.connectionClosed(network.attempts.getFirst());
         assertThat(network.attempts).hasSize(2);
+        network.advanceTime(DialQueue.SLOW_HANDSHAKE_TIME.plusMillis(1));
+        assertThat(network.attempts).hasSize(3);
     }
 
     @Test

@@ -86,10 +86,24 @@ class PendingConnectionsTest {
     }
 
     @Test
+    void aHandshakeThatHasCostCpuTimeHasTwentySeconds() {
+        EmbeddedChannel channel = channelWithFrozenTime();
+        new PendingConnections(1, drops).add(channel);
+        CompletableFuture.runAsync(() -> {}, HandshakeThread.ofAccepted(channel))
+                .join();
+        advanceTime(channel, 5_000);
+        advanceTime(channel, 14_999);
+        assertThat(channel.isOpen()).isTrue();
+        advanceTime(channel, 1);
+        assertThat(channel.isOpen()).isFalse();
+    }
+
+    @Test
     void anAuthenticatedPeerHasTwentySecondsForItsHello(@TempDir Path directory) throws IOException {
         EmbeddedChannel channel = new TlsPipe(FrameGenerator.forPeers(1), directory).receiver;
         new PendingConnections(1, drops).add(channel);
-        advanceTime(channel, 19_999);
+        advanceTime(channel, 5_000);
+        advanceTime(channel, 14_999);
         assertThat(channel.isOpen()).isTrue();
         advanceTime(channel, 1);
         assertThat(channel.isOpen()).isFalse();

@@ -176,6 +176,7 @@ public final class FailureDetector {
 
     public void unlinked(Peer peer) {
         watches.unlinked(peer);
+        reports.unlinked(peer);
         newNeighbours.remove(peer);
         wake();
     }
@@ -391,6 +392,7 @@ public final class FailureDetector {
             verdicts.adjustDeadlines(graph.reachable());
         }
         if (!changes.lost().isEmpty()) {
+            schedule.membersWereLost();
             probes.start();
         }
     }
@@ -401,7 +403,8 @@ public final class FailureDetector {
         }
         Report last = graph.newest(member);
         switch (last == null ? Report.Phase.RUNNING : last.phase()) {
-            case RUNNING -> verdicts.suspect(member, Cause.LOST, timing.suspicion());
+            case RUNNING ->
+                verdicts.suspect(member, Cause.LOST, isOverloaded() ? timing.suspicionInDoubt() : timing.suspicion());
             case RESTARTING -> verdicts.suspect(member, Cause.STOPPED, timing.restart());
             case ENDING -> verdicts.suspect(member, Cause.STOPPED, 0);
         }

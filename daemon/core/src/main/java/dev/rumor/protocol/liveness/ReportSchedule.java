@@ -40,6 +40,11 @@ final class ReportSchedule {
         need = ofChange.compareTo(need) > 0 ? ofChange : need;
     }
 
+    /// A postponed watch can be the only remaining path to them.
+    void membersWereLost() {
+        need = next == Timing.NEVER ? need : Need.CORRECTION;
+    }
+
     void published() {
         last = clock.now();
         next = Timing.NEVER;

@@ -48,7 +48,7 @@ public record Timing(long timeout) {
         return 2 * suspicion();
     }
 
-    /// The same, if this node has lost most members at once: 8.75 s.
+    /// The same, if this node has lost most members at once, or the cluster is overloaded: 8.75 s.
     long suspicionInDoubt() {
         return 5 * suspicion();
     }
@@ -88,7 +88,7 @@ public record Timing(long timeout) {
         return (awaitsNeighbour ? 10 : 2) * timeout;
     }
 
-    /// The longest time for the first heartbeat of a neighbour, while this node is late or overloaded: 2 min.
+    /// The longest time for the first heartbeat of a neighbour, while this node or its cluster is slow: 2 min.
     long slowStart() {
         return 30 * timeout;
     }

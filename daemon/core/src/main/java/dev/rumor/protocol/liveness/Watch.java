@@ -62,7 +62,7 @@ final class Watch {
         this.timing = timing;
         this.changedAt = clock.now();
         this.silence = timing.silence();
-        this.awaitedUntil = changedAt;
+        this.awaitedUntil = changedAt + silence;
     }
 
     /// The new link can lead to another process, whose stamps have another beginning.
@@ -124,22 +124,19 @@ final class Watch {
         changedAt = clock.now();
     }
 
-    /// Whether the watch had never been up at this time, and had not failed either.
-    boolean isAwaited(long time) {
-        return !wasUp && time < Math.max(awaitedUntil, changedAt + silence);
+    /// Whether the watch has never been up, and still has time for it.
+    boolean isAwaited() {
+        return !wasUp && clock.now() < Math.min(awaitedUntil, changedAt + timing.slowStart());
     }
 
-    /// Gives more time to a watch that was awaited at this time. While handshakes are slow, a substitute would only
-    /// add another one.
-    void await(long time) {
-        if (isAwaited(time)) {
-            awaitedUntil = Math.min(clock.now() + timing.broken(), changedAt + timing.slowStart());
-        }
+    /// Gives a new watch more time. While handshakes are slow, a substitute would only add another one.
+    void await() {
+        awaitedUntil = isAwaited() ? Math.max(awaitedUntil, clock.now() + timing.broken()) : awaitedUntil;
     }
 
     /// This node has not run for this time.
     void excuse(long nanos) {
-        await(clock.now() - nanos);
+        awaitedUntil += nanos;
         if (peer != null) {
             long latest = Math.min(clock.now(), peer.receivedAt() + timing.excuse());
             excusedUntil = Math.min(latest, heardAt() + nanos);
@@ -173,7 +170,7 @@ final class Watch {
 
     /// Whether the watch has been down for this time. A new watch also gets the time to go up.
     boolean hasFailed(long patience) {
-        return !isUp && !isAwaited(clock.now()) && age() >= patience + (wasUp ? 0 : silence);
+        return !isUp && !isAwaited() && age() >= patience + (wasUp ? 0 : silence);
     }
 
     /// For how long the watch is up or down.

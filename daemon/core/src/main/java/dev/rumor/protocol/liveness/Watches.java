@@ -257,9 +257,10 @@ final class Watches {
         overload.update(watches.values());
         announcedTimeout = overload.timeout();
         for (Watch watch : watches.values()) {
-            if (overload.isOverloaded()) {
-                watch.await(clock.now());
-            } else {
+            if (overload.isSlow() || overload.isOverloaded()) {
+                watch.await();
+            }
+            if (!overload.isOverloaded()) {
                 releaseBridge(watch);
             }
             beat(watch);
@@ -275,7 +276,7 @@ final class Watches {
 
     /// Whether a neighbour still has time for its first heartbeat.
     boolean awaitsNeighbour() {
-        return watches.values().stream().anyMatch(each -> each.isNeighbour && each.isAwaited(clock.now()));
+        return watches.values().stream().anyMatch(each -> each.isNeighbour && each.isAwaited());
     }
 
     /// The time until which all watches that are up have delivered data.

@@ -1,5 +1,6 @@
 package dev.rumor.protocol.liveness;
 
+import static dev.rumor.protocol.liveness.ScriptedCluster.DISTANT;
 import static dev.rumor.protocol.liveness.ScriptedCluster.NEIGHBOUR;
 import static dev.rumor.protocol.liveness.ScriptedCluster.SELF;
 import static java.time.Duration.ofSeconds;
@@ -24,6 +25,13 @@ class OverloadTest {
                 cluster, new Message.Heartbeat(1, 0, 0, Message.Hearing.ONE_WAY, true, 4_000, 0, isNeighbourSlow));
         cluster.runSlowly(ofSeconds(10));
         return cluster;
+    }
+
+    private static Report report(Origin origin, long version, List<Origin> heard) {
+        List<Report.Contact> contacts = heard.stream()
+                .map(each -> new Report.Contact(each, Report.State.HEARD, 0, 0, 100))
+                .toList();
+        return new Report(origin, version, Report.Phase.RUNNING, contacts, "");
     }
 
     private static List<Report> ownReports(ScriptedCluster cluster) {
@@ -92,20 +100,32 @@ class OverloadTest {
     @Test
     void aMemberThatJoinsAnOverloadedClusterDoesNotPostponeItsReport() {
         ScriptedCluster cluster = slowCluster(30, true);
-        List<Origin> others = cluster.others().stream().map(Member::origin).toList();
+        List<Origin> others = cluster.others().stream()
+                .map(Member::origin)
+                .map(each -> each.equals(NEIGHBOUR) ? SELF : each)
+                .toList();
 
-        for (Origin member : others) {
-            List<Report.Contact> contacts = (member.equals(NEIGHBOUR) ? others : List.of(NEIGHBOUR))
-                    .stream()
-                            .map(each -> new Report.Contact(
-                                    each.equals(member) ? SELF : each, Report.State.HEARD, 0, 0, 100))
-                            .toList();
-            cluster.receive(new Report(member, 1, Report.Phase.RUNNING, contacts, ""));
-        }
+        cluster.receive(report(NEIGHBOUR, 1, others));
+        others.stream().skip(1).forEach(each -> cluster.receive(report(each, 1, List.of(NEIGHBOUR))));
         cluster.runSlowly(ofSeconds(4));
 
         assertThat(cluster.detector.isOverloaded()).isTrue();
         assertThat(ownReports(cluster)).singleElement().matches(each -> each.hears(NEIGHBOUR));
+    }
+
+    @Test
+    void aLostMemberEndsThePostponementAndIsSuspectedLonger() {
+        ScriptedCluster cluster = slowCluster(30, true);
+        cluster.receive(report(NEIGHBOUR, 1, List.of(SELF, DISTANT)), report(DISTANT, 1, List.of(NEIGHBOUR)));
+        cluster.runSlowly(ofSeconds(3));
+        assertThat(ownReports(cluster)).isEmpty();
+
+        cluster.receive(report(NEIGHBOUR, 2, List.of(SELF)));
+        cluster.run(ofSeconds(5));
+
+        assertThat(ownReports(cluster)).hasSize(1);
+        assertThat(cluster.detector.isReachable(DISTANT)).isFalse();
+        assertThat(cluster.verdicts.isAbsent(DISTANT)).isFalse();
     }
 
     @Test
