@@ -3,6 +3,7 @@ package dev.rumor.protocol;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -13,6 +14,11 @@ import java.util.random.RandomGenerator;
 /// others and collects the receipts for them. Across zones and missing links, other members forward the records
 /// ([Upstreams]). Across missing links, they also forward the receipts ([Relay]).
 final class Mesh implements Routing {
+
+    /// Each member beyond this number adds to the pause after a [#reroute].
+    private static final int SMALL_MESH = 16;
+
+    private static final long REROUTE_NANOS_PER_MEMBER = Duration.ofMillis(100).toNanos();
 
     private final Context context;
     private final Settings settings;
@@ -27,6 +33,9 @@ final class Mesh implements Routing {
 
     /// The members to which the host connects, and their addresses.
     private final TreeMap<String, List<String>> targets = new TreeMap<>();
+
+    private boolean isReroutePending;
+    private long nextReroute = Long.MIN_VALUE;
 
     Mesh(
             Context context,
@@ -218,13 +227,24 @@ final class Mesh implements Routing {
         link.isPositionKnown = !settings.hasConnections();
         upstreams.linked(link);
         listener.vectorDue(link);
-        listener.rerouted();
+        reroute();
     }
 
     @Override
     public void unlinked(Link link) {
         upstreams.invalidate();
-        listener.rerouted();
+        reroute();
+    }
+
+    /// Sends the receipts for all origins again. While a large mesh is being built, doing so for each link would cost
+    /// more than the handshakes, so the changes share one repetition.
+    private void reroute() {
+        isReroutePending = context.now() < nextReroute;
+        if (!isReroutePending) {
+            long others = Math.max(0, membership.memberCount() - SMALL_MESH);
+            nextReroute = context.now() + others * REROUTE_NANOS_PER_MEMBER * (paths.isOverloaded() ? 4 : 1);
+            listener.rerouted();
+        }
     }
 
     @Override
@@ -269,13 +289,13 @@ final class Mesh implements Routing {
     @Override
     public void expired() {
         hub.expired();
-        if (upstreams.update()) {
-            listener.rerouted();
+        if (upstreams.update() || isReroutePending) {
+            reroute();
         }
     }
 
     @Override
     public long alarm() {
-        return Math.min(hub.alarm(), upstreams.alarm());
+        return Math.min(Math.min(hub.alarm(), upstreams.alarm()), isReroutePending ? nextReroute : Context.NEVER);
     }
 }

@@ -95,7 +95,7 @@ final class Upstreams {
             links.all().forEach(Link::forgetLateRecords);
         }
         updatedVersion = version();
-        nextUpdate = context.now() + UPDATE_NANOS;
+        nextUpdate = context.now() + (paths.isOverloaded() ? BUILD_NANOS : UPDATE_NANOS);
         List<Origin> before = indirect;
         findIndirectMembers();
         choose();
