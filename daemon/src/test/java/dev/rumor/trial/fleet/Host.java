@@ -4,6 +4,7 @@ import dev.rumor.client.Address;
 import dev.rumor.client.ConnectOptions;
 import dev.rumor.client.Credentials;
 import dev.rumor.client.RumorClient;
+import dev.rumor.client.RumorException;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
@@ -27,6 +28,9 @@ abstract class Host {
             "-XX:-UsePerfData",
             "--enable-native-access=ALL-UNNAMED",
             "--sun-misc-unsafe-memory-access=allow");
+
+    /// All members of a rack share one thread for TLS, which drops the handshakes that have waited too long.
+    private static final int CONNECT_ATTEMPTS = 10;
 
     final String name;
     final Namespace namespace;
@@ -72,7 +76,16 @@ abstract class Host {
         Credentials credentials = installation.variant() == Variant.SECURED
                 ? Credentials.token(installation.data(member).resolve("local.token"))
                 : null;
-        return RumorClient.connect(new Address(address(), port(member)), new ConnectOptions(Timing.LIMIT, credentials));
+        Address node = new Address(address(), port(member));
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return RumorClient.connect(node, new ConnectOptions(Timing.LIMIT, credentials));
+            } catch (RumorException failure) {
+                if (attempt == CONNECT_ATTEMPTS) {
+                    throw failure;
+                }
+            }
+        }
     }
 
     /// When the last member of this host was started.
