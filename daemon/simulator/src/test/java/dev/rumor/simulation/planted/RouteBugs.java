@@ -32,7 +32,7 @@ final class RouteBugs {
                     "detour = null;"),
             new PlantedBug(
                     "routes: the parent of a detour keeps its own parent",
-                    290,
+                    435,
                     "protocol/Uplinks.java",
                     "detour = isOrphan || hasDetourChild ? towardsRoot() : null;",
                     "detour = isOrphan ? towardsRoot() : null;"),
