@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -90,6 +91,36 @@ class RouteScenarioTest {
 
         assertThat(delivery(cluster, running.getLast(), running)).isLessThan(HOP.multipliedBy(7));
         assertThat(confirmation(cluster, running.getLast(), Quorum.MAJORITY)).isLessThan(HOP.multipliedBy(14));
+    }
+
+    @Test
+    void aTreeThatBecomesAMeshDoesNotRepeatAllReceiptsForEachNewLink() {
+        int members = 36;
+        TestCluster cluster = settled(SimulationOptions.of(members + 6, 1)
+                .withNetwork(NetworkConditions.GOOD.withDelay(Delay.uniform(HOP, HOP.multipliedBy(9))))
+                .withSettings(settings -> settings.withTree(new Settings.Tree(41, 4))));
+        hosts(cluster, 0, members).forEach(host -> host.broadcast(1, 100));
+        cluster.run(5);
+        AtomicInteger receipts = new AtomicInteger();
+        cluster.simulation.observe(new SimulationObserver() {
+            @Override
+            public void messageSent(SimulatedHost from, SimulatedHost to, Message message, int bytes) {
+                receipts.addAndGet(message instanceof Message.Receipts && !isLeaving(to) ? 1 : 0);
+            }
+
+            private boolean isLeaving(SimulatedHost host) {
+                return hosts(cluster, members, members + 6).contains(host);
+            }
+        });
+
+        cluster.checker.allowStops("left"::equals);
+        hosts(cluster, members, members + 6).forEach(host -> host.leave(Duration.ofSeconds(10)));
+        cluster.run(20);
+
+        assertThat(cluster.host(members - 1).status().members())
+                .hasSize(members)
+                .noneMatch(each -> each.reachability() == Status.Reachability.INDIRECT);
+        assertThat(receipts.get()).isLessThan(members * members);
     }
 
     @Test
