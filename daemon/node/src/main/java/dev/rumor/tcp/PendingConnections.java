@@ -12,10 +12,9 @@ import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/// Connections that have not completed their handshake. They are closed after five seconds, or later if their
-/// TLS handshake has begun. If there are too
-/// many, the address with the most connections loses the one that has been silent for longest, if possible one that
-/// has cost no CPU time yet. A host that opens many connections therefore loses its own.
+/// Connections that have not completed their handshake. They are closed after five seconds, or after 20 if TLS has
+/// begun. If there are too many, the address with the most connections loses the one that has been silent for longest,
+/// if possible one that has cost no CPU time yet. A host that opens many connections therefore loses its own.
 final class PendingConnections {
 
     /// Maximum number of accepted connections without a handshake.

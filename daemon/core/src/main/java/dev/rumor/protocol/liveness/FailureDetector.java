@@ -438,7 +438,7 @@ public final class FailureDetector {
         return watch != null && watch.isSilent();
     }
 
-    /// Whether most members around this node are too slow. It then postpones the work that it can do without.
+    /// Whether most members around this node are too slow. It then postpones work that is not urgent.
     public boolean isOverloaded() {
         return overload.isOverloaded();
     }

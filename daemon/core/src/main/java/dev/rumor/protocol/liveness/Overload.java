@@ -5,10 +5,10 @@ import java.util.Collection;
 /// Knows whether this node is late, and whether its cluster is overloaded.
 ///
 /// Each report causes work at all members. If most of them are slow, this work delays heartbeats, and the lost watches
-/// cause further reports. The detector ends this cycle: it waits longer, and postpones what it can do without.
+/// cause further reports. To prevent this, the detector waits longer and postpones work that is not urgent.
 ///
-/// One slow member causes no such cycle, and must not change the behaviour of the others. A node therefore considers
-/// its cluster overloaded only if most of its watches, and the node itself as one vote, say that they are slow.
+/// One slow member causes few reports, and must not change the behaviour of the others. A node therefore counts
+/// itself and the peers of its watches, and considers the cluster overloaded only if most of them are slow.
 final class Overload {
 
     /// The reports of so few members cannot overload them.

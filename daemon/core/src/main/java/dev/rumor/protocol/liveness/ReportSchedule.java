@@ -2,8 +2,8 @@ package dev.rumor.protocol.liveness;
 
 /// Decides when this node publishes its next report. Each report causes work at all members, so changes share one.
 ///
-/// In an overloaded cluster, some changes wait for each other. A member that starts with the whole fleet then sends one
-/// report instead of one for each neighbour.
+/// In an overloaded cluster, the node postpones some changes. A member that starts with the whole fleet then sends
+/// one report instead of one for each neighbour.
 final class ReportSchedule {
 
     /// What the other nodes would believe without the change, from the least harmful on.
@@ -40,7 +40,7 @@ final class ReportSchedule {
         need = ofChange.compareTo(need) > 0 ? ofChange : need;
     }
 
-    /// A postponed watch can be the only remaining path to them.
+    /// A postponed watch can be the only remaining path to the lost members.
     void membersWereLost() {
         need = next == Timing.NEVER ? need : Need.CORRECTION;
     }

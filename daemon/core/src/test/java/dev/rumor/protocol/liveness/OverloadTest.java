@@ -13,7 +13,7 @@ import dev.rumor.protocol.message.Message;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// The simulator has no CPU time, so only these tests and `trial fleet` have slow nodes.
+/// The rules for slow nodes. Only `trial fleet` shows that they end an overload, because the simulator has no CPU time.
 class OverloadTest {
 
     /// The neighbour asks for a watch after the node has been slow for some time.
