@@ -73,6 +73,7 @@ final class CopyVerifier {
         } else if (previous != null && !previous.member().equals(reported.member())) {
             events.addAll(apply(reported, previous, trusted));
         }
+        events.addAll(endValuesThatTheirWriterLacks(reported));
         if (wanted == null || previous == null || reported.progress().of(wanted).number() > map.applied(wanted)) {
             previous = reported;
         }
@@ -173,6 +174,18 @@ final class CopyVerifier {
                 .toList();
         lost.clear();
         return drafts;
+    }
+
+    /// If the writer of a lost while-up value has lost it too, nobody can repeat or confirm it. The writer needs no
+    /// confirmation for its own values, because it could also delete them.
+    private List<StateEvent> endValuesThatTheirWriterLacks(ReportedMap reported) {
+        return map.write(lost.stream()
+                .filter(entry -> entry.lifetime().isWhileUp() && !entry.isTombstone() && isCurrent(entry))
+                .filter(entry -> entry.version().id().origin().name().equals(reported.member())
+                        && reported.progress().includes(entry.version())
+                        && MapAgreement.isNewer(entry, reported.entries().get(entry.key())))
+                .map(KeyEntry::toTombstone)
+                .toList());
     }
 
     /// Only its writer can repeat a while-up value. When it has ended, the value that it has replaced must end too.

@@ -227,4 +227,32 @@ class CopyVerifierTest {
         runSeconds(59);
         assertThat(repeated).containsOnly("key");
     }
+
+    /// Only the victim has a while-up value of the writer. All other members have passed its record.
+    private void loseWhileUpValue() {
+        members.forEach(each -> each.map.setPresence(writer.origin, WriterState.REACHABLE));
+        Stream.of(attacker, victim).forEach(each -> each.receiveAll(writer));
+        TestNode beforeTheLoss = new TestNode("writer");
+        beforeTheLoss.put("key", "true");
+        victim.receive(beforeTheLoss.write(new Draft("up", new byte[] {'1'}, Lifetime.WHILE_UP, null)));
+        long last = victim.map.applied(writer.origin);
+        Stream.of(writer, honest, attacker).forEach(each -> each.map.skip(writer.origin, last));
+    }
+
+    @Test
+    void aWhileUpValueEndsIfItsWriterHasLostItToo() {
+        loseWhileUpValue();
+        connect(writer, honest, attacker);
+        runSeconds(120);
+        assertThat(victim.values()).containsExactly("key=true");
+        assertThat(repeated).isEmpty();
+    }
+
+    @Test
+    void otherMembersCannotEndAWhileUpValueByLackingIt() {
+        loseWhileUpValue();
+        connect(honest, attacker);
+        runSeconds(120);
+        assertThat(victim.values()).containsExactly("key=true", "up=1");
+    }
 }
