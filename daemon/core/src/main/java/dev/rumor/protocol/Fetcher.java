@@ -126,6 +126,11 @@ final class Fetcher {
     private final String ownName;
     private final long maxTimeout;
     private final boolean isPushEnabled;
+
+    /// How long the members of a mesh may collect records before they send them. 0 without connections, because a
+    /// missing record is then usually lost.
+    private final long collectNanos;
+
     private long alarm = Context.NEVER;
 
     Fetcher(
@@ -141,6 +146,8 @@ final class Fetcher {
         this.relay = relay;
         this.zones = zones;
         this.isPushEnabled = settings.gossip().isPushEnabled();
+        this.collectNanos =
+                settings.hasConnections() ? settings.deliveryBudget().toNanos() : 0;
         this.maxTimeout = settings.hasConnections() ? MAX_TIMEOUT_NANOS : DATAGRAM_TIMEOUT_NANOS;
         this.ownName = settings.name();
         this.context = context;
@@ -497,7 +504,7 @@ final class Fetcher {
         }
     }
 
-    /// Whether a new request would probably cause a second copy on a slow or expensive link.
+    /// Whether a new request would probably cause a second copy, because the first one is slow or still collected.
     private boolean isOnTheWay(Key key, Request request, Link source) {
         long waited = context.now() - request.waitingSince;
         if (request.source != null) {
@@ -505,7 +512,8 @@ final class Fetcher {
         }
         boolean isExpected = isPushEnabled && !key.isRepair() && !request.wasPassed && request.refusals.isEmpty();
         long patience = zones.isBusy() ? MAX_TRANSFER_NANOS : ZoneTransfers.PATIENCE_NANOS;
-        return isExpected && waited < patience && zones.crossesZones(source);
+        boolean isCollected = waited < collectNanos && !routes.isForwarding() && routes.receives(key.origin());
+        return isExpected && (isCollected || waited < patience && zones.crossesZones(source));
     }
 
     /// Chooses a random peer that has offered the records. If all of them have refused, chooses any other peer.

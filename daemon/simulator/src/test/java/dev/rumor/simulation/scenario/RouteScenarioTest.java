@@ -93,6 +93,30 @@ class RouteScenarioTest {
         assertThat(confirmation(cluster, running.getLast(), Quorum.MAJORITY)).isLessThan(HOP.multipliedBy(14));
     }
 
+    /// The comparisons of a member whose clock is ahead include the records that are still being collected.
+    @Test
+    void aMemberDoesNotRequestRecordsWithinTheDeliveryBudget() {
+        TestCluster cluster = new TestCluster(
+                options(3).withSettings(settings -> settings.withDeliveryBudget(Duration.ofSeconds(5))));
+        cluster.host(2).setClockOffset(Duration.ofSeconds(30));
+        cluster.simulation.hosts().forEach(SimulatedHost::start);
+        cluster.run(20);
+        AtomicInteger requests = new AtomicInteger();
+        cluster.simulation.observe(new SimulationObserver() {
+            @Override
+            public void messageSent(SimulatedHost from, SimulatedHost to, Message message, int bytes) {
+                requests.addAndGet(message instanceof Message.Fetch ? 1 : 0);
+            }
+        });
+        for (int k = 0; k < 10; k++) {
+            cluster.host(1).broadcast(1, 100);
+            cluster.run(7);
+        }
+
+        cluster.assertAllHave(10);
+        assertThat(requests).hasValue(0);
+    }
+
     @Test
     void aTreeThatBecomesAMeshDoesNotRepeatAllReceiptsForEachNewLink() {
         int members = 36;
