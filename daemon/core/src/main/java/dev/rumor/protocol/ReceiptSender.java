@@ -216,12 +216,10 @@ final class ReceiptSender {
 
     /// After a partition of a large cluster, there can be millions of receipts.
     private void send(Link link, List<Receipt> receipts) {
-        List<Receipt> rest = receipts;
-        while (rest.size() > MAX_RECEIPTS) {
-            context.send(link, new Message.Receipts(rest.subList(0, MAX_RECEIPTS)));
-            rest = rest.subList(MAX_RECEIPTS, rest.size());
+        for (int first = 0; first < receipts.size(); first += MAX_RECEIPTS) {
+            int end = Math.min(receipts.size(), first + MAX_RECEIPTS);
+            context.send(link, new Message.Receipts(receipts.subList(first, end)));
         }
-        context.send(link, new Message.Receipts(rest));
     }
 
     long alarm() {

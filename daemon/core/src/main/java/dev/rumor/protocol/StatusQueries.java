@@ -7,8 +7,10 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
@@ -133,7 +135,8 @@ final class StatusQueries {
             return UNKNOWN;
         }
         List<String> missing = new ArrayList<>();
-        int stored = 0;
+        // A member that has just rejoined is listed with two origins, but has only one disk.
+        Set<String> holders = new LinkedHashSet<>();
         for (Member member : membership.all()) {
             // The origin stores a record before it sends the record.
             boolean isOrigin = member.origin().equals(origin);
@@ -141,13 +144,13 @@ final class StatusQueries {
             if (isStored && !isOrigin && !table.knowsGaps(member, log, number)) {
                 return UNKNOWN;
             }
-            if (isStored) {
-                stored += member.isActive() ? 1 : 0;
-            } else if (isAwaited.test(member) && missing.size() < MAX_NAMES) {
+            if (isStored && member.isActive()) {
+                holders.add(member.name());
+            } else if (!isStored && isAwaited.test(member) && missing.size() < MAX_NAMES) {
                 missing.add(member.name());
             }
         }
-        return new Message.StatusAnswer(0, true, stored, missing);
+        return new Message.StatusAnswer(0, true, holders.size(), missing);
     }
 
     /// Whether the member has stored or skipped the record.

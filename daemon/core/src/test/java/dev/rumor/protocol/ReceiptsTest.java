@@ -159,6 +159,27 @@ class ReceiptsTest {
     }
 
     @Test
+    void a_member_that_is_listed_with_its_former_origin_too_counts_once() {
+        Origin rejoined = new Origin("b", 9);
+        startWith(active(B), active(rejoined));
+        Position end = writeForAll();
+        receipt(B, end, Skipped.NONE);
+        receipt(rejoined, end, Skipped.NONE);
+        assertThat(status(end)).isEqualTo(new Message.StatusAnswer(2, true, 2, List.of("a")));
+    }
+
+    @Test
+    void a_node_that_can_confirm_nothing_sends_no_receipts() {
+        startWith();
+        Run run = TestHost.run(A, Position.START, 1, 1, 9);
+        host.isDiskBlocked = true;
+        send(A, new Message.Runs(new Message.Delivery(false, true), List.of(run)));
+        send(A, new Message.Vector(List.of(new Message.Stored(A, run.end(), Position.START, 0, 0)), false, true, true));
+        TestHost.pass(Duration.ofSeconds(1), host);
+        assertThat(host.sent(Message.Receipts.class)).isEmpty();
+    }
+
+    @Test
     void a_query_for_receipts_does_not_confirm_changes_that_the_map_lacks() {
         startWith();
         Position end = writeForAll();
