@@ -22,6 +22,9 @@ final class Sender {
 
     private static final int CHUNK_BYTES = 64 << 10;
 
+    /// With security, the peer verifies each run of another origin, and sends no heartbeat during a message.
+    private static final int VERIFIED_CHUNK_BYTES = 8 << 10;
+
     private static final int MAX_TRANSFERS_PER_LINK = 8;
 
     /// Where the peer is in the log of an origin.
@@ -302,7 +305,7 @@ final class Sender {
                 chunk.log.origin,
                 chunk.after,
                 chunk.log.positions.atOrBefore(chunk.upTo),
-                CHUNK_BYTES));
+                context.hasSecurity() && !directory.isOwn(chunk.log.origin) ? VERIFIED_CHUNK_BYTES : CHUNK_BYTES));
     }
 
     void sent(long reference, Position upTo) {

@@ -30,6 +30,11 @@ final class ConnectionLimits {
     private static final int MAX_FRAMES_PER_ITERATION = 4_096;
 
     private static final int MIN_FRAMES_PER_CONNECTION = 16;
+
+    /// A few frames can take long, because a node that catches up verifies the signature of each run. Its
+    /// heartbeats, its other links and the other nodes of its event loop must not wait for all of them.
+    static final Duration MAX_TIME_PER_ITERATION = Duration.ofMillis(10);
+
     private static final long IDLE_NANOS = Duration.ofMinutes(1).toNanos();
 
     /// Memory that Netty uses for an unsent message in addition to its bytes.
@@ -116,6 +121,7 @@ final class ConnectionLimits {
         private long lastActive;
         private long frames;
         private int framesInIteration;
+        private long nanosInIteration;
         private int incompleteBytes;
         private long receiveBufferBytes;
         private long unsentBytes;
@@ -134,17 +140,22 @@ final class ConnectionLimits {
             framesInIteration++;
         }
 
+        /// Counts the time for a frame towards [#hasReachedFrameLimit].
+        void frameProcessed(long nanos) {
+            nanosInIteration += nanos;
+        }
+
         /// Called when a client receives records. A client that waits for new records sends nothing, but is not
         /// idle.
         void markActive() {
             lastActive = System.nanoTime();
         }
 
-        /// Whether this connection has sent its maximum number of frames in this iteration. The caller then
+        /// Whether this connection has used its number of frames, or its time, in this iteration. The caller then
         /// stops reading from it until [#resetFrameCount] calls `resume`.
         boolean hasReachedFrameLimit() {
-            return framesInIteration
-                    >= Math.max(MIN_FRAMES_PER_CONNECTION, MAX_FRAMES_PER_ITERATION / Math.max(1, connections.size()));
+            int share = Math.max(MIN_FRAMES_PER_CONNECTION, MAX_FRAMES_PER_ITERATION / Math.max(1, connections.size()));
+            return framesInIteration >= share || nanosInIteration >= MAX_TIME_PER_ITERATION.toNanos();
         }
 
         /// Called after each read.
@@ -153,7 +164,7 @@ final class ConnectionLimits {
         ///     frames that have already arrived
         void resetFrameCount(Runnable resume) {
             if (!hasReachedFrameLimit()) {
-                framesInIteration = 0;
+                beginIteration();
             } else if (!resumeScheduled) {
                 resumeScheduled = true;
                 // A task that is not scheduled would run before the event loop reads from the other connections.
@@ -161,12 +172,17 @@ final class ConnectionLimits {
                         .schedule(
                                 () -> {
                                     resumeScheduled = false;
-                                    framesInIteration = 0;
+                                    beginIteration();
                                     resume.run();
                                 },
                                 0,
                                 TimeUnit.NANOSECONDS);
             }
+        }
+
+        private void beginIteration() {
+            framesInIteration = 0;
+            nanosInIteration = 0;
         }
 
         long idleNanos() {

@@ -51,6 +51,7 @@ final class PeerHandler extends SimpleChannelInboundHandler<ByteBuf> {
     protected void channelRead0(ChannelHandlerContext context, ByteBuf frame) throws MalformedException {
         connection.dataReceived();
         if (!connection.isClosing()) {
+            long start = System.nanoTime();
             connection.limits().frameReceived();
             Message message = PeerCodec.decode(frame.nioBuffer());
             if (message instanceof Message.Runs runs && AuthenticationHandler.identity(context.channel()) != null) {
@@ -60,10 +61,15 @@ final class PeerHandler extends SimpleChannelInboundHandler<ByteBuf> {
                 connection.expectedByPeer = ExpectedMember.decode(frame.nioBuffer());
             }
             events.received(connection, message, Framing.LENGTH_BYTES + frame.readableBytes());
+            // The end of a pause for time would also end the pause after a hello.
+            if (connection.isAccepted()) {
+                connection.limits().frameProcessed(System.nanoTime() - start);
+            }
             // The hello of a dialled peer says that it has accepted, so any message of any size can follow.
-            boolean isAhead = message instanceof Message.Hello && connection.isUndecidedDial();
-            if (isAhead || connection.limits().hasReachedFrameLimit()) {
+            if (message instanceof Message.Hello && connection.isUndecidedDial()) {
                 connection.framing().pause();
+            } else if (connection.limits().hasReachedFrameLimit()) {
+                connection.framing().pauseWhileOpen();
             }
         }
     }

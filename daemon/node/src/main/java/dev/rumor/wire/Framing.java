@@ -47,6 +47,7 @@ public final class Framing {
         private int maxFrameBytes;
         private boolean discards;
         private boolean paused;
+        private boolean resumesAtEnd;
         private boolean waitsForBackpressure;
         private ChannelHandlerContext context;
 
@@ -77,7 +78,22 @@ public final class Framing {
         /// Stops reading and decoding until [#resume] is called.
         public void pause() {
             paused = true;
+            resumesAtEnd = false;
             context.channel().config().setAutoRead(false);
+        }
+
+        /// Like [#pause], but the end of the connection also ends the pause, so that the last frames are not lost.
+        public void pauseWhileOpen() {
+            if (context.channel().isActive()) {
+                pause();
+                resumesAtEnd = true;
+            }
+        }
+
+        @Override
+        public void channelInactive(ChannelHandlerContext ignored) throws Exception {
+            paused &= !resumesAtEnd;
+            super.channelInactive(context);
         }
 
         public boolean isPaused() {

@@ -141,6 +141,23 @@ class ConnectionLimitsTest {
         assertThat(busy.hasReachedFrameLimit()).isFalse();
     }
 
+    @Test
+    void aConnectionWithFewSlowFramesPausesToo() {
+        ConnectionLimits.LimitedConnection slow = add();
+        long half = ConnectionLimits.MAX_TIME_PER_ITERATION.toNanos() / 2;
+        List<String> resumed = new ArrayList<>();
+        slow.frameProcessed(half);
+        slow.resetFrameCount(() -> resumed.add("too early"));
+        slow.frameProcessed(half);
+        assertThat(slow.hasReachedFrameLimit()).isFalse();
+        slow.frameProcessed(half);
+        assertThat(slow.hasReachedFrameLimit()).isTrue();
+        slow.resetFrameCount(() -> resumed.add("resumed"));
+        advanceTime(0);
+        assertThat(resumed).containsExactly("resumed");
+        assertThat(slow.hasReachedFrameLimit()).isFalse();
+    }
+
     private ConnectionLimits.LimitedConnection add() {
         EmbeddedChannel channel = new EmbeddedChannel();
         channel.freezeTime();

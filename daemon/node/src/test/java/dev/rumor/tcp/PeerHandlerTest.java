@@ -71,6 +71,20 @@ class PeerHandlerTest {
         channel.close();
     }
 
+    @Test
+    void theLastMessagesOfAPeerArriveAlthoughItsConnectionHasUsedItsTime() {
+        connection.accept("peer");
+        connection.limits().frameProcessed(ConnectionLimits.MAX_TIME_PER_ITERATION.toNanos());
+        channel.pipeline()
+                .fireChannelRead(Unpooled.wrappedBuffer(
+                        PeerCodec.encode(new Message.Ping(1)),
+                        PeerCodec.encode(new Message.Ping(2)),
+                        PeerCodec.encode(new Message.Ping(3))));
+        assertThat(events).containsExactly("Ping[number=1]");
+        channel.close();
+        assertThat(events).containsExactly("Ping[number=1]", "Ping[number=2]", "Ping[number=3]", "closed");
+    }
+
     private final class EventCollector implements PeerHandler.Events {
         @Override
         public void received(PeerConnection from, Message message, int bytes) {
