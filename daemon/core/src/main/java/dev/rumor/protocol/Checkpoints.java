@@ -144,17 +144,27 @@ final class Checkpoints {
                 current.add(new Mark(log.origin, log.received(), gaps));
             }
         }
+        if (!table.isEmpty()
+                && !isForced
+                && current.size() == marks.size()
+                && current.stream().allMatch(this::canWait)) {
+            return;
+        }
         List<Mark> changes = replaceAll(current);
         if (table.isEmpty()) {
             id = random.nextLong() >>> 2; // the receipts for the checkpoints of another root must not count
             changes = current;
-        } else if (changes.isEmpty() && !isForced) {
-            return;
         }
         table.issued(++id, changes);
         issuedAt = context.now();
         isUnsent = true;
         schedule();
+    }
+
+    /// A mark that only tolerates more gaps makes later confirmations shorter, so it needs no checkpoint of its own.
+    private boolean canWait(Mark mark) {
+        Mark last = marks.get(mark.origin());
+        return last != null && last.upTo().equals(mark.upTo()) && last.gapsUpTo() <= mark.gapsUpTo();
     }
 
     /// Ensures that a checkpoint contains this record. Returns the time at which its confirmations are due.

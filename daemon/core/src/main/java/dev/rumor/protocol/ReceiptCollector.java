@@ -73,6 +73,9 @@ final class ReceiptCollector {
             log.announcements = List.of();
             receivedCommits(announcements);
         }
+        if (routes.usesCheckpoints() && routes.collects(log.origin)) {
+            countSoon(); // all other members can have confirmed these records already
+        }
         expectCommit(log);
         sender.stored(log);
     }
@@ -174,6 +177,10 @@ final class ReceiptCollector {
         received(
                 child,
                 exceptions.stream().filter(each -> each.upTo().number() > 0).toList());
+        countSoon();
+    }
+
+    private void countSoon() {
         countAt = Math.min(countAt, context.now() + COUNT_NANOS);
     }
 

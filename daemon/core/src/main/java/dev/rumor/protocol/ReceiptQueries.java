@@ -82,7 +82,8 @@ final class ReceiptQueries {
 
     private boolean lacksReceipt(OriginLog log, Origin peer) {
         Member member = membership.get(peer);
-        return routes.collects(log.origin) && (member == null || table.storedBy(member, log) < log.expected);
+        return routes.collects(log.origin)
+                && (member == null ? membership.removal(peer) == null : table.storedBy(member, log) < log.expected);
     }
 
     /// While a member is missing, the origin can only announce a majority.

@@ -180,6 +180,21 @@ class ReceiptsTest {
     }
 
     @Test
+    void a_removed_member_that_stays_connected_is_not_asked_for_receipts() {
+        startWith(active(B));
+        connect(B);
+        merge(new Removal(B, Removal.Reason.ABSENT, 1, 0));
+        writeForAll();
+        TestHost.pass(Duration.ofSeconds(25), host);
+        assertThat(host.effects(Effect.Send.class))
+                .filteredOn(send -> send.message() instanceof Message.Vector vector
+                        && vector.isAnswerRequired()
+                        && !vector.isComplete())
+                .flatMap(Effect.Send::links)
+                .containsOnly((long) A.tag());
+    }
+
+    @Test
     void a_query_for_receipts_does_not_confirm_changes_that_the_map_lacks() {
         startWith();
         Position end = writeForAll();

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /// Checks that a member is absent at a node if no chain of [Contacts] has connected the two for [#LIMIT]. The node
-/// must have known the member for this time, and must not have paused.
+/// must have known the member for this time, and must not have paused or waited for its disk to start.
 final class CompletenessCheck {
 
     private static final Duration LIMIT = Duration.ofSeconds(25);
@@ -34,7 +34,7 @@ final class CompletenessCheck {
         BitSet[] partners = contacts.findPartners(now);
         for (ProcessView judge : processes) {
             BitSet reached = partners[judge.host.number()];
-            if (judge.isAwakeSince(since) && reached.cardinality() < numbers.size()) {
+            if (judge.couldJudgeSince(since) && reached.cardinality() < numbers.size()) {
                 judge.verdicts().stream()
                         .filter(verdict -> !verdict.isAbsent() && verdict.knownSince() <= since)
                         .map(verdict -> verdict.member().name())

@@ -172,6 +172,9 @@ public final class DetectorChecker implements SimulationObserver {
         if (isRequest(event) || event instanceof Event.Damaged) {
             steadyState.changed();
         }
+        if (event instanceof Event.OriginOpened) {
+            process.originOpened(simulation.now());
+        }
         // Before the cluster version 0.4, a link can change a verdict without a new version of the member list.
         boolean hasOtherLinks = event instanceof Event.Disconnected;
         for (int k = 0; k < effects.size(); k++) {
@@ -196,6 +199,8 @@ public final class DetectorChecker implements SimulationObserver {
     private void effectCaused(ProcessView process, Effect effect) {
         if (effect instanceof Effect.Skip) {
             steadyState.changed(); // the node has waited up to a minute for the origin of these records
+        } else if (effect instanceof Effect.OpenOrigin) {
+            process.openingOrigin();
         } else if (effect instanceof Effect.SaveClusterVersion save) {
             process.raised(save.version());
             processesChanged();

@@ -31,6 +31,12 @@ final class ProcessView {
     /// The value of [#awakeSince] before that pause.
     private long awakeBeforePause;
 
+    /// Until the disk has stored its first origin, a node says that it does not know who is absent.
+    private boolean awaitsDisk;
+
+    private boolean hasOrigin;
+    private long originSince;
+
     ProcessView(SimulatedHost host, long now) {
         this.host = host;
         this.clusterVersion = host.disk().clusterVersion();
@@ -66,6 +72,21 @@ final class ProcessView {
     }
 
     // --- verdicts
+
+    void openingOrigin() {
+        awaitsDisk = !hasOrigin;
+    }
+
+    void originOpened(long now) {
+        originSince = hasOrigin ? originSince : now;
+        hasOrigin = true;
+        awaitsDisk = false;
+    }
+
+    /// Whether neither a pause nor the disk has kept the failure detector from running since this time.
+    boolean couldJudgeSince(long time) {
+        return isAwakeSince(time) && !awaitsDisk && originSince <= time;
+    }
 
     boolean isOutdated() {
         return membersVersion != host.node().membersVersion();

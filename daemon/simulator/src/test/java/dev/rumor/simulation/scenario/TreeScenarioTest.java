@@ -79,6 +79,19 @@ class TreeScenarioTest {
 
     // --- receipts
 
+    @Test
+    void aRootThatStoresARecordLastCommitsIt() {
+        TestCluster cluster = startedTree(12);
+        cluster.run(30);
+        cluster.host(0).setSyncDelay(Delay.constant(Duration.ofSeconds(3)));
+        SimulatedHost writer = cluster.host(11);
+        writer.broadcast(1, 100);
+        cluster.run(15);
+        assertThat(writer.status().logs())
+                .singleElement()
+                .satisfies(log -> assertThat(log.committed()).isEqualTo(TestCluster.lastOwnNumber(writer)));
+    }
+
     /// Case 10: a member with few records does not hide the receipts of the members below it. Case 13: it still
     /// forwards records.
     @Test

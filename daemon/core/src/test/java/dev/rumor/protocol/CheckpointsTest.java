@@ -1,0 +1,45 @@
+package dev.rumor.protocol;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rumor.protocol.log.Position;
+import dev.rumor.protocol.log.Run;
+import dev.rumor.protocol.message.Message;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class CheckpointsTest {
+
+    private final TestHost root = start("a");
+    private final TestHost first = start("b");
+    private final TestHost second = start("c");
+
+    private static TestHost start(String name) {
+        return TestHost.started(
+                Settings.of(name, "test", List.of(name + ":1"), false, "0.4.0").withTree(new Settings.Tree(2, 4)));
+    }
+
+    private void pass(int seconds) {
+        TestHost.pass(Duration.ofSeconds(seconds), root, first, second);
+    }
+
+    @Test
+    void trimming_a_gap_causes_no_checkpoint() {
+        TestHost.connect(1, first, root);
+        TestHost.connect(2, second, root);
+        pass(60);
+        root.handle(
+                new Event.BroadcastRequested(1, new Run.Draft(List.of(new byte[9])), Quorum.ONE, TestHost.WALL_MILLIS));
+        Position end = root.runs(root.origin()).getLast().end();
+        root.handle(new Event.Received(
+                1, new Message.Commits(List.of(new Message.Commit(root.origin(), end, 2, 0, false, end.number())))));
+        pass(10);
+        List<Message.Checkpoint> before = root.sent(Message.Checkpoint.class);
+        assertThat(before.getLast().marks()).containsExactly(new Message.Mark(root.origin(), end, 0));
+
+        root.handle(new Event.Trimmed(List.of(new Event.LogBegin(root.origin(), end)), root.storedBytes()));
+        pass(10);
+        assertThat(root.sent(Message.Checkpoint.class)).isEqualTo(before);
+    }
+}
