@@ -143,6 +143,7 @@ final class Tree implements Routing {
     /// Both ends send their vectors when they start to send each other records.
     private void changed(Link link) {
         link.isPositionKnown = false;
+        link.useChangedAt = context.now();
         link.cursors.clear();
         if (link.up != TreeLink.NONE || link.down != TreeLink.NONE) {
             listener.vectorDue(link);

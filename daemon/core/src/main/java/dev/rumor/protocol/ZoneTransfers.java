@@ -16,6 +16,9 @@ final class ZoneTransfers {
     /// A transfer is slow after this time, and causes a notice each time that it passes again.
     private static final long NOTICE_NANOS = Duration.ofMillis(500).toNanos();
 
+    /// How long a zone usually takes to catch up.
+    private static final long CATCH_UP_NANOS = Duration.ofSeconds(30).toNanos();
+
     private final Context context;
     private final Paths paths;
     private final Routing routes;
@@ -51,9 +54,11 @@ final class ZoneTransfers {
     }
 
     /// The links of a tree change while a zone catches up, and would carry the old records back to their own zone.
+    /// A wrong clock makes each record seem old, so a link that has kept its use carries all of them.
     boolean wouldReturn(Run run, Link link) {
         long ageMillis = context.wallMillis() - (run.clock() >>> Run.CLOCK_COUNTER_BITS);
         return routes.isForwarding()
+                && context.now() < link.useChangedAt + CATCH_UP_NANOS
                 && ageMillis > PATIENCE_NANOS / 1_000_000
                 && paths.leadsIntoZoneOf(link, run.origin());
     }

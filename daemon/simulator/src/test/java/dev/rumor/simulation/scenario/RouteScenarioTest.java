@@ -291,6 +291,20 @@ class RouteScenarioTest {
 
     // --- zones
 
+    @Test
+    void aClockThatIsAheadDelaysNoRecordOnItsDetourThroughAnotherZone() {
+        TestCluster cluster = new TestCluster(options(4)
+                .withZones(Zones.of(2, Delay.constant(HOP)))
+                .withSettings(settings -> settings.withTree(new Settings.Tree(2, 2))));
+        cluster.host(0).setClockOffset(Duration.ofSeconds(10));
+        cluster.disconnect(1, 3);
+        cluster.simulation.start();
+        cluster.run(90);
+
+        assertThat(cluster.host(1).zone()).isEqualTo(cluster.host(3).zone());
+        assertThat(delivery(cluster, cluster.host(3), hosts(cluster, 0, 4))).isLessThan(HOP.multipliedBy(5));
+    }
+
     /// A record needs eight seconds to cross, so gossip shows it long before it arrives.
     @ParameterizedTest
     @ValueSource(ints = {6, 30})
