@@ -24,7 +24,7 @@ record PlantedBug(String description, long seed, String file, String original, S
             // The author of these bugs had not read the checks of the swarm.
             new PlantedBug(
                     "a comparison that excludes the newest records counts as a receipt for them",
-                    8,
+                    6,
                     "protocol/AntiEntropy.java",
                     "return digest.vector() == logs.vectorHash(Long.MAX_VALUE);",
                     "return isEqual;"),
@@ -139,7 +139,7 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "if (next.previous().number() >= 0) {"),
             new PlantedBug(
                     "no member collects the receipts for the records of an absent member",
-                    10,
+                    6,
                     "protocol/Mesh.java",
                     "|| linkToOrigin(origin) == null && collectsForAbsent()",
                     "|| false"),
@@ -151,13 +151,13 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "written = gap.upTo().equals(written) ? gap.upTo() : written;"),
             new PlantedBug(
                     "a node replaces damaged records in any order, and forgets those that are still missing",
-                    468,
+                    554,
                     "protocol/OriginLog.java",
                     "run.previous().equals(repairs.getOrDefault(gap.after(), gap.after()))",
                     "run.previous().number() >= gap.after().number()"),
             new PlantedBug(
                     "a removed node continues to write under its old origin",
-                    6,
+                    11,
                     "protocol/Presence.java",
                     "if (removal != null && !isLeaving) {",
                     "if (removal != null && isLeaving) {"),
@@ -258,7 +258,7 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "map.advance(progress);"),
             new PlantedBug(
                     "a node accepts peers of an older release after the cluster version has risen",
-                    77,
+                    147,
                     "protocol/VersionAgreement.java",
                     "return peer.clusterVersion().isBefore(current)",
                     "return current.isBefore(ClusterVersion.V0_2)"),

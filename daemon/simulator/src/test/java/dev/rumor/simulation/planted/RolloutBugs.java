@@ -14,7 +14,7 @@ final class RolloutBugs {
                     "targets.get(k).stage() <= stage + 1;"),
             new PlantedBug(
                     "rollouts: a stage begins while members of the previous one are soaking",
-                    1,
+                    3,
                     "state/RolloutTally.java",
                     "&& hosts(HostPhase.SOAKING).isEmpty() && !isTooSilent()",
                     "&& !hosts(HostPhase.HEALTHY).isEmpty() && !isTooSilent()"),
@@ -38,7 +38,7 @@ final class RolloutBugs {
                     ">= 0"),
             new PlantedBug(
                     "rollouts: a member returns to the staged values after a restart",
-                    7,
+                    12,
                     "state/RolloutNotes.java",
                     "notes.putAll(RolloutNote.decode(saved.bytes()));",
                     "RolloutNote.decode(saved.bytes());"),
