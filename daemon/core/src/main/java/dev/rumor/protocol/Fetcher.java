@@ -504,7 +504,8 @@ final class Fetcher {
         }
     }
 
-    /// Whether a new request would probably cause a second copy, because the first one is slow or still collected.
+    /// Whether a new request would probably cause a second copy, because the first one is slow or a member still
+    /// collects it.
     private boolean isOnTheWay(Key key, Request request, Link source) {
         long waited = context.now() - request.waitingSince;
         if (request.source != null) {
@@ -512,7 +513,11 @@ final class Fetcher {
         }
         boolean isExpected = isPushEnabled && !key.isRepair() && !request.wasPassed && request.refusals.isEmpty();
         long patience = zones.isBusy() ? MAX_TRANSFER_NANOS : ZoneTransfers.PATIENCE_NANOS;
-        boolean isCollected = waited < collectNanos && !routes.isForwarding() && routes.receives(key.origin());
+        // Nobody collects the records that this node has missed before the link existed.
+        boolean isCollected = waited < collectNanos
+                && source.connectedAt + collectNanos <= request.waitingSince
+                && !routes.isForwarding()
+                && routes.receives(key.origin());
         return isExpected && (isCollected || waited < patience && zones.crossesZones(source));
     }
 

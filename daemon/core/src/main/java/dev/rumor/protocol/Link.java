@@ -82,7 +82,7 @@ final class Link implements Peer {
     /// When this link last had a use.
     long usedAt;
 
-    /// When one end has last changed its use of the link in the tree.
+    /// When either end last changed its use of the link in the tree.
     long useChangedAt;
 
     /// How this node uses the link to a member that is closer to the root of the tree.

@@ -39,6 +39,10 @@ final class ReceiptCollector {
     /// The collected logs that have new receipts.
     private final Set<OriginLog> changed = new LinkedHashSet<>();
 
+    /// The logs to count at [#countAt]: all of them after a confirmation, and otherwise those that have grown.
+    private final Set<OriginLog> grown = new LinkedHashSet<>();
+
+    private boolean hasConfirmations;
     private long countAt = Context.NEVER;
     private int activeVersion;
     private boolean hasLostLink;
@@ -74,7 +78,8 @@ final class ReceiptCollector {
             receivedCommits(announcements);
         }
         if (routes.usesCheckpoints() && routes.collects(log.origin)) {
-            countSoon(); // all other members can have confirmed these records already
+            grown.add(log); // all other members may already have confirmed these records
+            countSoon();
         }
         expectCommit(log);
         sender.stored(log);
@@ -177,6 +182,7 @@ final class ReceiptCollector {
         received(
                 child,
                 exceptions.stream().filter(each -> each.upTo().number() > 0).toList());
+        hasConfirmations = true;
         countSoon();
     }
 
@@ -458,11 +464,14 @@ final class ReceiptCollector {
         if (context.now() >= countAt) {
             countAt = Context.NEVER;
             for (OriginLog log : logs.all()) {
-                if (routes.collects(log.origin) && (needsReceipts(log) || log.waits > 0)) {
+                boolean isDue = hasConfirmations || grown.contains(log);
+                if (isDue && routes.collects(log.origin) && (needsReceipts(log) || log.waits > 0)) {
                     table.removeImplied(log);
                     evaluate(log, true);
                 }
             }
+            hasConfirmations = false;
+            grown.clear();
         }
     }
 

@@ -22,7 +22,8 @@ final class Sender {
 
     private static final int CHUNK_BYTES = 64 << 10;
 
-    /// With security, the peer verifies each run of another origin, and sends no heartbeat during a message.
+    /// With security, the peer verifies each run of another origin. It sends no heartbeat until it has processed a
+    /// message, so these messages are small.
     private static final int VERIFIED_CHUNK_BYTES = 8 << 10;
 
     private static final int MAX_TRANSFERS_PER_LINK = 8;

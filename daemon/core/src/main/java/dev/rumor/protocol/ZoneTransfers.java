@@ -54,7 +54,7 @@ final class ZoneTransfers {
     }
 
     /// The links of a tree change while a zone catches up, and would carry the old records back to their own zone.
-    /// A wrong clock makes each record seem old, so a link that has kept its use carries all of them.
+    /// A wrong clock makes each record seem old, so the rule applies only shortly after a change of the link.
     boolean wouldReturn(Run run, Link link) {
         long ageMillis = context.wallMillis() - (run.clock() >>> Run.CLOCK_COUNTER_BITS);
         return routes.isForwarding()

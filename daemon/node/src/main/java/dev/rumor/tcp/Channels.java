@@ -186,6 +186,10 @@ final class Channels {
                         DropReason.CREDENTIALS_REVOKED,
                         "closed the connection to " + Sockets.text(each.remoteAddress())
                                 + ": it was opened with credentials that are no longer accepted");
+                Framing.Decoder framing = each.pipeline().get(Framing.Decoder.class);
+                if (framing != null) {
+                    framing.discard(); // the end of the connection would deliver its waiting frames
+                }
                 // This skips the TLS handler, which would continue to read while it waits to send its last message.
                 each.pipeline().firstContext().close();
             }

@@ -61,7 +61,8 @@ final class PeerHandler extends SimpleChannelInboundHandler<ByteBuf> {
                 connection.expectedByPeer = ExpectedMember.decode(frame.nioBuffer());
             }
             events.received(connection, message, Framing.LENGTH_BYTES + frame.readableBytes());
-            // The end of a pause for time would also end the pause after a hello.
+            // Time counts only after the handshake, because its scheduled resume would also end the pause after a
+            // hello.
             if (connection.isAccepted()) {
                 connection.limits().frameProcessed(System.nanoTime() - start);
             }

@@ -82,7 +82,7 @@ public final class Framing {
             context.channel().config().setAutoRead(false);
         }
 
-        /// Like [#pause], but the end of the connection also ends the pause, so that the last frames are not lost.
+        /// Like [#pause], but an orderly end of the connection also ends this pause.
         public void pauseWhileOpen() {
             if (context.channel().isActive()) {
                 pause();

@@ -183,9 +183,15 @@ final class CopyVerifier {
                 .filter(entry -> entry.lifetime().isWhileUp() && !entry.isTombstone() && isCurrent(entry))
                 .filter(entry -> entry.version().id().origin().name().equals(reported.member())
                         && reported.progress().includes(entry.version())
-                        && MapAgreement.isNewer(entry, reported.entries().get(entry.key())))
+                        && lacksValue(reported, entry.key()))
                 .map(KeyEntry::toTombstone)
                 .toList());
+    }
+
+    /// An older value of the writer can be in use, and would end together with the newer one.
+    private static boolean lacksValue(ReportedMap reported, String key) {
+        KeyEntry entry = reported.entries().get(key);
+        return entry == null || entry.isTombstone();
     }
 
     /// Only its writer can repeat a while-up value. When it has ended, the value that it has replaced must end too.

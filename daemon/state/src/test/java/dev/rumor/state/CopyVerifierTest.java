@@ -229,19 +229,19 @@ class CopyVerifierTest {
     }
 
     /// Only the victim has a while-up value of the writer. All other members have passed its record.
-    private void loseWhileUpValue() {
+    private void loseWhileUpValue(String key) {
         members.forEach(each -> each.map.setPresence(writer.origin, WriterState.REACHABLE));
         Stream.of(attacker, victim).forEach(each -> each.receiveAll(writer));
         TestNode beforeTheLoss = new TestNode("writer");
         beforeTheLoss.put("key", "true");
-        victim.receive(beforeTheLoss.write(new Draft("up", new byte[] {'1'}, Lifetime.WHILE_UP, null)));
+        victim.receive(beforeTheLoss.write(new Draft(key, new byte[] {'1'}, Lifetime.WHILE_UP, null)));
         long last = victim.map.applied(writer.origin);
         Stream.of(writer, honest, attacker).forEach(each -> each.map.skip(writer.origin, last));
     }
 
     @Test
     void aWhileUpValueEndsIfItsWriterHasLostItToo() {
-        loseWhileUpValue();
+        loseWhileUpValue("up");
         connect(writer, honest, attacker);
         runSeconds(120);
         assertThat(victim.values()).containsExactly("key=true");
@@ -249,8 +249,16 @@ class CopyVerifierTest {
     }
 
     @Test
+    void aLostWhileUpValueDoesNotDeleteTheValueThatItsWriterStillHas() {
+        loseWhileUpValue("key");
+        connect(writer, honest, attacker);
+        runSeconds(120);
+        assertThat(repeated).isEmpty();
+    }
+
+    @Test
     void otherMembersCannotEndAWhileUpValueByLackingIt() {
-        loseWhileUpValue();
+        loseWhileUpValue("up");
         connect(honest, attacker);
         runSeconds(120);
         assertThat(victim.values()).containsExactly("key=true", "up=1");

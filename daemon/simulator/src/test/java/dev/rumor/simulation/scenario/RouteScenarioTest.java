@@ -118,6 +118,19 @@ class RouteScenarioTest {
     }
 
     @Test
+    void aMemberThatReturnsDoesNotWaitForTheDeliveryBudget() {
+        TestCluster cluster =
+                settled(options(3).withSettings(settings -> settings.withDeliveryBudget(Duration.ofSeconds(30))));
+        cluster.host(2).kill();
+        cluster.host(1).broadcast(1, 100);
+        cluster.run(40);
+        cluster.host(2).start();
+        cluster.run(3);
+
+        cluster.assertAllHave(1);
+    }
+
+    @Test
     void aTreeThatBecomesAMeshDoesNotRepeatAllReceiptsForEachNewLink() {
         int members = 36;
         TestCluster cluster = settled(SimulationOptions.of(members + 6, 1)
