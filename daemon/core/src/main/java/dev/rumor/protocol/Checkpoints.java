@@ -161,7 +161,7 @@ final class Checkpoints {
         schedule();
     }
 
-    /// A mark that only tolerates more gaps makes later confirmations shorter, so it needs no checkpoint of its own.
+    /// Whether the log has not grown. More trimmed gaps only shorten the confirmations, so they need no checkpoint.
     private boolean canWait(Mark mark) {
         Mark last = marks.get(mark.origin());
         return last != null && last.upTo().equals(mark.upTo()) && last.gapsUpTo() <= mark.gapsUpTo();

@@ -61,8 +61,7 @@ final class PeerHandler extends SimpleChannelInboundHandler<ByteBuf> {
                 connection.expectedByPeer = ExpectedMember.decode(frame.nioBuffer());
             }
             events.received(connection, message, Framing.LENGTH_BYTES + frame.readableBytes());
-            // Time counts only after the handshake, because its scheduled resume would also end the pause after a
-            // hello.
+            // The time limit schedules a resume. During the handshake, this would end the pause below too early.
             if (connection.isAccepted()) {
                 connection.limits().frameProcessed(System.nanoTime() - start);
             }

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /// Checks that a member is absent at a node if no chain of [Contacts] has connected the two for [#LIMIT]. The node
-/// must have known the member for this time, and must not have paused or waited for its disk to start.
+/// must have known the member for this time, and must not have paused or waited to write its origin.
 final class CompletenessCheck {
 
     private static final Duration LIMIT = Duration.ofSeconds(25);

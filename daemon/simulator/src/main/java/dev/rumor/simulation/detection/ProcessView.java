@@ -31,7 +31,7 @@ final class ProcessView {
     /// The value of [#awakeSince] before that pause.
     private long awakeBeforePause;
 
-    /// Until the disk has stored its first origin, a node says that it does not know who is absent.
+    /// The failure detector starts only after the node has written its origin to the disk.
     private boolean awaitsDisk;
 
     private boolean hasOrigin;
@@ -83,7 +83,7 @@ final class ProcessView {
         awaitsDisk = false;
     }
 
-    /// Whether neither a pause nor the disk has kept the failure detector from running since this time.
+    /// Whether the process has run since this time without a pause, and without waiting to write its origin.
     boolean couldJudgeSince(long time) {
         return isAwakeSince(time) && !awaitsDisk && originSince <= time;
     }
