@@ -123,7 +123,7 @@ final class Dials {
         return link.up != TreeLink.NONE
                 || link.down != TreeLink.NONE
                 || !link.cursors.isEmpty()
-                || membership.removal(link.origin()) != null // see EntryVerifier#undoLoneRemoval
+                || membership.removal(link.origin()) != null // see DisputedRemovals
                 || watched.contains(link.name())
                 || uplinks.contains(link.name());
     }

@@ -35,9 +35,6 @@ final class EntryVerifier {
     /// The rest of a message is ignored after this number of refused entries, because each one costs CPU time.
     private static final int MAX_REFUSED = 256;
 
-    /// How long a removed member can take to learn of its removal after it has connected.
-    private static final long RETURN_NANOS = Duration.ofSeconds(10).toNanos();
-
     private static final long MAX_AHEAD_MILLIS = Duration.ofMinutes(1).toMillis();
 
     /// Why an entry is not accepted.
@@ -55,6 +52,7 @@ final class EntryVerifier {
     private final Logs logs;
     private final Routing routes;
     private final Witnesses witnesses;
+    private final DisputedRemovals disputes;
 
     /// The number of origins that each peer has added since the quota began.
     private final Map<String, Integer> added = new LinkedHashMap<>();
@@ -68,7 +66,8 @@ final class EntryVerifier {
             Presence presence,
             Links links,
             Logs logs,
-            Routing routes) {
+            Routing routes,
+            DisputedRemovals disputes) {
         this.context = context;
         this.settings = settings;
         this.membership = membership;
@@ -76,7 +75,8 @@ final class EntryVerifier {
         this.links = links;
         this.logs = logs;
         this.routes = routes;
-        this.witnesses = new Witnesses(membership);
+        this.witnesses = disputes.witnesses();
+        this.disputes = disputes;
     }
 
     void verify(Link link, Message.Entries message, Consumer<Entry> merge) {
@@ -120,7 +120,12 @@ final class EntryVerifier {
     // --- members
 
     private Problem check(Link link, Member member) {
-        undoLoneRemoval(link, member);
+        Removal removal = membership.removal(member.origin());
+        if (removal != null
+                && removal.reason() == Removal.Reason.ABSENT
+                && isSigned(member, removal.proof().key())) {
+            disputes.listedBy(link, member, removal);
+        }
         Member known = membership.get(member.origin());
         if (membership.removal(member.origin()) != null || known != null && known.merge(member) == known) {
             return null; // changes nothing
@@ -147,25 +152,6 @@ final class EntryVerifier {
         Proof proof = member.proof();
         return key.equals(proof.key())
                 && context.signatures().isSigned(member.statement(settings.cluster()), proof.signature(), key);
-    }
-
-    /// This node can have removed an absent member just before its return, so that no other member agrees.
-    /// If two members had removed it, it would have a new origin by now.
-    private void undoLoneRemoval(Link link, Member member) {
-        Origin origin = member.origin();
-        Removal removal = membership.removal(origin);
-        if (removal == null
-                || removal.reason() != Removal.Reason.ABSENT
-                || !isSigned(member, removal.proof().key())) {
-            return;
-        }
-        Link direct = links.to(origin.name());
-        if (direct == null) {
-            links.seek(member);
-        } else if (direct != link && direct.isTo(origin) && context.now() >= direct.connectedAt + RETURN_NANOS) {
-            membership.deleteRemoval(origin);
-            logs.reopen(origin);
-        }
     }
 
     /// The authority can have been replaced since the proof was created. Other members then confirm the key.
@@ -211,7 +197,7 @@ final class EntryVerifier {
     /// This node does not know the name, but the member can have joined a moment ago.
     private boolean isFormerMember(Link link, Removal removal) {
         return isSigned(removal, removal.proof().key())
-                || witnesses.areTwo(link, removal.statement(settings.cluster()));
+                || witnesses.areTwo(link.name(), removal.statement(settings.cluster()));
     }
 
     private boolean isSigned(Removal removal, String key) {
@@ -240,7 +226,7 @@ final class EntryVerifier {
         if (origin.name().equals(settings.name())) {
             // This node has forgotten a former origin, or only has to join again.
             return membership.get(origin) == null && isOwnKey(removal.proof())
-                    || witnesses.areTwo(link, removal.statement(settings.cluster()));
+                    || witnesses.areTwo(link.name(), removal.statement(settings.cluster()));
         }
         Link direct = links.to(origin.name());
         Member member = membership.get(origin);

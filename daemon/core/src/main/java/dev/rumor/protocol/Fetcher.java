@@ -202,6 +202,7 @@ final class Fetcher {
         }
         Request request = requests.get(new Key(stored.origin(), false));
         if (request != null) {
+            request.skippedBy.put(link, stored.skipped());
             withdrawRefusal(link, stored, request);
         }
     }
@@ -376,13 +377,17 @@ final class Fetcher {
     }
 
     /// A member without a link cannot refuse a request, but its receipt shows whether it lacks the next records.
-    void described(Message.Receipt receipt) {
+    /// Neither can it provide records that the peer in between has skipped.
+    void described(Link link, Message.Receipt receipt) {
         for (boolean isRepair : new boolean[] {false, true}) {
             Request request = requests.get(new Key(receipt.origin(), isRepair));
             Position after = request == null || request.refusals.isEmpty() ? null : request.after;
             if (after != null
                     && (receipt.upTo().number() <= after.number()
-                            || receipt.skipped().contains(after.number() + 1))) {
+                            || receipt.skipped().contains(after.number() + 1)
+                            || request.skippedBy
+                                    .getOrDefault(link, Message.Skipped.NONE)
+                                    .contains(after.number() + 1))) {
                 String name = receipt.member().name();
                 Message.Unavailable answer = new Message.Unavailable(receipt.origin(), after, Position.START, false);
                 request.refusals.putIfAbsent(name, new Refusal(membership.get(name), answer));

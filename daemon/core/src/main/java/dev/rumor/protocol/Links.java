@@ -375,19 +375,17 @@ final class Links {
     }
 
     /// The known process has answered. It keeps its name, unless both processes were accepted by other members
-    /// while the network was partitioned: then the newer one gets it. A message of a process that has ended in
-    /// the meantime can therefore not stop its successor.
+    /// while the network was partitioned: then the newer one gets it, and the other one is refused when it connects
+    /// again. Only a process that answers a later ping stops another one, so a late hello of a dead one cannot.
     private void rivalRefused(Link known) {
         Link rival = takeRival(known);
         if (rival == null) {
             return;
         }
-        String text = "another node has the name '" + known.name() + "'";
         if (rival.hello.wasAccepted() && isNewer(rival.hello, known.hello)) {
-            refuse(known, Reason.NAME_IN_USE, text);
             accept(rival);
         } else {
-            refuse(rival, Reason.NAME_IN_USE, text);
+            refuse(rival, Reason.NAME_IN_USE, "another node has the name '" + known.name() + "'");
         }
     }
 

@@ -184,7 +184,7 @@ final class MessageVerifier implements Verifier {
         if (!directory.isOwn(origin) || position.number() == 0 || logs.contains(origin, position)) {
             return isKnown(origin);
         }
-        if (witnesses.areTwo(link, "lost records of " + origin)) {
+        if (witnesses.areTwo(link.name(), "lost records of " + origin)) {
             directory.lostRecords();
         } else if (context.now() >= link.nextOwnLogRequest) {
             link.nextOwnLogRequest = context.now() + OWN_LOG_NANOS;

@@ -52,6 +52,7 @@ public final class Node implements Links.Listener, Routing.Listener {
     private final Retention retention;
     private final ClosedLogs closedLogs;
     private final Departures departures;
+    private final DisputedRemovals disputes;
     private final Verifier verifier;
     private int membersVersion = -1;
     private int listVersion = -1;
@@ -111,6 +112,8 @@ public final class Node implements Links.Listener, Routing.Listener {
         this.publisher = new Publisher(context, settings, directory, logs, receipts, throttle, links::requireVersion);
         this.closedLogs = new ClosedLogs(context, logs, membership, retention);
         this.departures = new Departures(context, links, logs, membership, presence, publisher, antiEntropy);
+        this.disputes = new DisputedRemovals(
+                context, settings, directory, membership, presence, links, logs, relay, new Witnesses(membership));
         this.verifier = context.hasSecurity()
                 ? new MessageVerifier(
                         context,
@@ -118,7 +121,7 @@ public final class Node implements Links.Listener, Routing.Listener {
                         membership,
                         logs,
                         routes,
-                        new EntryVerifier(context, settings, membership, presence, links, logs, routes))
+                        new EntryVerifier(context, settings, membership, presence, links, logs, routes, disputes))
                 : Verifier.NONE;
     }
 
@@ -294,7 +297,9 @@ public final class Node implements Links.Listener, Routing.Listener {
             case Message.Subscribe subscribe -> sender.subscribed(link, subscribe);
             case Message.InTransit _ -> zones.noticed(link);
             case Message.Relayed message -> {
-                if (!routes.isForwarding()) {
+                if (!message.statements().removed().isEmpty()) {
+                    disputes.received(link, message);
+                } else if (!routes.isForwarding()) {
                     relayed.received(link, message);
                 }
             }

@@ -1,6 +1,5 @@
 package dev.rumor.protocol;
 
-import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.protocol.message.Message.Relayed;
@@ -8,7 +7,7 @@ import dev.rumor.protocol.message.Message.Statements;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
-/// Carries receipts and commits between two members of a mesh that have no link. The members in between keep no state.
+/// Carries statements between two members that have no link. The members in between keep no state.
 /// With security, the sender signs its statements, so these members cannot forge them.
 @NullMarked
 final class Relay {
@@ -31,13 +30,23 @@ final class Relay {
         if (receivers.isEmpty() || statements.isEmpty()) {
             return;
         }
-        Origin own = directory.origin();
-        String signature = context.hasSecurity()
+        String signature = sign(statements);
+        receivers.forEach(each -> forward(new Relayed(directory.origin(), each, 0, statements, signature)));
+    }
+
+    /// Leaves the way to the peer, because the graph of this node contains no removed member.
+    void sendThrough(Link link, Origin receiver, Statements statements) {
+        if (paths.isSupported()) {
+            context.send(link, new Relayed(directory.origin(), receiver, 0, statements, sign(statements)));
+        }
+    }
+
+    private String sign(Statements statements) {
+        return context.hasSecurity()
                 ? context.signatures()
-                        .sign(statements.text(settings.cluster(), own))
+                        .sign(statements.text(settings.cluster(), directory.origin()))
                         .signature()
                 : "";
-        receivers.forEach(each -> forward(new Relayed(own, each, 0, statements, signature)));
     }
 
     private void forward(Relayed message) {
@@ -56,21 +65,22 @@ final class Relay {
             }
             return false;
         }
-        Member sender = membership.get(message.from());
-        return sender != null && (!context.hasSecurity() || isAuthentic(link, message, sender));
+        boolean isKnown = membership.get(message.from()) != null
+                || !message.statements().removed().isEmpty() && membership.removal(message.from()) != null;
+        return isKnown && (!context.hasSecurity() || isAuthentic(link, message));
     }
 
-    private boolean isAuthentic(Link link, Relayed message, Member sender) {
+    private boolean isAuthentic(Link link, Relayed message) {
+        Origin sender = message.from();
         Statements statements = message.statements();
-        String text = statements.text(settings.cluster(), sender.origin());
-        boolean isAuthentic = statements.areAbout(sender.origin())
-                && context.signatures()
-                        .isSigned(text, message.signature(), sender.proof().key());
+        String text = statements.text(settings.cluster(), sender);
+        boolean isAuthentic = statements.areAbout(sender)
+                && context.signatures().isSigned(text, message.signature(), membership.keyOf(sender));
         if (!isAuthentic) {
             context.refuse(
                     Effect.Warn.Kind.FORGED,
                     link,
-                    "the receipts and commits of " + sender.origin() + ": this member has not signed them as its own");
+                    "the statements of " + sender + ": this member has not signed them as its own");
         }
         return isAuthentic;
     }

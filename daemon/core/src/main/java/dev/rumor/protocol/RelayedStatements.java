@@ -21,7 +21,7 @@ record RelayedStatements(
             return;
         }
         Statements statements = message.statements();
-        statements.receipts().forEach(fetcher::described);
+        statements.receipts().forEach(each -> fetcher.described(link, each));
         receipts.received(
                 link, statements.receipts().stream().filter(this::counts).toList());
         receipts.receivedCommits(statements.commits());

@@ -25,9 +25,9 @@ final class Witnesses {
         this.membership = membership;
     }
 
-    /// Adds the statement of this peer, and returns whether another member has made it too.
-    boolean areTwo(Link link, String statement) {
-        return areEnough(link, statement, 2);
+    /// Adds the statement of this member, and returns whether another member has made it too.
+    boolean areTwo(String witness, String statement) {
+        return areEnough(witness, statement, 2);
     }
 
     /// Adds the statement of this peer, and returns whether a majority has made it.
@@ -35,18 +35,18 @@ final class Witnesses {
     /// @param subject the name of the member that the statement is about, which does not count
     boolean areMajority(Link link, String statement, String subject) {
         int members = membership.all().size() - membership.named(subject).size();
-        return areEnough(link, statement, Math.min(MAX_MAJORITY, members / 2 + 1));
+        return areEnough(link.name(), statement, Math.min(MAX_MAJORITY, members / 2 + 1));
     }
 
-    private boolean areEnough(Link link, String statement, int needed) {
+    private boolean areEnough(String witness, String statement, int needed) {
         if (listVersion != membership.listVersion()) {
             listVersion = membership.listVersion();
             statements.keySet().removeIf(name -> membership.get(name) == null);
         }
-        if (membership.get(link.name()) == null) {
+        if (membership.get(witness) == null) {
             return false;
         }
-        SequencedSet<String> made = statements.computeIfAbsent(link.name(), any -> new LinkedHashSet<>());
+        SequencedSet<String> made = statements.computeIfAbsent(witness, any -> new LinkedHashSet<>());
         made.addLast(statement);
         if (made.size() > MAX_STATEMENTS_PER_MEMBER) {
             made.removeFirst();

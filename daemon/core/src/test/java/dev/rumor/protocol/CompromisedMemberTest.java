@@ -130,6 +130,24 @@ class CompromisedMemberTest {
         assertThat(victim.effects(Effect.Confirm.class)).hasSize(1);
     }
 
+    private Message removalOfVictim(TestHost from, TestHost signer) {
+        Message.Statements statements = Message.Statements.of(new Message.Removed(victim.origin(), 1));
+        String signature =
+                signer.signatures.sign(statements.text("test", from.origin())).signature();
+        return new Message.Relayed(from.origin(), victim.origin(), 1, statements, signature);
+    }
+
+    @Test
+    void it_remains_one_witness_of_a_removal_on_a_detour() {
+        send(removalOfVictim(attacker, attacker));
+        send(removalOfVictim(attacker, attacker));
+        assertRefused(Warn.Kind.FORGED, removalOfVictim(stopped, attacker));
+        assertMembersAreUnchanged();
+
+        send(removalOfVictim(stopped, stopped));
+        assertThat(victim.effects(Effect.OpenOrigin.class)).hasSize(2);
+    }
+
     @Test
     void it_cannot_commit_records_for_another_member() {
         Run run = broadcast(victim);

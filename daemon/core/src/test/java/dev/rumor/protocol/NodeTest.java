@@ -488,6 +488,32 @@ class NodeTest {
                 .containsExactly(1L);
     }
 
+    /// The clock of the dead process was ahead, so it looks newer.
+    @Test
+    void a_late_hello_of_a_dead_process_does_not_stop_its_successor() {
+        TestHost[] pair = pair();
+        Message.Hello own = pair[0].sent(Message.Hello.class).getLast();
+        Message.Hello late = new Message.Hello(
+                own.cluster(),
+                own.protocol(),
+                own.origin(),
+                own.process() + 1,
+                own.version() + 3_600_000,
+                true,
+                0,
+                own.software(),
+                own.clusterVersion());
+        pair[1].handle(new Event.Connected(2, false));
+        pair[1].handle(new Event.Received(2, late));
+        TestHost.pass(SECOND, pair);
+        TestHost.connect(3, pair[0], pair[1]);
+        TestHost.pass(SECOND.multipliedBy(3), pair);
+        assertThat(pair[0].effects(Effect.Stop.class)).isEmpty();
+        pair[0].handle(broadcast(1, Quorum.of(2), 10));
+        TestHost.pass(SECOND, pair);
+        assertThat(confirmed(pair[0])).containsExactly(1L);
+    }
+
     @Test
     void a_restarted_node_can_lose_its_first_connection() {
         TestHost survivor = pair()[1];

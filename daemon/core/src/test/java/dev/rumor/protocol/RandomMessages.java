@@ -186,7 +186,11 @@ final class RandomMessages {
                         origin(),
                         origin(),
                         (int) number(),
-                        new Message.Statements(some(this::receipt), some(this::commit), some(this::origin)),
+                        new Message.Statements(
+                                some(this::receipt),
+                                some(this::commit),
+                                some(this::origin),
+                                random.nextBoolean() ? List.of() : List.of(new Message.Removed(origin(), number()))),
                         "");
             case 22 ->
                 new Message.Checkpoint(

@@ -48,7 +48,7 @@ final class PeerDecoder {
     private static final int MAX_ADDRESS_CHARACTERS = 259;
 
     /// This time is in the year 37648.
-    private static final long MAX_MILLIS = 1L << 50;
+    static final long MAX_MILLIS = 1L << 50;
 
     /// Stored runs share these objects, and maps find them without comparing names. Origins are immutable, so all
     /// threads use the array without a lock.

@@ -12,6 +12,7 @@ import dev.rumor.proto.peer.v2.Attach;
 import dev.rumor.proto.peer.v2.Checkpoint;
 import dev.rumor.proto.peer.v2.CheckpointReceipts;
 import dev.rumor.proto.peer.v2.Relayed;
+import dev.rumor.proto.peer.v2.Removed;
 import dev.rumor.proto.peer.v2.Subscribe;
 import dev.rumor.proto.peer.v2.Summary;
 import dev.rumor.protocol.message.Message;
@@ -44,6 +45,11 @@ final class RouteCodec {
                 .setCommits(frame.commits(new Message.Commits(statements.commits())))
                 .setSignature(message.signature());
         statements.queried().forEach(each -> encoded.addQueried(frame.index(each)));
+        statements
+                .removed()
+                .forEach(each -> encoded.getRemovedBuilder()
+                        .setMember(frame.index(each.member()))
+                        .setRemovedMs(each.millis()));
         return encoded;
     }
 
@@ -110,8 +116,15 @@ final class RouteCodec {
                 new Message.Statements(
                         decodeAll(message.getReceipts().getReceiptsList(), frame::receipt),
                         decodeAll(message.getCommits().getCommitsList(), frame::commit),
-                        decodeAll(message.getQueriedList(), frame::origin)),
+                        decodeAll(message.getQueriedList(), frame::origin),
+                        message.hasRemoved() ? List.of(decode(message.getRemoved(), frame)) : List.of()),
                 checkBase64("a signature", message.getSignature(), PeerDecoder.MAX_SIGNATURE_CHARACTERS));
+    }
+
+    private static Message.Removed decode(Removed message, PeerDecoder frame) throws MalformedException {
+        return new Message.Removed(
+                frame.origin(message.getMember()),
+                checkRange("a time", message.getRemovedMs(), 0, PeerDecoder.MAX_MILLIS));
     }
 
     static Message decode(Checkpoint message, PeerDecoder frame) throws MalformedException {

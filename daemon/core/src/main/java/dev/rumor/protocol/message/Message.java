@@ -177,7 +177,7 @@ public sealed interface Message {
     /// Records are crossing a slow link from another zone, so the receiver should not fetch them from there.
     record InTransit() implements Message {}
 
-    /// In a mesh: a message between two members that have no link.
+    /// A message between two members that have no link. A tree needs it only for [Removed].
     ///
     /// @param hops how many members have forwarded it
     /// @param signature of [Statements#text], in Base64; empty without security
@@ -191,10 +191,19 @@ public sealed interface Message {
     }
 
     /// @param queried the receiver answers with its receipts for these logs, and with the commits of its own one
-    record Statements(List<Receipt> receipts, List<Commit> commits, List<Origin> queried) {
+    /// @param removed at most one; the receiver then ignores the other statements
+    record Statements(List<Receipt> receipts, List<Commit> commits, List<Origin> queried, List<Removed> removed) {
+
+        public Statements(List<Receipt> receipts, List<Commit> commits, List<Origin> queried) {
+            this(receipts, commits, queried, List.of());
+        }
+
+        public static Statements of(Removed removed) {
+            return new Statements(List.of(), List.of(), List.of(), List.of(removed));
+        }
 
         public boolean isEmpty() {
-            return receipts.isEmpty() && commits.isEmpty() && queried.isEmpty();
+            return receipts.isEmpty() && commits.isEmpty() && queried.isEmpty() && removed.isEmpty();
         }
 
         /// Whether these are only the receipts of this member, and the commits of its log.
@@ -219,9 +228,16 @@ public sealed interface Message {
                         + each.skippedByAny());
             }
             queried.forEach(each -> text.append(" query " + each));
+            removed.forEach(each -> text.append(" removed " + each.member() + " " + each.millis()));
             return text.toString();
         }
     }
+
+    /// With security: the sender has removed the receiver as absent. The receiver returns this statement if it keeps
+    /// its origin.
+    ///
+    /// @param millis the time of the removal, as the member list of the sender has it
+    record Removed(Origin member, long millis) {}
 
     /// In a tree: the version vector of the root. The receiver forwards it to its children, and confirms it.
     ///

@@ -9,12 +9,14 @@ import dev.rumor.protocol.Quorum;
 import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.cluster.Removal;
+import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.SimulationObserver;
 import dev.rumor.simulation.SimulationOptions;
 import dev.rumor.simulation.benchmark.WritersBenchmark;
+import dev.rumor.simulation.disk.SimulatedDisk;
 import dev.rumor.simulation.experiment.ZoneTraffic;
 import dev.rumor.simulation.network.NetworkConditions;
 import dev.rumor.simulation.network.Partition;
@@ -290,6 +292,87 @@ class RouteScenarioTest {
         cluster.run(60);
 
         assertThat(records(cluster.host(2))).hasSize(1);
+    }
+
+    /// The hub cannot forward a record that it has skipped, so the member that still has it is of no use.
+    @Test
+    void aRecordThatTheDetourHasSkippedDoesNotBlockItsLog() {
+        TestCluster cluster = settled(options(4).withDiskHistory());
+        cluster.host(3).kill();
+        cluster.simulation.partition(Partition.hub(1), "hub and spokes");
+        cluster.broadcastEach(cluster.host(0), 2, Quorum.ONE);
+        cluster.run(5);
+        SimulatedDisk backup = cluster.host(2).disk().copy(1, false);
+        Run first = cluster.host(0).disk().runs(cluster.host(0).origin()).getFirst();
+        hosts(cluster, 0, 3).forEach(host -> host.corruptDisk(first));
+        cluster.host(3).start();
+        cluster.run(60);
+        cluster.host(2).kill();
+        cluster.host(2).replaceDisk(backup, "a backup");
+        cluster.host(2).start();
+        cluster.host(3).kill();
+        cluster.host(3).replaceDisk(new SimulatedDisk(false), "an empty one");
+        cluster.host(3).addSeed(cluster.host(1));
+        cluster.host(3).start();
+        cluster.run(60);
+
+        assertThat(records(cluster.host(2))).hasSize(2);
+        assertThat(records(cluster.host(3))).hasSize(1);
+    }
+
+    private static TestCluster securedWithEphemeralLastHost(int treeMembers) {
+        TestCluster cluster = new TestCluster(options(5)
+                .withSettings(each -> each.withTree(new Settings.Tree(treeMembers, 3))
+                        .withForgetAfter(each.name().equals("n5"), Duration.ofSeconds(15))));
+        cluster.simulation.useSecurity();
+        cluster.simulation.start();
+        cluster.run(10);
+        return cluster;
+    }
+
+    private static void assertAllAreMembers(TestCluster cluster) {
+        List<SimulatedHost> hosts = cluster.simulation.hosts();
+        List<Origin> origins = hosts.stream().map(SimulatedHost::origin).toList();
+        for (int second = 0; second < 10; second++) {
+            for (SimulatedHost host : hosts) {
+                assertThat(host.status().members())
+                        .as("members at %s", host)
+                        .extracting(each -> each.member().origin())
+                        .containsExactlyInAnyOrderElementsOf(origins);
+            }
+            cluster.run(1);
+        }
+    }
+
+    /// It needs two witnesses, and only one of them has a link to it.
+    @ParameterizedTest
+    @ValueSource(ints = {2, 18})
+    void aMemberWithOneLinkLearnsOfItsRemoval(int treeMembers) {
+        TestCluster cluster = securedWithEphemeralLastHost(treeMembers);
+        Origin removed = cluster.host(0).origin();
+        cluster.isolate(0);
+        cluster.run(40);
+        cluster.simulation.partition(Partition.hub(3), "hub and spokes");
+        cluster.run(60);
+
+        assertThat(cluster.host(0).origin()).isNotEqualTo(removed);
+        assertAllAreMembers(cluster);
+    }
+
+    /// A minority can remove an ephemeral member.
+    @ParameterizedTest
+    @ValueSource(ints = {2, 18})
+    void aNodeUndoesItsLoneRemovalOfAMemberToWhichItHasNoLink(int treeMembers) {
+        TestCluster cluster = securedWithEphemeralLastHost(treeMembers);
+        Origin ephemeral = cluster.host(4).origin();
+        cluster.isolate(0);
+        cluster.run(40);
+        assertThat(TestCluster.members(cluster.host(0))).doesNotContain("n5");
+        cluster.disconnect(0, 4);
+        cluster.run(60);
+
+        assertThat(cluster.host(4).origin()).isEqualTo(ephemeral);
+        assertAllAreMembers(cluster);
     }
 
     private static void assertAllIsCommitted(List<SimulatedHost> hosts) {
