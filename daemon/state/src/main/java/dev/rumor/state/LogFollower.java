@@ -405,9 +405,17 @@ final class LogFollower {
                 stored.runEnds().isEmpty() ? stored.begin() : stored.runEnds().getLast();
         Log log = logs.computeIfAbsent(stored.origin(), any -> new Log());
         log.skipped = skipped;
-        // The saved map can be older than the branch, and can have followed the other continuation.
-        log.position = map.hasBranch(stored.origin()) ? 0 : Math.min(end.number(), map.applied(stored.origin()));
+        log.position = hasFollowed(stored) ? map.applied(stored.origin()) : 0;
         extended(stored.origin(), end.number());
+    }
+
+    /// Otherwise, the saved map can have followed another continuation of the log: it is older than the branch, or it
+    /// has its progress from a copy.
+    private boolean hasFollowed(Event.StoredLog stored) {
+        long applied = map.applied(stored.origin());
+        return !map.hasBranch(stored.origin())
+                && (applied <= stored.begin().number()
+                        || stored.runEnds().stream().anyMatch(each -> each.number() == applied));
     }
 
     void moved(Origin from, long after, Origin to) {
