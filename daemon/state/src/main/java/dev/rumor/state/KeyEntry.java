@@ -1,6 +1,7 @@
 package dev.rumor.state;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.UnaryOperator;
 
 /// The current value of a key, or a tombstone.
@@ -154,6 +155,16 @@ public record KeyEntry(
     KeyEntry rename(UnaryOperator<StateRecordId> ids) {
         return new KeyEntry(
                 key, version.rename(ids), wallMillis, value, lifetime, isHidden, writes.rename(ids), attributes);
+    }
+
+    /// Another map has deleted the key, and has removed the tombstone. A hash ignores whether a value has ended, so
+    /// without the timestamp, the next map would find no difference and keep the value.
+    ///
+    /// @param removedTimestamp that of the other map
+    KeyEntry toCopiedDeletion(long removedTimestamp) {
+        return isTombstone()
+                ? this
+                : with(writes.merge(new Writes(removedTimestamp, List.of()))).toTombstone();
     }
 
     /// The value has expired, or its writer was removed. The version remains, so an older value cannot return.

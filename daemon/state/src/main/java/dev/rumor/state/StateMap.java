@@ -568,8 +568,9 @@ public final class StateMap {
         Update update = new Update();
         for (KeyEntry own : update.changed.list(content.from(), content.to())) {
             if (!theirs.containsKey(own.key()) && !lifetimes.isReturning(own) && other.mayHaveRemoved(own.version())) {
-                update.replace(own, own.toTombstone());
-                update.noteEnd(own, own.toTombstone());
+                KeyEntry deleted = own.toCopiedDeletion(other.removedTimestamp());
+                update.replace(own, deleted);
+                update.noteEnd(own, deleted);
             }
         }
         for (KeyEntry entry : content.entries()) {

@@ -100,6 +100,19 @@ class MapSyncTest {
     }
 
     @Test
+    void a_copied_deletion_reaches_the_next_map() {
+        TestNode next = new TestNode("next");
+        TestNode.Logged put = a.put("k", "1");
+        b.receive(put);
+        next.receive(put);
+        a.delete("k");
+        a.removeTombstones(a);
+        b.syncFrom(a);
+        next.syncFrom(b);
+        assertThat(next.get("k")).isNull();
+    }
+
+    @Test
     void a_key_whose_record_another_map_has_given_up_remains_and_reaches_that_map() {
         b.map.skip(a.origin, a.put("k", "1").id().number());
         a.syncFrom(b);
