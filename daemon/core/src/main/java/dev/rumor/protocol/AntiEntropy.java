@@ -3,6 +3,7 @@ package dev.rumor.protocol;
 import dev.rumor.protocol.cluster.Branch;
 import dev.rumor.protocol.cluster.Entry;
 import dev.rumor.protocol.cluster.Member;
+import dev.rumor.protocol.log.Hash;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
@@ -34,6 +35,9 @@ final class AntiEntropy {
 
     /// When the active members change, the root of a tree commits all logs again within this time.
     private static final long RECOMMIT_NANOS = Duration.ofSeconds(10).toNanos();
+
+    /// A difference in the receipts or commits can last as long as a member is absent.
+    private static final long SAME_DIFFERENCE_NANOS = Duration.ofSeconds(30).toNanos();
 
     /// When nothing changes, the interval grows up to this factor.
     private static final int MAX_BACKOFF = 8;
@@ -319,7 +323,16 @@ final class AntiEntropy {
         boolean hasSameRecords = isEqual || digest.vector() == hash + UNCONFIRMED;
         backoff = hasSameRecords ? backoff : 1;
         equalBackoff = hasSameRecords ? equalBackoff : 1;
-        if ((!isEqual || isCommitLost || !isCaughtUp()) && context.now() >= nextRequest) {
+        long compared = Hash.combine(
+                Hash.combine(Hash.combine(digest.vector(), digest.commits()), digest.entries()),
+                Hash.combine(commits, membership.version()));
+        boolean isKnown = settings.hasConnections()
+                && hasSameRecords
+                && compared == link.comparedHash
+                && context.now() < link.comparedUntil;
+        if (((!isEqual || isCommitLost) && !isKnown || !isCaughtUp()) && context.now() >= nextRequest) {
+            link.comparedHash = compared;
+            link.comparedUntil = context.now() + SAME_DIFFERENCE_NANOS;
             // After a partition, all members of a tree differ, and the first answer usually contains everything.
             nextRequest = context.now()
                     + (routes.isForwarding() ? settings.gossip().interval().toNanos() : 0);

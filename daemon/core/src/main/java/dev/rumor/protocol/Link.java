@@ -59,6 +59,11 @@ final class Link implements Peer {
     /// When this node can send its member list again.
     long nextEntries;
 
+    /// A hash of both sides of the last comparison that has needed the details, and until when they remain known.
+    long comparedHash;
+
+    long comparedUntil;
+
     /// Whether the next vector of the peer names the records that this node has missed before it used the link.
     boolean awaitsDifferences;
 

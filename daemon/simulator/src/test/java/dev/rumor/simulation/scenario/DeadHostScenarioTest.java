@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.Status.Reachability;
+import dev.rumor.protocol.message.Message;
 import dev.rumor.simulation.SimulatedHost;
+import dev.rumor.simulation.SimulationObserver;
 import dev.rumor.simulation.SimulationOptions;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -37,6 +40,34 @@ class DeadHostScenarioTest {
                     .allSatisfy(each -> assertThat(absentAt(each)).hasSameElementsAs(dead));
             cluster.run(12);
         }
+    }
+
+    /// With security, a restarted node commits no log again until all members have sent their receipts.
+    @Test
+    void aDeadHostDoesNotMakeEachComparisonExchangeTheVectors() {
+        TestCluster cluster = new TestCluster(SimulationOptions.of(3, 1));
+        cluster.simulation.useSecurity();
+        cluster.simulation.start();
+        cluster.run(5);
+        cluster.simulation.hosts().forEach(host -> host.broadcast(1, 100));
+        cluster.run(30);
+        cluster.host(2).kill();
+        cluster.host(0).kill();
+        cluster.host(0).start();
+        cluster.run(60);
+        List<Message> sent = new ArrayList<>();
+        cluster.simulation.observe(new SimulationObserver() {
+            @Override
+            public void messageSent(SimulatedHost from, SimulatedHost to, Message message, int bytes) {
+                sent.add(message);
+            }
+        });
+        cluster.run(120);
+
+        long comparisons =
+                sent.stream().filter(Message.Digest.class::isInstance).count();
+        assertThat(sent.stream().filter(Message.Vector.class::isInstance).count())
+                .isLessThan(comparisons / 2);
     }
 
     private static List<String> absentAt(SimulatedHost host) {
