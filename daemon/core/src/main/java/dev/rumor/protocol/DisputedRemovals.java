@@ -13,10 +13,9 @@ import org.jspecify.annotations.NullMarked;
 
 /// With security, settles the removal of an absent member that other members still list.
 ///
-/// A node can remove a member just before its return, so that no other member agrees. The removed member decides: if
-/// two
-/// members tell it of its removal, it signs the removal and gets a new origin. If it keeps its origin, the node undoes
-/// the removal. A node without a link to the member tells it through the [Relay].
+/// A node can remove a member just before its return, so that no other member agrees. The removed member decides. If
+/// two others tell it of its removal, it signs the removal and gets a new origin. If it keeps its origin, the node
+/// undoes the removal. A node without a link to the member tells it through the [Relay].
 @NullMarked
 record DisputedRemovals(
         Context context,
@@ -72,11 +71,13 @@ record DisputedRemovals(
 
     private void toldOfOwnRemoval(Link link, Origin witness, Removed removed) {
         Member own = membership.get(removed.member());
-        if (own == null || !directory.isOpen()) {
+        // A member in between can return the answer of this node.
+        if (own == null || !directory.isOpen() || witness.name().equals(settings.name())) {
             return;
         }
         Removal removal = new Removal(own.origin(), Removal.Reason.ABSENT, context.wallMillis(), 0, own.proof());
-        if (witnesses.areTwo(witness.name(), removal.statement(settings.cluster()))) {
+        if (membership.get(witness) != null
+                && witnesses.areTwo(witness.name(), removal.statement(settings.cluster()))) {
             membership.publish(presence.sign(removal));
         } else {
             relay.sendThrough(link, witness, Statements.of(removed));

@@ -381,17 +381,26 @@ final class Fetcher {
     void described(Link link, Message.Receipt receipt) {
         for (boolean isRepair : new boolean[] {false, true}) {
             Request request = requests.get(new Key(receipt.origin(), isRepair));
-            Position after = request == null || request.refusals.isEmpty() ? null : request.after;
-            if (after != null
-                    && (receipt.upTo().number() <= after.number()
-                            || receipt.skipped().contains(after.number() + 1)
-                            || request.skippedBy
-                                    .getOrDefault(link, Message.Skipped.NONE)
-                                    .contains(after.number() + 1))) {
-                String name = receipt.member().name();
-                Message.Unavailable answer = new Message.Unavailable(receipt.origin(), after, Position.START, false);
-                request.refusals.putIfAbsent(name, new Refusal(membership.get(name), answer));
+            if (request != null && !request.refusals.isEmpty()) {
+                described(link, receipt, request);
             }
+        }
+    }
+
+    private void described(Link link, Message.Receipt receipt, Request request) {
+        long first = request.after.number() + 1;
+        Refusal ofPeer = request.refusals.get(link.name());
+        boolean hasSkipped = receipt.skipped().contains(first);
+        boolean isSkippedOnTheWay = ofPeer != null
+                && request.skippedBy.getOrDefault(link, Message.Skipped.NONE).contains(first)
+                && routes.indirectMembers().contains(receipt.member());
+        if (receipt.upTo().number() < first || hasSkipped || isSkippedOnTheWay) {
+            // A receipt has no hash for the end of a gap, but it can confirm the end that the peer has named.
+            Position end = ofPeer == null ? Position.START : ofPeer.answer.next();
+            Position next = hasSkipped && receipt.skipped().contains(end.number()) ? end : Position.START;
+            String name = receipt.member().name();
+            Message.Unavailable answer = new Message.Unavailable(receipt.origin(), request.after, next, false);
+            request.refusals.putIfAbsent(name, new Refusal(membership.get(name), answer));
         }
     }
 

@@ -142,6 +142,7 @@ class CompromisedMemberTest {
         send(removalOfVictim(attacker, attacker));
         send(removalOfVictim(attacker, attacker));
         assertRefused(Warn.Kind.FORGED, removalOfVictim(stopped, attacker));
+        send(removalOfVictim(victim, victim)); // it returns the answer of the victim
         assertMembersAreUnchanged();
 
         send(removalOfVictim(stopped, stopped));

@@ -157,14 +157,12 @@ public record KeyEntry(
                 key, version.rename(ids), wallMillis, value, lifetime, isHidden, writes.rename(ids), attributes);
     }
 
-    /// Another map has deleted the key, and has removed the tombstone. A hash ignores whether a value has ended, so
-    /// without the timestamp, the next map would find no difference and keep the value.
-    ///
-    /// @param removedTimestamp that of the other map
-    KeyEntry toCopiedDeletion(long removedTimestamp) {
+    /// Another map has deleted the key, and has removed the tombstone, so it had received all older writes. A hash
+    /// ignores whether a value has ended, so the next map finds the deletion only if the writes differ.
+    KeyEntry toCopiedDeletion() {
         return isTombstone()
                 ? this
-                : with(writes.merge(new Writes(removedTimestamp, List.of()))).toTombstone();
+                : with(writes.merge(new Writes(version.timestamp(), List.of()))).toTombstone();
     }
 
     /// The value has expired, or its writer was removed. The version remains, so an older value cannot return.

@@ -405,17 +405,19 @@ final class LogFollower {
                 stored.runEnds().isEmpty() ? stored.begin() : stored.runEnds().getLast();
         Log log = logs.computeIfAbsent(stored.origin(), any -> new Log());
         log.skipped = skipped;
-        log.position = hasFollowed(stored) ? map.applied(stored.origin()) : 0;
+        log.position = startPosition(stored);
         extended(stored.origin(), end.number());
     }
 
-    /// Otherwise, the saved map can have followed another continuation of the log: it is older than the branch, or it
-    /// has its progress from a copy.
-    private boolean hasFollowed(Event.StoredLog stored) {
+    /// The saved map can have followed another continuation of the log: it can be older than the branch, or have its
+    /// progress from a copy.
+    private long startPosition(Event.StoredLog stored) {
+        if (map.hasBranch(stored.origin())) {
+            return 0;
+        }
         long applied = map.applied(stored.origin());
-        return !map.hasBranch(stored.origin())
-                && (applied <= stored.begin().number()
-                        || stored.runEnds().stream().anyMatch(each -> each.number() == applied));
+        boolean isInLog = stored.runEnds().stream().anyMatch(each -> each.number() == applied);
+        return isInLog ? applied : Math.min(applied, stored.begin().number());
     }
 
     void moved(Origin from, long after, Origin to) {

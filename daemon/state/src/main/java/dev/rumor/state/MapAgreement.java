@@ -96,7 +96,7 @@ final class MapAgreement {
             if (own != null
                     && progress.includes(own.version())
                     && first.progress().mayHaveRemoved(own.version())) {
-                accepted.add(own.toCopiedDeletion(progress.removedTimestamp()));
+                accepted.add(own.toCopiedDeletion());
             }
         } else if (ofFirst != null && ofSecond != null && isSameWrite(ofFirst, ofSecond)) {
             accept(own, ofFirst.merge(ofSecond));

@@ -568,7 +568,7 @@ public final class StateMap {
         Update update = new Update();
         for (KeyEntry own : update.changed.list(content.from(), content.to())) {
             if (!theirs.containsKey(own.key()) && !lifetimes.isReturning(own) && other.mayHaveRemoved(own.version())) {
-                KeyEntry deleted = own.toCopiedDeletion(other.removedTimestamp());
+                KeyEntry deleted = own.toCopiedDeletion();
                 update.replace(own, deleted);
                 update.noteEnd(own, deleted);
             }

@@ -46,8 +46,16 @@ class RouteScenarioTest {
     }
 
     private static TestCluster settled(SimulationOptions options) {
-        TestCluster cluster = TestCluster.started(options);
-        cluster.run(8);
+        return settled(options, false);
+    }
+
+    private static TestCluster settled(SimulationOptions options, boolean hasSecurity) {
+        TestCluster cluster = new TestCluster(options);
+        if (hasSecurity) {
+            cluster.simulation.useSecurity();
+        }
+        cluster.simulation.start();
+        cluster.run(10);
         return cluster;
     }
 
@@ -279,9 +287,10 @@ class RouteScenarioTest {
     }
 
     /// A node reports a gap only after it has asked all members, including those to which it has no link.
-    @Test
-    void aLostRecordDoesNotBlockItsLogAcrossAMissingLink() {
-        TestCluster cluster = settled(options(3));
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLostRecordDoesNotBlockItsLogAcrossAMissingLink(boolean hasSecurity) {
+        TestCluster cluster = settled(options(3), hasSecurity);
         cluster.host(2).kill();
         cluster.disconnect(0, 2);
         cluster.broadcastEach(cluster.host(0), 2, Quorum.ONE);
@@ -295,9 +304,10 @@ class RouteScenarioTest {
     }
 
     /// The hub cannot forward a record that it has skipped, so the member that still has it is of no use.
-    @Test
-    void aRecordThatTheDetourHasSkippedDoesNotBlockItsLog() {
-        TestCluster cluster = settled(options(4).withDiskHistory());
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRecordThatTheDetourHasSkippedDoesNotBlockItsLog(boolean hasSecurity) {
+        TestCluster cluster = settled(options(4).withDiskHistory(), hasSecurity);
         cluster.host(3).kill();
         cluster.simulation.partition(Partition.hub(1), "hub and spokes");
         cluster.broadcastEach(cluster.host(0), 2, Quorum.ONE);
@@ -321,13 +331,11 @@ class RouteScenarioTest {
     }
 
     private static TestCluster securedWithEphemeralLastHost(int treeMembers) {
-        TestCluster cluster = new TestCluster(options(5)
-                .withSettings(each -> each.withTree(new Settings.Tree(treeMembers, 3))
-                        .withForgetAfter(each.name().equals("n5"), Duration.ofSeconds(15))));
-        cluster.simulation.useSecurity();
-        cluster.simulation.start();
-        cluster.run(10);
-        return cluster;
+        return settled(
+                options(5)
+                        .withSettings(each -> each.withTree(new Settings.Tree(treeMembers, 3))
+                                .withForgetAfter(each.name().equals("n5"), Duration.ofSeconds(15))),
+                true);
     }
 
     private static void assertAllAreMembers(TestCluster cluster) {
