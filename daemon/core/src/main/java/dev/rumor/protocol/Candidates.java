@@ -63,6 +63,12 @@ final class Candidates {
         return best;
     }
 
+    /// This node cancels its dials. They have not failed, so the next search tries the same candidates.
+    List<String> none() {
+        dialled.clear();
+        return List.of();
+    }
+
     /// The link has ended. The member probably restarts, or the next link works.
     void lost(String name) {
         dialled.remove(name);

@@ -95,7 +95,9 @@ final class Uplinks {
                 first == null || second == null || isMakeshift || isStable || paths.isInOtherZone(first.origin());
         boolean isUrgent = parent() == null;
         List<String> wanted = new ArrayList<>(
-                isSearching && start.isOver() ? candidates.best(first == null || second == null, isUrgent) : List.of());
+                isSearching && start.isOver()
+                        ? candidates.best(first == null || second == null, isUrgent)
+                        : candidates.none());
         choose(wanted, isStable);
         boolean isOrphan = first == null && context.now() >= firstSince + LAST_RESORT_NANOS;
         detour = isOrphan || hasDetourChild ? towardsRoot() : null;

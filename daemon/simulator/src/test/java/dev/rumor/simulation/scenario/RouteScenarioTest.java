@@ -330,6 +330,25 @@ class RouteScenarioTest {
         assertThat(records(cluster.host(3))).hasSize(1);
     }
 
+    /// A node cancels a dial when it finds a parent. If this counted as a failure, it would move twice more.
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4})
+    void aTreeInARingSettlesWithinAMinute(int seed) {
+        TestCluster cluster = new TestCluster(
+                SimulationOptions.of(10, seed).withSettings(each -> each.withTree(new Settings.Tree(5, 4))));
+        cluster.simulation.start();
+        cluster.run(40);
+        cluster.simulation.partition((from, to) -> Math.abs(Math.floorMod(3 * (from - to), 10) - 5) >= 2, "ring");
+        cluster.run(60);
+        cluster.simulation.observe(new SimulationObserver() {
+            @Override
+            public void messageSent(SimulatedHost from, SimulatedHost to, Message message, int bytes) {
+                assertThat(message).isNotInstanceOf(Message.Attach.class);
+            }
+        });
+        cluster.run(60);
+    }
+
     private static TestCluster securedWithEphemeralLastHost(int treeMembers) {
         return settled(
                 options(5)
