@@ -69,8 +69,11 @@ final class ProcessHistory {
             Position end = log.runEnds().isEmpty() ? log.begin() : log.runEnds().getLast();
             logs.put(log.origin(), new ProcessLog(log.begin(), end, log.damaged()));
             addLoaded(end);
-            // The runs before a gap can be from another copy of the directory than those after it.
-            log.skipped().forEach(gap -> addLoaded(gap.after()));
+            // Each end of a gap can be from another copy of the directory than the runs after it.
+            for (Gap gap : log.skipped()) {
+                addLoaded(gap.after());
+                addLoaded(gap.upTo());
+            }
         }
         started.origin().ifPresent(this::setDirectory);
     }
