@@ -39,6 +39,9 @@ final class Fetcher {
     /// How long this node tries to reach the origin of records that its peers have trimmed.
     private static final long ORIGIN_NANOS = Duration.ofMinutes(1).toNanos();
 
+    /// How long this node waits for a link to a member that has records which its peers have trimmed.
+    private static final long DETOUR_NANOS = Duration.ofSeconds(30).toNanos();
+
     /// A member that others can reach ends its absence within this time.
     private static final long ABSENT_NANOS = Duration.ofSeconds(5).toNanos();
 
@@ -202,7 +205,6 @@ final class Fetcher {
         }
         Request request = requests.get(new Key(stored.origin(), false));
         if (request != null) {
-            request.skippedBy.put(link, stored.skipped());
             withdrawRefusal(link, stored, request);
         }
     }
@@ -377,7 +379,7 @@ final class Fetcher {
     }
 
     /// A member without a link cannot refuse a request, but its receipt shows whether it lacks the next records.
-    /// Neither can it provide records that the peer in between has skipped.
+    /// Neither can it provide records that the peer in between has trimmed.
     void described(Link link, Message.Receipt receipt) {
         for (boolean isRepair : new boolean[] {false, true}) {
             Request request = requests.get(new Key(receipt.origin(), isRepair));
@@ -388,17 +390,20 @@ final class Fetcher {
     }
 
     private void described(Link link, Message.Receipt receipt, Request request) {
+        String name = receipt.member().name();
         long first = request.after.number() + 1;
         Refusal ofPeer = request.refusals.get(link.name());
-        boolean hasSkipped = receipt.skipped().contains(first);
-        boolean isSkippedOnTheWay = ofPeer != null
-                && request.skippedBy.getOrDefault(link, Message.Skipped.NONE).contains(first)
+        // A receipt has no hash for the end of a gap, but it can confirm the end that the peer has named.
+        Position end = ofPeer == null ? Position.START : ofPeer.answer.next();
+        Message.Skipped skipped = receipt.skipped();
+        boolean isTrimmedOnTheWay = ofPeer != null && ofPeer.answer.isTrimmed();
+        boolean hasGap = skipped.contains(first) && (!isTrimmedOnTheWay || skipped.contains(end.number()));
+        boolean isOutOfReach = isTrimmedOnTheWay
+                && context.now() >= request.waitingSince + DETOUR_NANOS
                 && routes.indirectMembers().contains(receipt.member());
-        if (receipt.upTo().number() < first || hasSkipped || isSkippedOnTheWay) {
-            // A receipt has no hash for the end of a gap, but it can confirm the end that the peer has named.
-            Position end = ofPeer == null ? Position.START : ofPeer.answer.next();
-            Position next = hasSkipped && receipt.skipped().contains(end.number()) ? end : Position.START;
-            String name = receipt.member().name();
+        if (receipt.upTo().number() < first || hasGap || isOutOfReach) {
+            long known = isOutOfReach ? receipt.upTo().number() : skipped.upTo();
+            Position next = known >= end.number() ? end : Position.START;
             Message.Unavailable answer = new Message.Unavailable(receipt.origin(), request.after, next, false);
             request.refusals.putIfAbsent(name, new Refusal(membership.get(name), answer));
         }

@@ -303,10 +303,10 @@ class RouteScenarioTest {
         assertThat(records(cluster.host(2))).hasSize(1);
     }
 
-    /// The hub cannot forward a record that it has skipped, so the member that still has it is of no use.
+    /// The hub cannot forward a record that it has skipped, and no node may skip a record that a member retains.
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aRecordThatTheDetourHasSkippedDoesNotBlockItsLog(boolean hasSecurity) {
+    void aNodeWaitsForALinkToTheOnlyHolderOfARecord(boolean hasSecurity) {
         TestCluster cluster = settled(options(4).withDiskHistory(), hasSecurity);
         cluster.host(3).kill();
         cluster.simulation.partition(Partition.hub(1), "hub and spokes");
@@ -326,8 +326,42 @@ class RouteScenarioTest {
         cluster.host(3).start();
         cluster.run(60);
 
-        assertThat(records(cluster.host(2))).hasSize(2);
-        assertThat(records(cluster.host(3))).hasSize(1);
+        assertThat(records(cluster.host(3))).isEmpty();
+
+        cluster.simulation.healPartition();
+        cluster.run(60);
+        assertThat(records(cluster.host(3))).hasSize(2);
+    }
+
+    private static List<Message> sentWithin(TestCluster cluster, int seconds) {
+        List<Message> sent = new ArrayList<>();
+        cluster.simulation.observe(new SimulationObserver() {
+            @Override
+            public void messageSent(SimulatedHost from, SimulatedHost to, Message message, int bytes) {
+                sent.add(message);
+            }
+        });
+        cluster.run(seconds);
+        return List.copyOf(sent);
+    }
+
+    /// With security, the hub alone cannot confirm the gap, and the writer still has the records.
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void recordsThatTheDetourHasTrimmedDoNotBlockTheirLog(boolean hasSecurity) {
+        Settings.Retention small = new Settings.Retention(10_000, 50_000, Duration.ZERO, Settings.WhenFull.MAJORITY);
+        TestCluster cluster = settled(
+                options(4).withSettings(each -> each.name().equals("n2") ? each.withRetention(small) : each),
+                hasSecurity);
+        cluster.host(3).kill();
+        cluster.simulation.partition(Partition.hub(1), "hub and spokes");
+        cluster.run(30);
+        cluster.broadcastEach(cluster.host(0), 1_000, Quorum.ONE);
+        cluster.run(10);
+        cluster.host(3).start();
+        cluster.run(90);
+
+        assertThat(records(cluster.host(3))).contains(1_000L).hasSizeLessThan(1_000);
     }
 
     /// A node cancels a dial when it finds a parent. If this counted as a failure, it would move twice more.
@@ -340,13 +374,8 @@ class RouteScenarioTest {
         cluster.run(40);
         cluster.simulation.partition((from, to) -> Math.abs(Math.floorMod(3 * (from - to), 10) - 5) >= 2, "ring");
         cluster.run(60);
-        cluster.simulation.observe(new SimulationObserver() {
-            @Override
-            public void messageSent(SimulatedHost from, SimulatedHost to, Message message, int bytes) {
-                assertThat(message).isNotInstanceOf(Message.Attach.class);
-            }
-        });
-        cluster.run(60);
+
+        assertThat(sentWithin(cluster, 60)).doesNotHaveAnyElementsOfTypes(Message.Attach.class);
     }
 
     private static TestCluster securedWithEphemeralLastHost(int treeMembers) {
