@@ -217,7 +217,7 @@ final class Fetcher {
             return;
         }
         long end = refusal.answer.next().number();
-        if (end > 0 && stored.upTo().number() >= end && stored.skipped().upTo() <= request.after.number()) {
+        if (end > 0 && stored.upTo().number() >= end && !stored.skipped().contains(request.after.number() + 1)) {
             request.refusals.remove(link.name());
         }
     }

@@ -189,6 +189,33 @@ class DirectoryScenarioTest {
         assertThat(cluster.confirmedAfter(request)).isNotNull();
     }
 
+    @Test
+    void aLaterGapOfTheHubDoesNotHideItsRepair() {
+        TestCluster cluster = TestCluster.started(SimulationOptions.of(3, 1));
+        List<SimulatedHost> hosts = cluster.simulation.hosts();
+        cluster.broadcastEach(cluster.host(0), 6, Quorum.ONE);
+        cluster.run(5);
+        List<Run> runs = cluster.host(0).disk().runs(cluster.host(0).origin());
+        restartWithDamage(hosts, runs.get(4));
+        cluster.run(30);
+        cluster.isolate(0);
+        restartWithDamage(hosts.subList(1, 3), runs.get(1));
+        cluster.run(30);
+
+        cluster.simulation.partition(Partition.hub(1), "hub and spokes");
+        cluster.run(60);
+
+        cluster.assertAllHave(5);
+    }
+
+    private static void restartWithDamage(List<SimulatedHost> hosts, Run run) {
+        for (SimulatedHost host : hosts) {
+            host.kill();
+            host.corruptDisk(run);
+            host.start();
+        }
+    }
+
     /// The spoke cannot ask the writer, so it must ask the hub again.
     @Test
     void aSpokeGetsARecordAfterItsHubHasRepairedIt() {
