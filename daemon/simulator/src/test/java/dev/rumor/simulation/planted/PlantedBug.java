@@ -226,7 +226,7 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "&& true) {"),
             new PlantedBug(
                     "a member does not send the values that are not in the log",
-                    42,
+                    6,
                     "state/MapSync.java",
                     "if (own.hash() == theirs.hash()) {",
                     "if (own.hash() == own.hash()) {"),
@@ -252,7 +252,7 @@ record PlantedBug(String description, long seed, String file, String original, S
                             + ".equals(other.writes.newest().stream().skip(1).findFirst()) && !isExpired"),
             new PlantedBug(
                     "a node claims to have copied a map after the first part",
-                    42,
+                    82,
                     "state/MapSync.java",
                     "differing.addAll(answer.differing());",
                     "map.advance(progress);"),
