@@ -34,7 +34,7 @@ final class Relay {
         receivers.forEach(each -> forward(new Relayed(directory.origin(), each, 0, statements, signature)));
     }
 
-    /// Leaves the way to the peer, because the graph of this node contains no removed member.
+    /// The peer chooses the route, because the graph of this node contains no removed member.
     void sendThrough(Link link, Origin receiver, Statements statements) {
         if (paths.isSupported()) {
             context.send(link, new Relayed(directory.origin(), receiver, 0, statements, sign(statements)));
