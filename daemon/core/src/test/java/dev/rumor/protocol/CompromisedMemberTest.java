@@ -110,7 +110,10 @@ class CompromisedMemberTest {
     // --- records
 
     private Message relayed(TestHost from, TestHost signer, Message.Receipt receipt) {
-        Message.Statements statements = new Message.Statements(List.of(receipt), List.of(), List.of());
+        return relayed(from, signer, new Message.Statements(List.of(receipt), List.of(), List.of()));
+    }
+
+    private Message relayed(TestHost from, TestHost signer, Message.Statements statements) {
         String signature =
                 signer.signatures.sign(statements.text("test", from.origin())).signature();
         return new Message.Relayed(from.origin(), victim.origin(), 1, statements, signature);
@@ -131,10 +134,7 @@ class CompromisedMemberTest {
     }
 
     private Message removalOfVictim(TestHost from, TestHost signer) {
-        Message.Statements statements = Message.Statements.of(new Message.Removed(victim.origin(), 1));
-        String signature =
-                signer.signatures.sign(statements.text("test", from.origin())).signature();
-        return new Message.Relayed(from.origin(), victim.origin(), 1, statements, signature);
+        return relayed(from, signer, Message.Statements.of(new Message.Removed(victim.origin(), 1)));
     }
 
     @Test

@@ -6,7 +6,6 @@ import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.Status.Reachability;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.simulation.SimulatedHost;
-import dev.rumor.simulation.SimulationObserver;
 import dev.rumor.simulation.SimulationOptions;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,14 +54,7 @@ class DeadHostScenarioTest {
         cluster.host(0).kill();
         cluster.host(0).start();
         cluster.run(60);
-        List<Message> sent = new ArrayList<>();
-        cluster.simulation.observe(new SimulationObserver() {
-            @Override
-            public void messageSent(SimulatedHost from, SimulatedHost to, Message message, int bytes) {
-                sent.add(message);
-            }
-        });
-        cluster.run(120);
+        List<Message> sent = cluster.sentWithin(120);
 
         long comparisons =
                 sent.stream().filter(Message.Digest.class::isInstance).count();

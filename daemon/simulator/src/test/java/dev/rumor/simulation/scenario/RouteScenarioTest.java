@@ -333,18 +333,6 @@ class RouteScenarioTest {
         assertThat(records(cluster.host(3))).hasSize(2);
     }
 
-    private static List<Message> sentWithin(TestCluster cluster, int seconds) {
-        List<Message> sent = new ArrayList<>();
-        cluster.simulation.observe(new SimulationObserver() {
-            @Override
-            public void messageSent(SimulatedHost from, SimulatedHost to, Message message, int bytes) {
-                sent.add(message);
-            }
-        });
-        cluster.run(seconds);
-        return List.copyOf(sent);
-    }
-
     /// With security, the hub alone cannot confirm the gap, and the writer still has the records.
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
@@ -375,7 +363,7 @@ class RouteScenarioTest {
         cluster.simulation.partition((from, to) -> Math.abs(Math.floorMod(3 * (from - to), 10) - 5) >= 2, "ring");
         cluster.run(60);
 
-        assertThat(sentWithin(cluster, 60)).doesNotHaveAnyElementsOfTypes(Message.Attach.class);
+        assertThat(cluster.sentWithin(60)).doesNotHaveAnyElementsOfTypes(Message.Attach.class);
     }
 
     private static TestCluster securedWithEphemeralLastHost(int treeMembers) {

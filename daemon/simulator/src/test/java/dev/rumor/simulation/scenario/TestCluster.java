@@ -9,6 +9,7 @@ import dev.rumor.protocol.Status;
 import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
+import dev.rumor.protocol.message.Message;
 import dev.rumor.simulation.RecordEncoder;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
@@ -83,6 +84,19 @@ final class TestCluster {
 
     void run(int seconds) {
         simulation.run(SECOND.multipliedBy(seconds));
+    }
+
+    /// Runs for this time, and returns the messages that the hosts have sent.
+    List<Message> sentWithin(int seconds) {
+        List<Message> sent = new ArrayList<>();
+        simulation.observe(new SimulationObserver() {
+            @Override
+            public void messageSent(SimulatedHost from, SimulatedHost to, Message message, int bytes) {
+                sent.add(message);
+            }
+        });
+        run(seconds);
+        return List.copyOf(sent);
     }
 
     SimulatedHost host(int number) {
