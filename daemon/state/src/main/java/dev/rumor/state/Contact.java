@@ -103,8 +103,8 @@ public final class Contact {
         links.put(link, member);
         if (isWaiting()) { // the peer must know this when it receives the time
             host.send(link, Synchronisation.UNSYNCHRONISED.encode());
-        } else if (saved.synchronised() == Synchronised.UNKNOWN) {
-            save(() -> {}); // the member list does not show this any more after the node has left
+        } else if (saved.synchronised() != Synchronised.YES) {
+            save(() -> {}); // the member list does not show this, for example after the node has left
         }
         if (newer.contains(link)) {
             clock.linked(link, member);

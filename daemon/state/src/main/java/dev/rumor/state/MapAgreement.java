@@ -21,6 +21,7 @@ final class MapAgreement {
     private final Set<Origin> trusted;
     private final ToLongFunction<Origin> lastRecord;
     private final Predicate<Origin> isStalled;
+    private final Set<Origin> divided;
     private final MapProgress ownProgress;
     private final MapProgress progress;
     private final List<KeyEntry> accepted = new ArrayList<>();
@@ -50,6 +51,7 @@ final class MapAgreement {
         this.trusted = trusted;
         this.lastRecord = lastRecord;
         this.isStalled = isStalled;
+        divided = own.dividedOrigins();
         ownProgress = own.progress();
         progress = commonProgress();
         bothKnowOwnDeletions = first.progress().includesDeletionsOf(ownProgress)
@@ -123,13 +125,21 @@ final class MapAgreement {
     }
 
     /// Members notice the end of a lifetime at different times.
-    private static boolean isSameWrite(KeyEntry one, KeyEntry other) {
+    private boolean isSameWrite(KeyEntry one, KeyEntry other) {
         boolean hasEnded = !one.lifetime().isPermanent() && (one.isTombstone() || other.isTombstone());
-        return one.version().equals(other.version())
+        return isSameRecord(one.version(), other.version())
                 && one.wallMillis() == other.wallMillis()
                 && one.lifetime().equals(other.lifetime())
                 && one.attributes().equals(other.attributes())
                 && (hasEnded || Arrays.equals(one.value(), other.value()));
+    }
+
+    /// A member that had trimmed a record before it moved to a branch keeps the former id.
+    private boolean isSameRecord(WriteVersion one, WriteVersion other) {
+        return one.equals(other)
+                || one.isSameWrite(other)
+                        && divided.contains(one.id().origin())
+                        && divided.contains(other.id().origin());
     }
 
     /// If this node has applied the write and lacks the key, the key was deleted, and must not return. But if both

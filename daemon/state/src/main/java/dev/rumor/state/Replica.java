@@ -456,11 +456,12 @@ public final class Replica {
         proceed();
     }
 
-    /// Does not remove records that the map has not applied yet. The host must save the map before it removes the
-    /// others. The stopped log of a removed member is an exception, because it would fill the disk forever.
+    /// Does not remove records that the map has not read yet, even if a copy covers them: its source can have given
+    /// them up. The host must save the map before it removes the others. The stopped log of a removed member is an
+    /// exception, because it would fill the disk forever.
     public Effect.Trim limit(Effect.Trim trim) {
         return trim.limitedTo(
-                origin -> follower.isStopped(origin) && !isMember(origin) ? Long.MAX_VALUE : map.applied(origin));
+                origin -> follower.isStopped(origin) && !isMember(origin) ? Long.MAX_VALUE : follower.position(origin));
     }
 
     private boolean isMember(Origin origin) {

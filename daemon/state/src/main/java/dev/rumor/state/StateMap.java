@@ -6,10 +6,13 @@ import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.version.ClusterVersion;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The replicated map. Nodes that have applied the same records have the same values, in whatever order the
@@ -638,6 +641,13 @@ public final class StateMap {
 
     boolean hasBranch(Origin origin) {
         return unlogged.branches().stream().anyMatch(each -> each.origin().equals(origin));
+    }
+
+    /// The origins of both continuations of each divided log.
+    Set<Origin> dividedOrigins() {
+        return unlogged.branches().stream()
+                .flatMap(each -> Stream.of(each.origin(), each.target()))
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /// Whether the origin is a branch that begins later. The earlier records remain in the log that was divided.

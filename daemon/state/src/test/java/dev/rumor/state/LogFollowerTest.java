@@ -3,7 +3,6 @@ package dev.rumor.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.protocol.Event;
-import dev.rumor.protocol.Status;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import java.util.ArrayList;
@@ -22,7 +21,7 @@ class LogFollowerTest {
     private final List<LoggedRecord> log = new ArrayList<>();
     private final List<Long> reads = new ArrayList<>();
 
-    private final class Host implements Replica.Host {
+    private final class Host extends IdleHost {
 
         @Override
         public void read(long read, Origin origin, long after, long upTo) {
@@ -32,36 +31,6 @@ class LogFollowerTest {
                     upTo,
                     log.stream().filter(each -> each.number() > after).toList(),
                     events -> {});
-        }
-
-        @Override
-        public void send(long link, byte[] message) {}
-
-        @Override
-        public Status status() {
-            return new Status(WRITER, true, List.of(), List.of(), 0, 0);
-        }
-
-        @Override
-        public void warn(String text) {}
-
-        @Override
-        public void append(StateRecord record) {}
-
-        @Override
-        public void post(Event event) {}
-
-        @Override
-        public void changed(List<StateEvent> events) {}
-
-        @Override
-        public long nanos() {
-            return 0;
-        }
-
-        @Override
-        public long wallMillis() {
-            return 1;
         }
     }
 

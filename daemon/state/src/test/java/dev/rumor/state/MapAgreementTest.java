@@ -2,7 +2,9 @@ package dev.rumor.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rumor.protocol.cluster.Branch;
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.log.Position;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -42,15 +44,15 @@ class MapAgreementTest {
     /// Both members have applied the same numbers of one log, but have followed different continuations.
     private static String disputedKeyAfterFork(byte[] valueOfSecond) {
         StateMap own = new StateMap();
-        ReportedMap first = reportOfWrite("first", 1, null, own);
-        ReportedMap second = reportOfWrite("second", 2, valueOfSecond, own);
+        ReportedMap first = reportOfWrite("first", new StateRecordId(WRITER, 1), null, own);
+        ReportedMap second = reportOfWrite("second", new StateRecordId(WRITER, 2), valueOfSecond, own);
         return new MapAgreement(own, first, second, Set.of(), _ -> LOG_END, List.of()::contains).disputedKey();
     }
 
-    private static ReportedMap reportOfWrite(String member, long number, byte[] value, StateMap own) {
+    private static ReportedMap reportOfWrite(String member, StateRecordId id, byte[] value, StateMap own) {
         StateMap source = new StateMap();
         Change change = new Change("key", value, Lifetime.PERMANENT, new Writes(0, List.of()));
-        source.apply(new StateRecordId(WRITER, number), 1, new StateRecord(number, List.of(change)));
+        source.apply(id, 1, new StateRecord(id.number(), List.of(change)));
         source.skip(WRITER, LOG_END);
         ReportedMap reported = new ReportedMap(member, own);
         reported.merge(new SyncMessage.Content("a", "z", List.of(source.find("key"))), source.progress());
@@ -62,6 +64,24 @@ class MapAgreementTest {
     void differentTombstonesAreNoDispute() {
         assertThat(disputedKeyAfterFork(null)).isNull();
         assertThat(disputedKeyAfterFork(new byte[1])).isEqualTo("key");
+    }
+
+    /// The second member has moved the record to a branch. The first one had trimmed it before.
+    private static MapAgreement agreementOnMovedWrite(Branch branch, StateMap own) {
+        ReportedMap first = reportOfWrite("first", new StateRecordId(WRITER, 1), new byte[1], own);
+        ReportedMap second = reportOfWrite("second", new StateRecordId(branch.target(), 1), new byte[1], own);
+        return new MapAgreement(own, first, second, Set.of(), _ -> LOG_END, List.of()::contains);
+    }
+
+    @Test
+    void aWriteIsConfirmedUnderBothIdsOfAKnownBranch() {
+        Branch branch = new Branch(WRITER, new Position(1, 1));
+        StateMap own = new StateMap();
+        assertThat(agreementOnMovedWrite(branch, own).accepted()).isEmpty();
+        own.branchFound(branch);
+        assertThat(agreementOnMovedWrite(branch, own).accepted())
+                .extracting(KeyEntry::key)
+                .containsExactly("key");
     }
 
     @Test

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.protocol.Effect;
-import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
@@ -31,15 +30,16 @@ class UndecodableRecordTest {
     private UnaryOperator<byte[]> answerFormat = UnaryOperator.identity();
     private List<Origin> origins = List.of(NEWER, OWN);
     private boolean isTrimmed;
+    private boolean isDiskStalled;
     private long nanos;
 
-    private final class Host implements Replica.Host {
+    private final class Host extends IdleHost {
 
         @Override
         public void read(long read, Origin origin, long after, long upTo) {
             if (isTrimmed) {
                 replica.recordsMissing(read, upTo);
-            } else {
+            } else if (!isDiskStalled) {
                 replica.recordsRead(read, upTo, log.subList((int) after, (int) upTo));
             }
         }
@@ -69,22 +69,8 @@ class UndecodableRecordTest {
         }
 
         @Override
-        public void append(StateRecord record) {}
-
-        @Override
-        public void post(Event event) {}
-
-        @Override
-        public void changed(List<StateEvent> events) {}
-
-        @Override
         public long nanos() {
             return nanos;
-        }
-
-        @Override
-        public long wallMillis() {
-            return 1;
         }
     }
 
@@ -174,6 +160,17 @@ class UndecodableRecordTest {
         assertThat(replica.limit(trim).removable()).containsExactly(new Effect.Removable(NEWER, 1));
         origins = List.of(OWN);
         assertThat(replica.limit(trim)).isEqualTo(trim);
+    }
+
+    /// The source of the copy can have given these records up, so this log can be the last one with their changes.
+    @Test
+    void records_that_a_copy_covers_remain_in_the_log_until_they_were_read() {
+        isDiskStalled = true;
+        receiveRecords();
+        runWithTheNewerMember(60);
+        assertThat(replica.map().applied(NEWER)).isEqualTo(3);
+        Effect.Trim trim = new Effect.Trim(List.of(new Effect.Removable(NEWER, 3)), 0, 0);
+        assertThat(replica.limit(trim).removable()).allMatch(each -> each.upTo() == 0);
     }
 
     @Test
