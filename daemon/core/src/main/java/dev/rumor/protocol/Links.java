@@ -9,8 +9,10 @@ import dev.rumor.protocol.message.Message.Refusal;
 import dev.rumor.protocol.message.Message.Refusal.Reason;
 import dev.rumor.protocol.version.ClusterVersion;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -502,7 +504,10 @@ final class Links {
         if (!versions.raise(version)) {
             return;
         }
-        for (Link link : List.copyOf(links.values())) {
+        // The end of an accepted link admits its rival, so the rivals are checked first.
+        List<Link> all = new ArrayList<>(links.values());
+        all.sort(Comparator.comparing(link -> link.isAccepted));
+        for (Link link : all) {
             if (link.hello == null || !links.containsKey(link.id)) {
                 continue;
             }

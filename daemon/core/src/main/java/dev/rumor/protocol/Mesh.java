@@ -34,6 +34,9 @@ final class Mesh implements Routing {
     /// The members to which the host connects, and their addresses.
     private final TreeMap<String, List<String>> targets = new TreeMap<>();
 
+    /// The peers that wait for their turn in [#compareWithRandomMembers].
+    private final List<Link> uncompared = new ArrayList<>();
+
     private boolean isReroutePending;
     private long nextReroute = Long.MIN_VALUE;
 
@@ -71,6 +74,7 @@ final class Mesh implements Routing {
     void stop() {
         targets.keySet().forEach(name -> context.add(new Effect.Disconnect(name)));
         targets.clear();
+        uncompared.clear();
     }
 
     /// Lets the host connect to new members, and disconnect from removed ones.
@@ -257,11 +261,18 @@ final class Mesh implements Routing {
         return false;
     }
 
+    /// Each peer has its turn before one is repeated, because a single link can be the only way to many members.
     @Override
     public void compareWithRandomMembers(int count) {
-        List<Link> peers = new ArrayList<>(links.all());
-        for (int k = 0; k < count && !peers.isEmpty(); k++) {
-            listener.comparisonDue(peers.remove(random.nextInt(peers.size())));
+        uncompared.removeIf(link -> links.get(link.id) == null);
+        List<Link> rest = new ArrayList<>(links.all());
+        for (int k = 0; k < count && !rest.isEmpty(); k++) {
+            if (uncompared.isEmpty()) {
+                uncompared.addAll(rest);
+            }
+            Link peer = uncompared.remove(random.nextInt(uncompared.size()));
+            rest.remove(peer);
+            listener.comparisonDue(peer);
         }
     }
 

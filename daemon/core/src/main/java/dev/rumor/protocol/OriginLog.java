@@ -226,8 +226,12 @@ final class OriginLog {
 
     /// Whether the version vector contains this log. It does not contain empty and closed ones.
     boolean isInVector() {
-        long number = stored().number();
-        return number > 0 && number != closedAt;
+        return stored().number() > 0 && !isClosed();
+    }
+
+    /// Whether all members have stored this log, which has no writer any more.
+    boolean isClosed() {
+        return closedAt > 0 && closedAt == stored().number();
     }
 
     /// The entry of this log in the version vector.

@@ -82,7 +82,9 @@ final class ReceiptCollector {
             countSoon();
         }
         expectCommit(log);
-        sender.stored(log);
+        if (!log.isClosed()) { // the removal that has closed a log replaces the receipts
+            sender.stored(log);
+        }
     }
 
     /// The collector counts again. A node with a detour to the collector may have to ask for the result.

@@ -78,6 +78,18 @@ class ClosedLogsTest {
     }
 
     @Test
+    void closing_a_log_causes_no_receipt() {
+        writeAndLeave();
+        int before = one.sent(Message.Receipts.class).size()
+                + other.sent(Message.Receipts.class).size();
+        Removal closing = new Removal(FORMER, Removal.Reason.LEFT, 1, RUN.end().number());
+        receive(new Message.Entries(List.of(closing), false), MINUTE);
+        assertThat(one.sent(Message.Receipts.class).size()
+                        + other.sent(Message.Receipts.class).size())
+                .isEqualTo(before);
+    }
+
+    @Test
     void a_log_that_has_outlived_its_removal_remains_as_a_gap_and_is_then_forgotten() {
         writeAndLeave();
         removeOthers(Removal.MAX_KEPT, MINUTE.multipliedBy(5));

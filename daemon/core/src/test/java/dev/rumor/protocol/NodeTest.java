@@ -11,7 +11,9 @@ import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.protocol.message.Message.Refusal;
+import dev.rumor.protocol.version.ClusterVersion;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -512,6 +514,45 @@ class NodeTest {
         pair[0].handle(broadcast(1, Quorum.of(2), 10));
         TestHost.pass(SECOND, pair);
         assertThat(confirmed(pair[0])).containsExactly(1L);
+    }
+
+    /// The host of the peer was downgraded, and the connection of its former process has not ended yet.
+    @Test
+    void a_higher_cluster_version_also_refuses_a_peer_that_waits_for_its_name() {
+        TestHost host = TestHost.started("a");
+        Origin peer = new Origin("b", 1);
+        for (long link : List.of(1L, 2L)) {
+            host.handle(new Event.Connected(link, false));
+            host.handle(new Event.Received(
+                    link, new Message.Hello("test", Message.PROTOCOL, peer, link, link, false, 0, "0.3.0")));
+        }
+        Message.Hello newer = new Message.Hello("test", Message.PROTOCOL, new Origin("c", 1), 3, 1, false, 0, "1.0");
+        host.handle(new Event.Connected(3, false));
+        host.handle(new Event.Received(3, newer.with(ClusterVersion.V0_4)));
+        assertThat(host.effects(Effect.Accept.class))
+                .extracting(Effect.Accept::link)
+                .containsExactly(1L, 3L);
+        assertThat(host.effects(Effect.Close.class))
+                .extracting(Effect.Close::link)
+                .containsExactlyInAnyOrder(1L, 2L);
+    }
+
+    /// With gossip alone, one link can be the only way to other members.
+    @Test
+    void gossip_compares_with_each_peer_before_it_repeats_one() {
+        TestHost host = TestHost.started(TestHost.settings("a").withGossip(new Settings.Gossip(SECOND, 1, false)));
+        List<TestHost> all = new ArrayList<>(List.of(host));
+        for (int link = 1; link <= 6; link++) {
+            all.add(TestHost.started("peer" + link));
+            TestHost.connect(link, host, all.getLast());
+        }
+        TestHost.pass(SECOND.multipliedBy(120), all.toArray(TestHost[]::new));
+        List<Long> compared = host.effects(Effect.Send.class).stream()
+                .filter(send -> send.message() instanceof Message.Digest)
+                .map(send -> send.links().getFirst())
+                .toList();
+        assertThat(compared.subList(0, 6)).doesNotHaveDuplicates();
+        assertThat(compared.subList(6, 12)).doesNotHaveDuplicates();
     }
 
     @Test
