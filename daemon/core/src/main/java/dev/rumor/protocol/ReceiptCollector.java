@@ -82,7 +82,7 @@ final class ReceiptCollector {
             countSoon();
         }
         expectCommit(log);
-        if (!log.isClosed()) { // the removal that has closed a log replaces the receipts
+        if (!log.isClosed()) { // all members have stored a closed log
             sender.stored(log);
         }
     }

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /// The entries and the progress on which the maps of two members agree.
 ///
@@ -127,19 +128,20 @@ final class MapAgreement {
     /// Members notice the end of a lifetime at different times.
     private boolean isSameWrite(KeyEntry one, KeyEntry other) {
         boolean hasEnded = !one.lifetime().isPermanent() && (one.isTombstone() || other.isTombstone());
-        return isSameRecord(one.version(), other.version())
+        return (one.version().equals(other.version()) || isMoved(one, other))
                 && one.wallMillis() == other.wallMillis()
                 && one.lifetime().equals(other.lifetime())
                 && one.attributes().equals(other.attributes())
                 && (hasEnded || Arrays.equals(one.value(), other.value()));
     }
 
-    /// A member that had trimmed a record before it moved to a branch keeps the former id.
-    private boolean isSameRecord(WriteVersion one, WriteVersion other) {
-        return one.equals(other)
-                || one.isSameWrite(other)
-                        && divided.contains(one.id().origin())
-                        && divided.contains(other.id().origin());
+    /// A member that had trimmed a record before it moved to a branch keeps the former id. A single member can invent
+    /// a branch, so the other id must neither prolong a value nor hide that this node has applied its record.
+    private boolean isMoved(KeyEntry one, KeyEntry other) {
+        return one.version().isSameWrite(other.version())
+                && one.lifetime().isPermanent()
+                && Stream.of(one.version(), other.version())
+                        .allMatch(each -> divided.contains(each.id().origin()) && ownProgress.includes(each));
     }
 
     /// If this node has applied the write and lacks the key, the key was deleted, and must not return. But if both

@@ -13,6 +13,7 @@ class MapAgreementTest {
 
     private static final Origin WRITER = new Origin("writer", 1);
     private static final long LOG_END = 5;
+    private static final Branch BRANCH = new Branch(WRITER, new Position(1, 1));
 
     private static MapAgreement copyWriteAfterLogFrom(String member, byte[] value) {
         StateMap source = new StateMap();
@@ -44,14 +45,16 @@ class MapAgreementTest {
     /// Both members have applied the same numbers of one log, but have followed different continuations.
     private static String disputedKeyAfterFork(byte[] valueOfSecond) {
         StateMap own = new StateMap();
-        ReportedMap first = reportOfWrite("first", new StateRecordId(WRITER, 1), null, own);
-        ReportedMap second = reportOfWrite("second", new StateRecordId(WRITER, 2), valueOfSecond, own);
+        ReportedMap first = reportOfWrite("first", new StateRecordId(WRITER, 1), null, Lifetime.PERMANENT, own);
+        ReportedMap second =
+                reportOfWrite("second", new StateRecordId(WRITER, 2), valueOfSecond, Lifetime.PERMANENT, own);
         return new MapAgreement(own, first, second, Set.of(), _ -> LOG_END, List.of()::contains).disputedKey();
     }
 
-    private static ReportedMap reportOfWrite(String member, StateRecordId id, byte[] value, StateMap own) {
+    private static ReportedMap reportOfWrite(
+            String member, StateRecordId id, byte[] value, Lifetime lifetime, StateMap own) {
         StateMap source = new StateMap();
-        Change change = new Change("key", value, Lifetime.PERMANENT, new Writes(0, List.of()));
+        Change change = new Change("key", value, lifetime, new Writes(0, List.of()));
         source.apply(id, 1, new StateRecord(id.number(), List.of(change)));
         source.skip(WRITER, LOG_END);
         ReportedMap reported = new ReportedMap(member, own);
@@ -67,21 +70,40 @@ class MapAgreementTest {
     }
 
     /// The second member has moved the record to a branch. The first one had trimmed it before.
-    private static MapAgreement agreementOnMovedWrite(Branch branch, StateMap own) {
-        ReportedMap first = reportOfWrite("first", new StateRecordId(WRITER, 1), new byte[1], own);
-        ReportedMap second = reportOfWrite("second", new StateRecordId(branch.target(), 1), new byte[1], own);
-        return new MapAgreement(own, first, second, Set.of(), _ -> LOG_END, List.of()::contains);
+    private static List<KeyEntry> acceptedOfMovedWrite(StateMap own, Lifetime lifetime) {
+        ReportedMap first = reportOfWrite("first", new StateRecordId(WRITER, 1), new byte[1], lifetime, own);
+        ReportedMap second = reportOfWrite("second", new StateRecordId(BRANCH.target(), 1), new byte[1], lifetime, own);
+        return new MapAgreement(own, first, second, Set.of(), _ -> LOG_END, List.of()::contains).accepted();
+    }
+
+    private static StateMap mapThatHasApplied(Origin... origins) {
+        StateMap map = new StateMap();
+        List.of(origins).forEach(origin -> map.skip(origin, LOG_END));
+        return map;
     }
 
     @Test
     void aWriteIsConfirmedUnderBothIdsOfAKnownBranch() {
-        Branch branch = new Branch(WRITER, new Position(1, 1));
-        StateMap own = new StateMap();
-        assertThat(agreementOnMovedWrite(branch, own).accepted()).isEmpty();
-        own.branchFound(branch);
-        assertThat(agreementOnMovedWrite(branch, own).accepted())
+        StateMap own = mapThatHasApplied(WRITER, BRANCH.target());
+        assertThat(acceptedOfMovedWrite(own, Lifetime.PERMANENT)).isEmpty();
+        own.branchFound(BRANCH);
+        assertThat(acceptedOfMovedWrite(own, Lifetime.PERMANENT))
                 .extracting(KeyEntry::key)
                 .containsExactly("key");
+    }
+
+    @Test
+    void anInventedBranchDoesNotGiveAWriteAnotherId() {
+        StateMap own = mapThatHasApplied(WRITER);
+        own.branchFound(BRANCH);
+        assertThat(acceptedOfMovedWrite(own, Lifetime.PERMANENT)).isEmpty();
+    }
+
+    @Test
+    void aValueWithALifetimeNeedsTheSameIdFromBothMembers() {
+        StateMap own = mapThatHasApplied(WRITER, BRANCH.target());
+        own.branchFound(BRANCH);
+        assertThat(acceptedOfMovedWrite(own, Lifetime.WHILE_UP)).isEmpty();
     }
 
     @Test
