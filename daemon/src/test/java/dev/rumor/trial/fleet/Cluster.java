@@ -118,9 +118,14 @@ final class Cluster {
 
     /// Waits until all members list exactly each other, and no answer has changed for this time.
     void awaitAgreement(Duration unchanged) throws IOException, InterruptedException {
+        awaitAgreement(unchanged, Timing.LIMIT);
+    }
+
+    void awaitAgreement(Duration unchanged, Duration limit) throws IOException, InterruptedException {
         Set<String> all = Host.membersOf(hosts());
-        if (!Timing.await(() -> views.agree(all) && System.nanoTime() - views.lastChange(all) >= unchanged.toNanos())) {
-            throw new IOException("the members do not list each other after " + Timing.LIMIT.toSeconds() + " s: "
+        if (!Timing.await(
+                limit, () -> views.agree(all) && System.nanoTime() - views.lastChange(all) >= unchanged.toNanos())) {
+            throw new IOException("the members do not list each other after " + limit.toSeconds() + " s: "
                     + lossesSince(System.nanoTime() - STABLE.toNanos(), hosts()).text());
         }
     }

@@ -21,6 +21,9 @@ final class OverloadRows {
     /// A member that starts lists the others for 15 seconds, even if it has not reached them.
     private static final Duration STABLE = Duration.ofSeconds(20);
 
+    /// Far above the target, so that a slow machine shows when the overload ends.
+    private static final Duration LIMIT = Duration.ofMinutes(5);
+
     private OverloadRows() {}
 
     static Outcome massStart(Cluster cluster, Effort effort) throws IOException, InterruptedException {
@@ -77,12 +80,12 @@ final class OverloadRows {
     /// The cluster is stable when all members list each other, no answer changes any more, and all store a write.
     private static Outcome settle(Cluster cluster, long lastStart) throws IOException, InterruptedException {
         Set<String> all = Host.membersOf(cluster.hosts());
-        cluster.awaitAgreement(Duration.ZERO);
+        cluster.awaitAgreement(Duration.ZERO, LIMIT);
         try (Writes writes = new Writes(cluster.daemon(5), List.of())) {
             writes.nanosUntilConfirmed(Wait.all(Timing.LIMIT));
         }
         long confirmed = System.nanoTime();
-        cluster.awaitAgreement(STABLE);
+        cluster.awaitAgreement(STABLE, LIMIT);
         double seconds = Timing.seconds(Math.max(confirmed, cluster.views.lastChange(all)) - lastStart);
         return Outcome.correct("stable after " + Timing.text(seconds), seconds);
     }

@@ -16,9 +16,13 @@ final class Timing {
 
     /// Returns false if the condition is not true within the limit.
     static boolean await(BooleanSupplier condition) throws InterruptedException {
+        return await(LIMIT, condition);
+    }
+
+    static boolean await(Duration limit, BooleanSupplier condition) throws InterruptedException {
         long start = System.nanoTime();
         while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - start > LIMIT.toNanos()) {
+            if (System.nanoTime() - start > limit.toNanos()) {
                 return false;
             }
             Thread.sleep(POLL_MILLIS);
