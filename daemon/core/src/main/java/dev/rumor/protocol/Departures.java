@@ -17,7 +17,7 @@ final class Departures {
 
     private static final long QUERY_NANOS = Duration.ofMillis(500).toNanos();
 
-    /// How long this node waits for the peers after it has published its removal.
+    /// How long this node waits for all peers after it has published its removal.
     private static final long FAREWELL_NANOS = Duration.ofSeconds(2).toNanos();
 
     /// The number of the pings that this node sends after its removal.
@@ -52,6 +52,7 @@ final class Departures {
     private boolean isConfirmed;
 
     private long deadline = Context.NEVER;
+    private long farewellEnd;
     private long nextQuery = Context.NEVER;
 
     /// The members that lack records of this node, or have not answered yet.
@@ -146,7 +147,9 @@ final class Departures {
         isConfirmed = false;
         state = State.LEAVING;
         nextQuery = Context.NEVER;
-        deadline = context.now() + FAREWELL_NANOS;
+        farewellEnd = context.now() + FAREWELL_NANOS;
+        // Without a confirmation, this node must rejoin, so slow peers get all the time that the client allows.
+        deadline = isStopping ? farewellEnd : Math.max(deadline, farewellEnd);
         presence.leave();
         links.all().forEach(link -> waiting.add(link.name()));
         completeIfKnown();
@@ -170,6 +173,7 @@ final class Departures {
     void received(Link link, Message.Pong pong) {
         if (state == State.LEAVING && pong.number() == PING) {
             isConfirmed = true;
+            deadline = Math.max(farewellEnd, context.now());
             waiting.remove(link.name());
             completeIfKnown();
         }

@@ -201,6 +201,19 @@ class RegressionTest {
     }
 
     @Test
+    void a_leaving_member_waits_for_a_slow_confirmation_of_its_removal() {
+        connect();
+        send(new Message.Entries(List.of(member(PEER)), false));
+        host.handle(new Event.LeaveRequested(7, SECOND.multipliedBy(30)));
+        send(new Message.Vector(List.of(), true, false, true));
+        Message.Ping ping = host.sent(Message.Ping.class).getLast();
+        TestHost.pass(SECOND.multipliedBy(5), host);
+        send(new Message.Pong(ping.number()));
+        assertThat(host.effects(Effect.Reject.class)).isEmpty();
+        assertThat(host.effects(Effect.Complete.class)).containsExactly(new Effect.Complete(7));
+    }
+
+    @Test
     void a_member_remains_if_its_only_peer_ends_before_it_confirms_the_removal() {
         connect();
         send(new Message.Entries(List.of(member(PEER)), false));
