@@ -77,6 +77,9 @@ final class Membership implements Roster {
     /// The members that state [Details#TOO_SMALL].
     private final Set<Origin> tooSmall = new LinkedHashSet<>();
 
+    /// The names that have more than one active origin.
+    private final Set<String> repeatedNames = new LinkedHashSet<>();
+
     private final List<Entry> unsent = new ArrayList<>();
     private long sendAt = Context.NEVER;
     private long hash;
@@ -247,6 +250,16 @@ final class Membership implements Roster {
         } else if (change < 0) {
             activeSince.remove(before.origin());
         }
+        String name = (after == null ? before : after).name();
+        if (change != 0 && activeNamed(name).size() > 1) {
+            repeatedNames.add(name);
+        } else if (change != 0) {
+            repeatedNames.remove(name);
+        }
+    }
+
+    private List<Member> activeNamed(String name) {
+        return named(name).stream().filter(Member::isActive).toList();
     }
 
     private void countZones(Member before, Member after) {
@@ -384,6 +397,13 @@ final class Membership implements Roster {
             last++;
         }
         return List.copyOf(members.subList(first, last));
+    }
+
+    /// The active origins of each host that has several, because it has just rejoined. Such a host has only one disk.
+    List<List<Member>> repeatedHosts() {
+        return repeatedNames.isEmpty()
+                ? List.of()
+                : repeatedNames.stream().map(this::activeNamed).toList();
     }
 
     /// The newest member with this name, or null. There are two for a short time after a node has lost its

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +25,7 @@ final class QuorumWaits {
     record Wait(long request, OriginLog log, long number, Quorum quorum, Members known) {}
 
     /// The member list at one time.
-    private record Members(Set<Origin> origins, int activeHash, int activeVersion) {}
+    private record Members(Set<Origin> origins, int activeHash, int activeVersion, int repeatedOrigins) {}
 
     private final Context context;
     private final Membership membership;
@@ -58,9 +59,11 @@ final class QuorumWaits {
             context.add(new Effect.Confirm(request));
             return false;
         }
-        Members known = quorum.kind() == Quorum.Kind.ALL
-                ? currentMembers()
-                : new Members(Collections.emptySet(), membership.activeHash(), membership.activeVersion());
+        Members known = new Members(
+                quorum.kind() == Quorum.Kind.ALL ? currentMembers() : Collections.emptySet(),
+                membership.activeHash(),
+                membership.activeVersion(),
+                repeatedOrigins());
         waits.put(request, new Wait(request, log, number, quorum, known));
         added++;
         log.waits++;
@@ -68,13 +71,13 @@ final class QuorumWaits {
         return true;
     }
 
-    private Members currentMembers() {
+    private Set<Origin> currentMembers() {
         if (listVersion != membership.listVersion()) {
             listVersion = membership.listVersion();
             members = new TreeSet<>();
             membership.all().forEach(member -> members.add(member.origin()));
         }
-        return new Members(members, membership.activeHash(), membership.activeVersion());
+        return members;
     }
 
     /// The last records of a log have moved to another one, with the clients that wait for them.
@@ -164,9 +167,11 @@ final class QuorumWaits {
         if (wait.number > log.memberGaps.skippedByAny()) {
             return true;
         }
-        long holders = membership.all().stream()
-                .filter(member -> member.isActive() && table.hasStored(member, log, wait.number))
-                .count();
+        Stream<Member> origins = membership.all().stream()
+                .filter(member -> member.isActive() && table.hasStored(member, log, wait.number));
+        long holders = wait.quorum.equals(Quorum.ALL)
+                ? origins.count()
+                : origins.map(Member::name).distinct().count();
         return isCollector && holders >= wait.quorum.size(membership.activeMembers());
     }
 
@@ -180,25 +185,45 @@ final class QuorumWaits {
                         .allMatch(member -> !isAwaited.test(member) || table.hasStored(member, wait.log, wait.number));
     }
 
+    /// A wait for all needs each origin, and the other waits count hosts. While a host is listed twice, a majority can
+    /// therefore need one more host.
     private boolean isReached(Wait wait, @Nullable StoredCounts stored) {
         int size = wait.quorum.size(membership.activeMembers());
         if (stored != null) {
-            return stored.storedBy(size) >= wait.number;
+            return (wait.quorum.equals(Quorum.ALL) ? stored.storedBy(size) : stored.storedByHosts(size)) >= wait.number;
         }
         if (membership.activeMembers() == 0) {
             return false; // this node does not know the size of the quorum yet
         }
         OriginLog log = wait.log;
         boolean isCommitted = size <= log.committedMembers && log.committed >= wait.number;
+        boolean hasEnoughHosts = isCommitted && size <= committedHosts(log, wait.known);
         boolean isMajority = size <= log.majorityMembers && log.majority >= wait.number;
         // A removed member can announce a commit of members that this node does not count.
         boolean isOfKnownList =
                 log.committedHash == membership.activeHash() || log.committedHash == wait.known.activeHash;
         return switch (wait.quorum.kind()) {
             case ALL -> isCommitted && includesKnownMembers(log.committedHash, wait.known);
-            case MAJORITY -> isCommitted && isOfKnownList || isMajority;
-            case COUNT -> isCommitted || isMajority;
+            case MAJORITY -> hasEnoughHosts && isOfKnownList || isMajority;
+            case COUNT -> hasEnoughHosts || isMajority;
         };
+    }
+
+    /// A complete commit counts origins. This node subtracts the repeated ones that it knew at the request or knows
+    /// now.
+    private int committedHosts(OriginLog log, Members known) {
+        return log.committedHash == membership.activeHash()
+                ? log.committedMembers - repeatedOrigins()
+                : log.committedMembers - Math.max(repeatedOrigins(), known.repeatedOrigins);
+    }
+
+    /// The number of active origins minus the number of their hosts.
+    private int repeatedOrigins() {
+        int origins = 0;
+        for (List<Member> ofHost : membership.repeatedHosts()) {
+            origins += ofHost.size() - 1;
+        }
+        return origins;
     }
 
     /// A commit can count enough members, but other ones than those for which the client waits. A member that has

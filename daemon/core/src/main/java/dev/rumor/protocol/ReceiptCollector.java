@@ -346,7 +346,7 @@ final class ReceiptCollector {
         }
         int majority = members / 2 + 1;
         commitAll(log, stored.storedBy(members), members, membership.activeHash(), true);
-        commitMajority(log, stored.storedBy(majority), majority, true);
+        commitMajority(log, stored.storedByHosts(majority), majority, true);
         waits.confirm(log, stored);
     }
 

@@ -229,6 +229,14 @@ final class ReceiptTable {
         if (others != null) {
             addReceipts(log, others, counts);
         }
+        // The origin with the most records represents its host.
+        for (List<Member> origins : membership.repeatedHosts()) {
+            origins.stream()
+                    .mapToLong(member -> storedBy(member, log, others))
+                    .sorted()
+                    .limit(origins.size() - 1L)
+                    .forEach(counts::markRepeated);
+        }
         return counts;
     }
 

@@ -1,5 +1,6 @@
 package dev.rumor.protocol;
 
+import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
@@ -9,6 +10,10 @@ import org.jspecify.annotations.NullMarked;
 final class StoredCounts {
 
     private final TreeMap<Long, Integer> counts = new TreeMap<>();
+
+    /// The part of [#counts] that belongs to the extra origins of hosts with several origins.
+    private final TreeMap<Long, Integer> repeated = new TreeMap<>();
+
     private int members;
 
     /// @param count negative to take members back
@@ -17,15 +22,30 @@ final class StoredCounts {
         members += count;
     }
 
+    /// Marks a member that was added with this number as an extra origin. Another origin of its host has at least as
+    /// much.
+    void markRepeated(long upTo) {
+        repeated.merge(upTo, 1, Integer::sum);
+    }
+
     int members() {
         return members;
     }
 
     /// The number up to which at least this many members have stored the log, or 0.
     long storedBy(int quorum) {
+        return storedBy(quorum, Collections.emptyMap());
+    }
+
+    /// Like [#storedBy(int)], but a host with several origins counts once.
+    long storedByHosts(int quorum) {
+        return storedBy(quorum, repeated);
+    }
+
+    private long storedBy(int quorum, Map<Long, Integer> excluded) {
         int sum = 0;
         for (Map.Entry<Long, Integer> each : counts.descendingMap().entrySet()) {
-            sum += each.getValue();
+            sum += each.getValue() - excluded.getOrDefault(each.getKey(), 0);
             if (sum >= quorum) {
                 return each.getKey();
             }

@@ -16,6 +16,8 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// Confirmations and status answers count only the members that are known to have stored the record.
 class ReceiptsTest {
@@ -24,6 +26,7 @@ class ReceiptsTest {
     private static final Origin A = new Origin("a", 1);
     private static final Origin B = new Origin("b", 2);
     private static final Origin C = new Origin("c", 3);
+    private static final Origin B_REJOINED = new Origin("b", 9);
 
     private TestHost host = TestHost.started("writer");
 
@@ -61,8 +64,11 @@ class ReceiptsTest {
     }
 
     private Position writeForAll() {
-        host.handle(
-                new Event.BroadcastRequested(1, new Run.Draft(List.of(new byte[9])), Quorum.ALL, TestHost.WALL_MILLIS));
+        return write(Quorum.ALL);
+    }
+
+    private Position write(Quorum quorum) {
+        host.handle(new Event.BroadcastRequested(1, new Run.Draft(List.of(new byte[9])), quorum, TestHost.WALL_MILLIS));
         return host.runs(host.origin()).getLast().end();
     }
 
@@ -160,12 +166,61 @@ class ReceiptsTest {
 
     @Test
     void a_member_that_is_listed_with_its_former_origin_too_counts_once() {
-        Origin rejoined = new Origin("b", 9);
-        startWith(active(B), active(rejoined));
+        startWith(active(B), active(B_REJOINED));
         Position end = writeForAll();
         receipt(B, end, Skipped.NONE);
-        receipt(rejoined, end, Skipped.NONE);
+        receipt(B_REJOINED, end, Skipped.NONE);
         assertThat(status(end)).isEqualTo(new Message.StatusAnswer(2, true, 2, List.of("a")));
+    }
+
+    static List<Quorum> quorumsOfThree() {
+        return List.of(Quorum.of(3), Quorum.MAJORITY);
+    }
+
+    @ParameterizedTest
+    @MethodSource("quorumsOfThree")
+    void two_origins_of_one_member_count_once_for_a_quorum(Quorum quorum) {
+        startWith(active(B), active(B_REJOINED), active(C));
+        Position end = write(quorum);
+        receipt(B, end, Skipped.NONE);
+        receipt(B_REJOINED, end, Skipped.NONE);
+        assertThat(isConfirmed()).isFalse();
+        receipt(C, end, Skipped.NONE);
+        assertThat(isConfirmed()).isTrue();
+    }
+
+    @Test
+    void two_origins_of_one_member_do_not_replace_a_member_with_a_gap() {
+        startWith(active(B), active(B_REJOINED), active(C));
+        Position end = write(Quorum.of(3));
+        receipt(C, end, new Skipped(0, end.number()));
+        receipt(B, end, Skipped.NONE);
+        receipt(B_REJOINED, end, Skipped.NONE);
+        assertThat(isConfirmed()).isFalse();
+        receipt(A, end, Skipped.NONE);
+        assertThat(isConfirmed()).isTrue();
+    }
+
+    @Test
+    void two_origins_of_one_member_do_not_block_a_wait_for_all() {
+        startWith(active(B), active(B_REJOINED));
+        Position end = writeForAll();
+        List.of(A, B, B_REJOINED).forEach(member -> receipt(member, end, Skipped.NONE));
+        assertThat(isConfirmed()).isTrue();
+    }
+
+    @Test
+    void a_commit_of_four_origins_on_three_hosts_does_not_confirm_four() {
+        startTreeWith(active(B), active(B_REJOINED));
+        Position end = write(Quorum.of(4));
+        commit(end, 0, host.origin(), A, B, B_REJOINED);
+        assertThat(isConfirmed()).isFalse();
+        merge(new Removal(B, Removal.Reason.REPLACED, 1, 0));
+        commit(end, 0, host.origin(), A, B, B_REJOINED);
+        assertThat(isConfirmed()).isFalse();
+        merge(active(C));
+        commit(end, 0, host.origin(), A, B_REJOINED, C);
+        assertThat(isConfirmed()).isTrue();
     }
 
     @Test

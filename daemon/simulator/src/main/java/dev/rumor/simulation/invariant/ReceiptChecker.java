@@ -136,16 +136,18 @@ public final class ReceiptChecker implements SimulationObserver {
         host.status().members().stream()
                 .filter(each -> each.member().isActive())
                 .forEach(each -> active.add(each.member().origin()));
+        // A host that has just rejoined is listed with two origins, so a wait for all is checked for each of them
+        // below.
         int needed = wait.quorum.size((int) members.stream()
                 .filter(member -> member.isActive() && active.contains(member.origin()))
                 .count());
         Violation.unless(
-                countHolders(host, id) >= needed,
+                wait.quorum.equals(Quorum.ALL) || holders(id).size() >= needed,
                 "%s confirms %s for the quorum %s, but only %d members have stored the record",
                 host,
                 id,
                 wait.quorum,
-                countHolders(host, id));
+                holders(id).size());
         if (wait.quorum.equals(Quorum.ALL)) {
             for (Member member : members) {
                 Violation.unless(
@@ -178,12 +180,12 @@ public final class ReceiptChecker implements SimulationObserver {
             return;
         }
         Violation.unless(
-                countHolders(host, id) >= answer.stored(),
+                holders(id).size() >= answer.stored(),
                 "%s answers that %d members have stored %s, but only %d have",
                 host,
                 answer.stored(),
                 id,
-                countHolders(host, id));
+                holders(id).size());
         if (isOwnAnswer) {
             Status status = host.status();
             for (MemberStatus each : status.members()) {
@@ -202,14 +204,6 @@ public final class ReceiptChecker implements SimulationObserver {
         Set<SimulatedDisk> all = new HashSet<>();
         runsOfRecords.getOrDefault(id, List.of()).forEach(end -> all.addAll(holders.getOrDefault(end, Set.of())));
         return all;
-    }
-
-    /// A directory that has just rejoined can be in the member list with both of its origins.
-    private long countHolders(SimulatedHost host, RecordId id) {
-        long members = host.status().members().stream()
-                .filter(each -> hasStored(each.member(), id))
-                .count();
-        return Math.max(holders(id).size(), members);
     }
 
     private boolean hasStored(Member member, RecordId id) {
