@@ -85,7 +85,7 @@
     <test.fuzzer>-Djazzer.hooks=false -XX:+EnableDynamicAgentLoading -Xshare:off</test.fuzzer>
     <!-- A test JVM runs for a minute or less. The optimizing compiler would use more CPU time than it saves. -->
     <test.options>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.options>
-    <!-- The number of JVMs that run the test classes of a module. Modules whose tests mostly wait use several. -->
+    <!-- The number of JVMs that run the test classes of a module. Modules that leave a core idle use several. -->
     <test.forks>1</test.forks>
     <!-- The tests to run. The profile `slow` selects all others. -->
     <test.tags>!slow</test.tags>

@@ -15,6 +15,8 @@
 
   <properties>
     <module.name>dev.rumor.simulation</module.name>
+    <!-- A simulation uses one thread. -->
+    <test.forks>2</test.forks>
   </properties>
 
   <dependencies>

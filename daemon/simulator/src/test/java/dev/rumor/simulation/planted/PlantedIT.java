@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -23,6 +25,7 @@ class PlantedIT {
 
     @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("bugs")
+    @Execution(ExecutionMode.CONCURRENT)
     void theSwarmFindsAPlantedBug(PlantedBug bug) throws IOException {
         assertThat(Swarm.findViolation(bug.seed(), bug.needsRollouts()))
                 .as("without the bug")
