@@ -22,6 +22,7 @@ final class DialQueue {
     static final int PLACES = 8;
 
     // A dial loses its place after these times, but continues. Dead and frozen hosts thus hardly delay other dials.
+    // A delay in this process must not count: each further dial would increase it.
     static final Duration CONNECT_TIME = Duration.ofMillis(100);
     static final Duration HANDSHAKE_TIME = Duration.ofSeconds(2);
 
@@ -83,7 +84,7 @@ final class DialQueue {
     private void occupy(Map<InetSocketAddress, Object> timers, InetSocketAddress address, Duration time) {
         Object timer = new Object();
         timers.put(address, timer);
-        network.schedule(time, () -> {
+        network.scheduleBehindDials(time, () -> {
             if (timers.remove(address, timer)) {
                 startWaiting();
             }

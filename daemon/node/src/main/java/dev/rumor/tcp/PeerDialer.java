@@ -47,6 +47,9 @@ final class PeerDialer {
 
         void schedule(Duration delay, Runnable task);
 
+        /// Like [#schedule], but the timer runs on the thread that connects. If that thread is late, the timer is too.
+        void scheduleBehindDials(Duration delay, Runnable task);
+
         /// Whether handshakes wait for the CPU of this process.
         boolean isOverloaded();
 

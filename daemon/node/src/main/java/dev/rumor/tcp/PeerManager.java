@@ -19,6 +19,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelPipeline;
+import io.netty.channel.EventLoop;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -429,6 +430,16 @@ final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
     @Override
     public void schedule(Duration delay, Runnable task) {
         channels.loop().schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
+    }
+
+    @Override
+    public void scheduleBehindDials(Duration delay, Runnable task) {
+        if (options.security() == null) {
+            schedule(delay, task);
+            return;
+        }
+        EventLoop loop = authenticating.loop();
+        loop.execute(() -> loop.schedule(() -> host.post(task), delay.toNanos(), TimeUnit.NANOSECONDS));
     }
 
     @Override

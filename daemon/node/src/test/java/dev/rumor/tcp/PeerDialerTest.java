@@ -442,6 +442,11 @@ class PeerDialerTest {
         }
 
         @Override
+        public void scheduleBehindDials(Duration delay, Runnable task) {
+            schedule(delay, task);
+        }
+
+        @Override
         public long nanos() {
             return shared.now;
         }
