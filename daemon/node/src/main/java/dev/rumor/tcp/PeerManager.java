@@ -3,6 +3,7 @@ package dev.rumor.tcp;
 import dev.rumor.client.Address;
 import dev.rumor.host.DropReason;
 import dev.rumor.host.PeriodicChecks;
+import dev.rumor.net.Loops;
 import dev.rumor.net.RateLimitedLog;
 import dev.rumor.net.Sockets;
 import dev.rumor.protocol.Effect;
@@ -439,7 +440,7 @@ final class PeerManager implements PeerHandler.Events, PeerDialer.Network {
             return;
         }
         EventLoop loop = authenticating.loop();
-        loop.execute(() -> loop.schedule(() -> host.post(task), delay.toNanos(), TimeUnit.NANOSECONDS));
+        Loops.post(loop, () -> loop.schedule(() -> host.post(task), delay.toNanos(), TimeUnit.NANOSECONDS));
     }
 
     @Override

@@ -37,8 +37,11 @@ class DialQueueTest {
     void closeAll() throws IOException {
         firstStall.complete(null);
         secondStall.complete(null);
-        nodes.close();
-        EventLoops.release();
+        try {
+            nodes.close();
+        } finally {
+            EventLoops.release();
+        }
         for (SocketChannel each : accepted) {
             each.close();
         }

@@ -100,6 +100,9 @@ public final class Swarm {
 
     public static String findViolation(long seed, boolean hasRollouts) {
         Failure failure = runSeed(seed, hasRollouts ? Set.of(Feature.UNSTAGED) : Set.of());
+        if (failure != null && failure.cause instanceof OutOfMemoryError full) {
+            throw full; // another simulation can have filled the heap
+        }
         return failure == null ? null : String.valueOf(failure.cause.getMessage());
     }
 
