@@ -14,7 +14,7 @@ import dev.rumor.client.cli.Stdio;
 import dev.rumor.http.api.HttpTestClient;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
-import dev.rumor.storage.SampleData;
+import dev.rumor.storage.log.SampleData;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -9,7 +9,7 @@ import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
-import dev.rumor.storage.MemoryStore;
+import dev.rumor.storage.log.MemoryStore;
 import dev.rumor.wire.MalformedException;
 import dev.rumor.wire.RunCodec;
 import java.time.Duration;

@@ -36,7 +36,7 @@ sealed interface Operation {
     /// Writes several [registers][Registers] at the same time.
     ///
     /// @param values the new values by key
-    /// @param timestamp see [dev.rumor.state.StateRecord]
+    /// @param timestamp see [dev.rumor.state.entry.StateRecord]
     record Write(JsonValue.Fields values, long timestamp) implements Operation {
         @Override
         public JsonValue.Fields fields() {

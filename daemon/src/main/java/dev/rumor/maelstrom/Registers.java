@@ -1,16 +1,16 @@
 package dev.rumor.maelstrom;
 
-import dev.rumor.state.Change;
-import dev.rumor.state.Draft;
-import dev.rumor.state.KeyEntry;
-import dev.rumor.state.Lifetime;
-import dev.rumor.state.Limits;
-import dev.rumor.state.LocalWrites;
-import dev.rumor.state.Preparation;
-import dev.rumor.state.StateMap;
-import dev.rumor.state.StateRecord;
-import dev.rumor.state.StateRecordId;
-import dev.rumor.state.Writes;
+import dev.rumor.state.apply.LocalWrites;
+import dev.rumor.state.entry.Change;
+import dev.rumor.state.entry.Draft;
+import dev.rumor.state.entry.KeyEntry;
+import dev.rumor.state.entry.Lifetime;
+import dev.rumor.state.entry.Limits;
+import dev.rumor.state.entry.Preparation;
+import dev.rumor.state.entry.StateRecord;
+import dev.rumor.state.entry.StateRecordId;
+import dev.rumor.state.entry.Writes;
+import dev.rumor.state.map.StateMap;
 import dev.rumor.wire.MalformedException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

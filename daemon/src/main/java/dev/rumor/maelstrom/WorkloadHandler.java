@@ -2,7 +2,7 @@ package dev.rumor.maelstrom;
 
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
-import dev.rumor.state.StateRecordId;
+import dev.rumor.state.entry.StateRecordId;
 import dev.rumor.wire.MalformedException;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.rumor.maelstrom;
 
-import dev.rumor.state.StateRecordId;
+import dev.rumor.state.entry.StateRecordId;
 import java.math.BigInteger;
 import java.util.HashSet;
 import java.util.Set;

@@ -9,7 +9,7 @@ import dev.rumor.client.KeyChange;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.Wait;
-import dev.rumor.state.TombstoneRetention;
+import dev.rumor.state.cluster.TombstoneRetention;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

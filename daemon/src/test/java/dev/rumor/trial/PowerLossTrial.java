@@ -2,7 +2,7 @@ package dev.rumor.trial;
 
 import dev.rumor.acceptance.DaemonProcess;
 import dev.rumor.node.TestHost;
-import dev.rumor.storage.TestDisk;
+import dev.rumor.storage.log.TestDisk;
 import dev.rumor.tcp.TcpHost;
 import java.io.IOException;
 import java.io.PrintWriter;

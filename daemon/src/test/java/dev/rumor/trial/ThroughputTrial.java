@@ -5,7 +5,7 @@ import dev.rumor.bench.MedianAndRange;
 import dev.rumor.client.Address;
 import dev.rumor.client.RumorClient;
 import dev.rumor.node.TestTimeout;
-import dev.rumor.storage.SyncedWrites;
+import dev.rumor.storage.log.SyncedWrites;
 import java.io.PrintWriter;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -6,7 +6,7 @@ import dev.rumor.api.NodeException;
 import dev.rumor.api.WriteNote;
 import dev.rumor.client.Author;
 import dev.rumor.client.ErrorCode;
-import dev.rumor.state.Attributes;
+import dev.rumor.state.entry.Attributes;
 import java.util.Optional;
 
 /// The author and the message of a write.

@@ -1,9 +1,9 @@
 package dev.rumor.history;
 
 import dev.rumor.protocol.log.Run;
-import dev.rumor.state.HistorySource;
-import dev.rumor.state.KeyEntry;
-import dev.rumor.state.Snapshot;
+import dev.rumor.state.entry.KeyEntry;
+import dev.rumor.state.history.HistorySource;
+import dev.rumor.state.map.Snapshot;
 import java.io.IOException;
 import java.util.Iterator;
 import java.util.List;

@@ -2,10 +2,10 @@ package dev.rumor.history;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.rumor.state.Draft;
-import dev.rumor.state.KeyEntry;
-import dev.rumor.state.StateMap;
-import dev.rumor.state.SystemKeys;
+import dev.rumor.state.entry.Draft;
+import dev.rumor.state.entry.KeyEntry;
+import dev.rumor.state.entry.SystemKeys;
+import dev.rumor.state.map.StateMap;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;

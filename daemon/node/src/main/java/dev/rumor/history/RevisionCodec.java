@@ -3,9 +3,9 @@ package dev.rumor.history;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rumor.protocol.log.Origin;
-import dev.rumor.state.Lifetime;
-import dev.rumor.state.StateRecordId;
-import dev.rumor.state.WriteVersion;
+import dev.rumor.state.entry.Lifetime;
+import dev.rumor.state.entry.StateRecordId;
+import dev.rumor.state.entry.WriteVersion;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.zip.CRC32C;

@@ -1,6 +1,6 @@
 package dev.rumor.history;
 
-import dev.rumor.state.KeyEntry;
+import dev.rumor.state.entry.KeyEntry;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Iterator;

@@ -12,6 +12,7 @@ import dev.rumor.client.RecordRange;
 import dev.rumor.client.Versions;
 import dev.rumor.client.Wait;
 import dev.rumor.client.protocol.HealthMapper;
+import dev.rumor.host.keys.KeyValues;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Quorum;
 import dev.rumor.protocol.Settings;
@@ -52,7 +53,7 @@ public final class ApiMapper {
 
     /// @param first the number of the first record
     /// @param last the number of the last record
-    static RecordRange range(Origin origin, long first, long last) {
+    public static RecordRange range(Origin origin, long first, long last) {
         return new RecordRange(id(origin, first), last);
     }
 
@@ -64,7 +65,7 @@ public final class ApiMapper {
                 Instant.ofEpochMilli(record.timeMillis()));
     }
 
-    static NodeException failure(Effect.Reject reject) {
+    public static NodeException failure(Effect.Reject reject) {
         ErrorCode code = switch (reject.kind()) {
             case INVALID -> ErrorCode.INVALID;
             case TOO_LARGE -> ErrorCode.TOO_LARGE;
@@ -79,7 +80,7 @@ public final class ApiMapper {
 
     // --- receipts
 
-    static Quorum quorum(Wait wait) {
+    public static Quorum quorum(Wait wait) {
         return switch (wait.quorum()) {
             case LOCAL -> Quorum.ONE;
             case COUNT -> Quorum.of(wait.members());
@@ -90,12 +91,13 @@ public final class ApiMapper {
 
     /// @param isReached whether the members that the broadcast waited for have stored the records
     /// @param receipts the members that have stored the last record, if known
-    static Acknowledgement acknowledgement(Effect.Acknowledge stored, boolean isReached, Optional<Receipts> receipts) {
+    public static Acknowledgement acknowledgement(
+            Effect.Acknowledge stored, boolean isReached, Optional<Receipts> receipts) {
         return new Acknowledgement(id(stored.origin(), stored.first()), stored.count(), isReached, receipts);
     }
 
     /// Returns nothing if the node does not know which members have stored the record.
-    static Optional<Receipts> receipts(Message.StatusAnswer answer, int activeMembers) {
+    public static Optional<Receipts> receipts(Message.StatusAnswer answer, int activeMembers) {
         return answer.isKnown()
                 ? Optional.of(new Receipts(answer.stored(), activeMembers, answer.missing()))
                 : Optional.empty();

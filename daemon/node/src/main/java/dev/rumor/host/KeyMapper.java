@@ -9,15 +9,15 @@ import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
 import dev.rumor.protocol.log.Run;
-import dev.rumor.state.Attributes;
-import dev.rumor.state.Change;
-import dev.rumor.state.Draft;
-import dev.rumor.state.KeyEntry;
-import dev.rumor.state.KeyUsage;
-import dev.rumor.state.Lifetime;
-import dev.rumor.state.Preparation;
-import dev.rumor.state.StateEvent;
-import dev.rumor.state.StateRecordId;
+import dev.rumor.state.entry.Attributes;
+import dev.rumor.state.entry.Change;
+import dev.rumor.state.entry.Draft;
+import dev.rumor.state.entry.KeyEntry;
+import dev.rumor.state.entry.KeyUsage;
+import dev.rumor.state.entry.Lifetime;
+import dev.rumor.state.entry.Preparation;
+import dev.rumor.state.entry.StateEvent;
+import dev.rumor.state.entry.StateRecordId;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -56,7 +56,7 @@ public final class KeyMapper {
     }
 
     /// A write that may have been replaced.
-    static KeyValue value(StateRecordId id, long clock, Change change) {
+    public static KeyValue value(StateRecordId id, long clock, Change change) {
         return value(change.key(), change.value(), id, clock >>> Run.CLOCK_COUNTER_BITS, change.lifetime());
     }
 
@@ -71,11 +71,11 @@ public final class KeyMapper {
                 lifetime.isWhileUp());
     }
 
-    static KeyEvent.Conflict conflict(StateEvent.Conflict event) {
+    public static KeyEvent.Conflict conflict(StateEvent.Conflict event) {
         return new KeyEvent.Conflict(value(event.lost()), value(event.winner()));
     }
 
-    static Health.Keys usage(KeyUsage usage, String ownName, boolean isEphemeral) {
+    public static Health.Keys usage(KeyUsage usage, String ownName, boolean isEphemeral) {
         return new Health.Keys(
                 usage.keys(),
                 usage.limits().maxKeys(),
@@ -87,7 +87,7 @@ public final class KeyMapper {
                 KeyMemory.describeProblem(usage, isEphemeral));
     }
 
-    static NodeException failure(Preparation.Rejected rejected) {
+    public static NodeException failure(Preparation.Rejected rejected) {
         ErrorCode code = switch (rejected.kind()) {
             case INVALID -> ErrorCode.INVALID;
             case TOO_LARGE -> ErrorCode.TOO_LARGE;
@@ -96,7 +96,7 @@ public final class KeyMapper {
         return new NodeException(code, rejected.reason());
     }
 
-    static NodeException failure(Preparation.ConditionFailed failed) {
+    public static NodeException failure(Preparation.ConditionFailed failed) {
         String key = failed.key();
         if (failed.current() == null) {
             return NodeException.keyBusy("another client is writing the key '" + key + "' at the moment");

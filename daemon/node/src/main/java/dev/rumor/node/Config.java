@@ -1,7 +1,7 @@
 package dev.rumor.node;
 
 import dev.rumor.client.Address;
-import dev.rumor.host.KeyValues;
+import dev.rumor.host.keys.KeyValues;
 import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.Settings.Gossip;
 import dev.rumor.protocol.Settings.Retention;

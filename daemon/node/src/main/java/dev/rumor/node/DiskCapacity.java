@@ -1,6 +1,6 @@
 package dev.rumor.node;
 
-import dev.rumor.state.Limits;
+import dev.rumor.state.entry.Limits;
 import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package dev.rumor.node;
 
 import dev.rumor.history.HistoryOptions;
 import dev.rumor.host.KeyMemory;
-import dev.rumor.state.Limits;
+import dev.rumor.state.entry.Limits;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;

@@ -13,9 +13,11 @@ import dev.rumor.protocol.log.Run;
 import dev.rumor.security.NodeSecurity;
 import dev.rumor.services.ServiceEngine;
 import dev.rumor.storage.DataDirectory;
-import dev.rumor.storage.DurableStore;
-import dev.rumor.storage.MemoryStore;
-import dev.rumor.storage.Store;
+import dev.rumor.storage.legacy.Format1Migration;
+import dev.rumor.storage.log.DurableStore;
+import dev.rumor.storage.log.MemoryStore;
+import dev.rumor.storage.log.Store;
+import dev.rumor.storage.log.StoreOptions;
 import dev.rumor.tcp.NodeSignatures;
 import dev.rumor.tcp.TcpHost;
 import java.io.IOException;
@@ -106,6 +108,9 @@ final class StartedNode {
                 // Otherwise, commands on this host would first try to connect with TLS.
                 Files.deleteIfExists(directory.path().resolve(Token.LOCAL_FILE));
             }
+            Format1Migration.runIfNeeded(
+                    StoreOptions.of(directory, config.get(NodeSettings.RETAIN_BYTES)),
+                    Runtime.getRuntime().maxMemory());
             BiFunction<Consumer<Event>, Executor, Store> store = (post, loop) ->
                     new DurableStore(directory, config.get(NodeSettings.RETAIN_BYTES), post, loop, observer);
             return new StartedNode(named, startHost(named, store, observer, adjust), observer);

@@ -5,7 +5,7 @@ import dev.rumor.client.ErrorCode;
 import dev.rumor.client.RecordId;
 import dev.rumor.host.ApiMapper;
 import dev.rumor.protocol.log.Origin;
-import dev.rumor.state.Change;
+import dev.rumor.state.entry.Change;
 import dev.rumor.wire.MalformedException;
 import dev.rumor.wire.RecordCodec;
 import java.util.Optional;

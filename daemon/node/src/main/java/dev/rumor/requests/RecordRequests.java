@@ -15,7 +15,7 @@ import dev.rumor.client.protocol.Format1Id;
 import dev.rumor.client.protocol.RecordBatch;
 import dev.rumor.client.security.Rights;
 import dev.rumor.host.ApiMapper;
-import dev.rumor.host.LogReader;
+import dev.rumor.host.records.LogReader;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.wire.StoredRecord;

@@ -4,7 +4,7 @@ import dev.rumor.client.security.CredentialFiles;
 import dev.rumor.client.text.TerminalText;
 import dev.rumor.net.RateLimitedLog;
 import dev.rumor.security.PrivateFiles;
-import dev.rumor.state.RolloutHost.Saved;
+import dev.rumor.state.rollout.RolloutHost.Saved;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;

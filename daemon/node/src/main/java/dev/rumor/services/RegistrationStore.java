@@ -3,7 +3,7 @@ package dev.rumor.services;
 import dev.rumor.api.NodeException;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.ServiceLimits;
-import dev.rumor.host.OwnedEntries;
+import dev.rumor.host.keys.OwnedEntries;
 import dev.rumor.wire.Registration;
 import dev.rumor.wire.Registration.Check;
 import dev.rumor.wire.RegistrationCodec;

@@ -117,7 +117,7 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /// The reason for an error as a short text, without the path with which most file exceptions begin.
-    static String reason(IOException error) {
+    public static String reason(IOException error) {
         if (error instanceof AccessDeniedException) {
             return "permission denied";
         }
@@ -224,7 +224,7 @@ public final class DataDirectory implements AutoCloseable {
         return path;
     }
 
-    Disk disk() {
+    public Disk disk() {
         return Disk.of(path);
     }
 

@@ -14,7 +14,7 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// A change overwrites one digit. It is therefore atomic, and needs no free space.
 @NullMarked
-final class DirectoryFormat {
+public final class DirectoryFormat {
 
     /// The highest format that this release can open.
     static final int NEWEST = 4;
@@ -25,12 +25,12 @@ final class DirectoryFormat {
     private volatile ClusterVersion required = ClusterVersion.V0_2;
     private volatile ClusterVersion saved = ClusterVersion.V0_2;
 
-    DirectoryFormat(Disk disk) {
+    public DirectoryFormat(Disk disk) {
         this.disk = disk;
     }
 
     /// Returns the saved version, after raising it to the one that the stored records need.
-    ClusterVersion load(ClusterVersion needed) throws IOException {
+    public ClusterVersion load(ClusterVersion needed) throws IOException {
         if (hasNodeFile()) {
             try (Disk.File file = disk.open(DataDirectory.NODE_FILE)) {
                 saved = saved.max(
@@ -59,7 +59,7 @@ final class DirectoryFormat {
     }
 
     /// Does not wait for the disk.
-    void require(ClusterVersion version) {
+    public void require(ClusterVersion version) {
         if (version.major() != 0 || version.minor() > NEWEST) {
             throw new IllegalArgumentException("the cluster version " + version + " has no format");
         }
@@ -67,7 +67,7 @@ final class DirectoryFormat {
     }
 
     /// Makes the required version durable. Each thread that writes to the directory calls this before each write.
-    void save() throws IOException {
+    public void save() throws IOException {
         ClusterVersion version = required;
         if (saved.isBefore(version)) {
             write(version);

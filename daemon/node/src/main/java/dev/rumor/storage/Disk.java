@@ -1,5 +1,6 @@
 package dev.rumor.storage;
 
+import dev.rumor.storage.log.ReservedSpace;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -17,7 +18,7 @@ import java.util.Set;
 
 /// The file operations that the log needs, in one directory. Tests replace them to simulate power failures, full
 /// disks and damaged files.
-interface Disk {
+public interface Disk {
 
     /// The unit in which the operating system reads, writes and allocates files.
     int PAGE_BYTES = 4 << 10;
@@ -81,7 +82,7 @@ interface Disk {
     final class SyncFailedException extends IOException {
         private static final long serialVersionUID = 1;
 
-        SyncFailedException(IOException cause) {
+        public SyncFailedException(IOException cause) {
             super(DataDirectory.reason(cause), cause);
         }
     }

@@ -3,7 +3,7 @@ package dev.rumor.wire;
 import dev.rumor.client.protocol.CursorTracker;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
-import dev.rumor.state.CursorMarks;
+import dev.rumor.state.map.CursorMarks;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;

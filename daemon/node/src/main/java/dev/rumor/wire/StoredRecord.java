@@ -16,7 +16,7 @@ public record StoredRecord(Origin origin, long number, long clock, int kind, Str
     /// The only kind that readers receive.
     public static final int DATA = 0;
 
-    /// The payload is a [dev.rumor.state.StateRecord].
+    /// The payload is a [dev.rumor.state.entry.StateRecord].
     public static final int STATE = 1;
 
     /// When the record was broadcast, in milliseconds since 1970 according to the clock of the origin.

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rumor.client.HistoryEntry;
 import dev.rumor.client.Revert;
-import dev.rumor.state.Lifetime;
+import dev.rumor.state.entry.Lifetime;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

@@ -11,7 +11,7 @@ import dev.rumor.metrics.NodeMetrics;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.cluster.Details;
-import dev.rumor.state.SystemKeys;
+import dev.rumor.state.entry.SystemKeys;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.net.InetAddress;

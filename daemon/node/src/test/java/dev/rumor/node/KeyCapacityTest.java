@@ -11,7 +11,7 @@ import ch.qos.logback.core.read.ListAppender;
 import dev.rumor.client.Health;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.Wait;
-import dev.rumor.state.Limits;
+import dev.rumor.state.entry.Limits;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;

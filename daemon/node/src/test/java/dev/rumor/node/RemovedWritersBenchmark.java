@@ -1,10 +1,10 @@
 package dev.rumor.node;
 
 import dev.rumor.protocol.cluster.Removal;
-import dev.rumor.state.Snapshot;
+import dev.rumor.state.map.Snapshot;
 import dev.rumor.storage.DataDirectory;
-import dev.rumor.storage.DurableStore;
-import dev.rumor.storage.Store;
+import dev.rumor.storage.log.DurableStore;
+import dev.rumor.storage.log.Store;
 import dev.rumor.wire.CursorCodec;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package dev.rumor.node;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.host.ProtocolNode;
 import dev.rumor.protocol.Event;
-import dev.rumor.storage.Store;
+import dev.rumor.storage.log.Store;
 import dev.rumor.tcp.TcpHost;
 import java.io.IOException;
 import java.security.SecureRandom;

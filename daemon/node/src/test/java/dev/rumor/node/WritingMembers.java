@@ -2,10 +2,10 @@ package dev.rumor.node;
 
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.protocol.cluster.Member;
-import dev.rumor.state.Change;
-import dev.rumor.state.Lifetime;
-import dev.rumor.state.SystemKeys;
-import dev.rumor.state.Writes;
+import dev.rumor.state.entry.Change;
+import dev.rumor.state.entry.Lifetime;
+import dev.rumor.state.entry.SystemKeys;
+import dev.rumor.state.entry.Writes;
 import dev.rumor.wire.Registration;
 import dev.rumor.wire.RegistrationCodec;
 import java.io.IOException;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.api.Rollouts;
 import dev.rumor.client.security.Rights;
-import dev.rumor.state.RolloutHost;
-import dev.rumor.state.RolloutHost.Verdict;
-import dev.rumor.state.StagedMarks;
+import dev.rumor.state.map.StagedMarks;
+import dev.rumor.state.rollout.RolloutHost;
+import dev.rumor.state.rollout.RolloutHost.Verdict;
 import dev.rumor.wire.CursorCodec;
 import java.util.List;
 import java.util.Map;

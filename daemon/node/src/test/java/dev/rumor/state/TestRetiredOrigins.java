@@ -1,6 +1,15 @@
 package dev.rumor.state;
 
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.state.entry.Change;
+import dev.rumor.state.entry.Draft;
+import dev.rumor.state.entry.Lifetime;
+import dev.rumor.state.entry.StateRecord;
+import dev.rumor.state.entry.StateRecordId;
+import dev.rumor.state.entry.Writes;
+import dev.rumor.state.map.RetiredList;
+import dev.rumor.state.map.RetiredOrigins;
+import dev.rumor.state.map.StateMap;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

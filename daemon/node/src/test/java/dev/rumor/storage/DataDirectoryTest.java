@@ -4,6 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rumor.protocol.Event;
+import dev.rumor.storage.log.Block;
+import dev.rumor.storage.log.DurableStore;
+import dev.rumor.storage.log.FaultyDisk;
+import dev.rumor.storage.log.Segment;
+import dev.rumor.storage.log.Store;
+import dev.rumor.storage.log.TestRuns;
+import dev.rumor.storage.log.TestStore;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.AccessDeniedException;

@@ -4,9 +4,9 @@ import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
-import dev.rumor.state.StagedValues;
-import dev.rumor.state.StateEvent;
-import dev.rumor.state.StateRecord;
+import dev.rumor.state.entry.StateEvent;
+import dev.rumor.state.entry.StateRecord;
+import dev.rumor.state.map.StagedValues;
 import java.util.Arrays;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package dev.rumor.simulation;
 
-import dev.rumor.state.RolloutHost.Gate;
+import dev.rumor.state.rollout.RolloutHost.Gate;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 

@@ -2,8 +2,8 @@ package dev.rumor.simulation;
 
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.simulation.disk.SimulatedDisk;
-import dev.rumor.state.RolloutHost;
-import dev.rumor.state.StagedValues;
+import dev.rumor.state.map.StagedValues;
+import dev.rumor.state.rollout.RolloutHost;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Objects;

@@ -17,7 +17,7 @@ import dev.rumor.simulation.network.NetworkConditions;
 import dev.rumor.simulation.network.Partition;
 import dev.rumor.simulation.network.SimulatedNetwork;
 import dev.rumor.simulation.time.EventQueue;
-import dev.rumor.state.Limits;
+import dev.rumor.state.entry.Limits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;

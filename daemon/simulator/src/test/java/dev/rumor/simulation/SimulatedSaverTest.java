@@ -6,7 +6,7 @@ import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
-import dev.rumor.state.StateMap;
+import dev.rumor.state.map.StateMap;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

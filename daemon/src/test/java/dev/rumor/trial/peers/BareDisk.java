@@ -3,7 +3,7 @@ package dev.rumor.trial.peers;
 import dev.rumor.bench.BenchPlan;
 import dev.rumor.bench.LoadType;
 import dev.rumor.bench.Metric;
-import dev.rumor.storage.SyncedWrites;
+import dev.rumor.storage.log.SyncedWrites;
 import dev.rumor.trial.ScratchDirectory;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -9,7 +9,37 @@ import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Hash;
 import dev.rumor.protocol.log.Origin;
-import dev.rumor.state.SyncMessage.ProgressMode;
+import dev.rumor.state.apply.LocalWrites;
+import dev.rumor.state.apply.LogFollower;
+import dev.rumor.state.apply.PendingChanges;
+import dev.rumor.state.cluster.ClusterClock;
+import dev.rumor.state.cluster.ClusterNotes;
+import dev.rumor.state.cluster.Contact;
+import dev.rumor.state.cluster.Members;
+import dev.rumor.state.cluster.MemoryShortage;
+import dev.rumor.state.cluster.Retirement;
+import dev.rumor.state.cluster.ReturningValues;
+import dev.rumor.state.cluster.TombstoneRetention;
+import dev.rumor.state.entry.Attributes;
+import dev.rumor.state.entry.Draft;
+import dev.rumor.state.entry.InvalidStateException;
+import dev.rumor.state.entry.KeyUsage;
+import dev.rumor.state.entry.Limits;
+import dev.rumor.state.entry.LoggedRecord;
+import dev.rumor.state.entry.Preparation;
+import dev.rumor.state.entry.RolloutKeys;
+import dev.rumor.state.entry.StateEvent;
+import dev.rumor.state.entry.StateRecord;
+import dev.rumor.state.entry.StateRecordId;
+import dev.rumor.state.map.RepairNotice;
+import dev.rumor.state.map.StateMap;
+import dev.rumor.state.rollout.RolloutEngine;
+import dev.rumor.state.rollout.RolloutHost;
+import dev.rumor.state.sync.Copier;
+import dev.rumor.state.sync.CopyVerifier;
+import dev.rumor.state.sync.MapSync;
+import dev.rumor.state.sync.SyncMessage;
+import dev.rumor.state.sync.SyncMessage.ProgressMode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -519,7 +549,7 @@ public final class Replica {
         return writes.limits().findProblemOfCapacity(drafts);
     }
 
-    boolean isWriting(String key) {
+    public boolean isWriting(String key) {
         return writes.isWriting(key);
     }
 

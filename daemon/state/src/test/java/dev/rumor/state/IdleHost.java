@@ -3,12 +3,14 @@ package dev.rumor.state;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.state.entry.StateEvent;
+import dev.rumor.state.entry.StateRecord;
 import java.util.List;
 
 /// A host that has no members and does nothing. A test overrides the methods that it needs.
-class IdleHost implements Replica.Host {
+public class IdleHost implements Replica.Host {
 
-    static final Origin SELF = new Origin("self", 1);
+    public static final Origin SELF = new Origin("self", 1);
 
     @Override
     public void read(long read, Origin origin, long after, long upTo) {}

@@ -6,6 +6,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import dev.rumor.protocol.PurityRules;
+import dev.rumor.state.map.StateMap;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -21,6 +22,6 @@ class StatePurityTest {
                 "java.nio.charset.Charset",
                 "java.nio.charset.StandardCharsets",
                 "java.util.concurrent.atomic.AtomicReference");
-        PurityRules.of("dev\\.rumor\\.(state|protocol(\\.\\w+)?)", otherClasses).forEach(rule -> rule.check(classes));
+        PurityRules.of("dev\\.rumor\\.(state|protocol)(\\.\\w+)?", otherClasses).forEach(rule -> rule.check(classes));
     }
 }

@@ -4,47 +4,60 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
+import dev.rumor.state.apply.LocalWrites;
+import dev.rumor.state.entry.Draft;
+import dev.rumor.state.entry.InvalidStateException;
+import dev.rumor.state.entry.KeyEntry;
+import dev.rumor.state.entry.Limits;
+import dev.rumor.state.entry.Preparation;
+import dev.rumor.state.entry.StateEvent;
+import dev.rumor.state.entry.StateRecord;
+import dev.rumor.state.entry.StateRecordId;
+import dev.rumor.state.map.StateMap;
+import dev.rumor.state.map.WriterState;
+import dev.rumor.state.sync.MapSync;
+import dev.rumor.state.sync.SyncMessage;
 import java.util.ArrayList;
 import java.util.List;
 
 /// A map, and the log of the records that this node has written.
-final class TestNode {
+public final class TestNode {
 
     /// A record in a log.
-    record Logged(StateRecordId id, long clock, StateRecord record) {}
+    public record Logged(StateRecordId id, long clock, StateRecord record) {}
 
-    static final Limits LIMITS = new Limits(10_000, 10 << 20, 1_000);
+    public static final Limits LIMITS = new Limits(10_000, 10 << 20, 1_000);
 
-    final Origin origin;
-    final StateMap map = new StateMap();
-    final LocalWrites writes = new LocalWrites(map, LIMITS);
-    final List<Logged> log = new ArrayList<>();
+    public final Origin origin;
+    public final StateMap map = new StateMap();
+    public final LocalWrites writes = new LocalWrites(map, LIMITS);
+    public final List<Logged> log = new ArrayList<>();
 
     /// All events, in order.
-    final List<StateEvent> events = new ArrayList<>();
+    public final List<StateEvent> events = new ArrayList<>();
 
-    long now = 1_000_000;
+    public long now = 1_000_000;
 
-    TestNode(String name) {
+    public TestNode(String name) {
         origin = new Origin(name, 1);
     }
 
-    Logged put(String key, String value) {
+    public Logged put(String key, String value) {
         return write(Draft.put(key, value.getBytes(UTF_8)));
     }
 
-    Logged delete(String key) {
+    public Logged delete(String key) {
         return write(Draft.delete(key));
     }
 
-    Logged write(Draft... drafts) {
+    public Logged write(Draft... drafts) {
         StateRecord record = ((Preparation.Ready) writes.prepare(List.of(drafts), now)).record();
         Logged logged = append(record);
         writes.finish(record);
         return logged;
     }
 
-    Logged append(StateRecord record) {
+    public Logged append(StateRecord record) {
         // Like those of a real node, the numbers grow with time, also if a node does not write.
         long number = log.isEmpty() ? now : Math.max(now, log.getLast().id().number() + 1);
         Logged logged = new Logged(new StateRecordId(origin, number), now << Run.CLOCK_COUNTER_BITS, record);
@@ -53,25 +66,25 @@ final class TestNode {
         return logged;
     }
 
-    void receive(Logged... records) {
+    public void receive(Logged... records) {
         for (Logged each : records) {
             events.addAll(map.apply(each.id(), each.clock(), each.record()));
         }
     }
 
     /// Applies all records of the other nodes that this one has not applied yet.
-    void receiveAll(TestNode... others) {
+    public void receiveAll(TestNode... others) {
         for (TestNode other : others) {
             other.log.forEach(this::receive);
         }
     }
 
     /// Copies what the map of the other node has and this one lacks. Returns the number of answers.
-    int syncFrom(TestNode other) {
+    public int syncFrom(TestNode other) {
         return sync(map, other.map, events);
     }
 
-    static int sync(StateMap map, StateMap other, List<StateEvent> events) {
+    public static int sync(StateMap map, StateMap other, List<StateEvent> events) {
         try {
             MapSync sync = new MapSync(map, 7);
             int answers = 0;
@@ -88,30 +101,30 @@ final class TestNode {
         }
     }
 
-    List<byte[]> snapshot(int maxBytes) {
+    public List<byte[]> snapshot(int maxBytes) {
         List<byte[]> chunks = new ArrayList<>();
         map.snapshot().encode(maxBytes).forEachRemaining(chunks::add);
         return chunks;
     }
 
     /// Returns null if the key does not exist.
-    String get(String key) {
+    public String get(String key) {
         return text(map.get(key));
     }
 
-    static String text(KeyEntry entry) {
+    public static String text(KeyEntry entry) {
         return entry == null || !entry.isVisible() ? null : new String(entry.value(), UTF_8);
     }
 
     /// The visible values as `key=value`.
-    List<String> values() {
+    public List<String> values() {
         return map.list("").stream()
                 .map(entry -> entry.key() + "=" + text(entry))
                 .toList();
     }
 
     /// The conflicts as `lost < winner`.
-    List<String> conflicts() {
+    public List<String> conflicts() {
         return events.stream()
                 .filter(StateEvent.Conflict.class::isInstance)
                 .map(StateEvent.Conflict.class::cast)
@@ -120,7 +133,7 @@ final class TestNode {
     }
 
     /// Returns the changes since the last call as `key: before -> after`.
-    List<String> takeChanges() {
+    public List<String> takeChanges() {
         List<String> changes = events.stream()
                 .filter(StateEvent.Changed.class::isInstance)
                 .map(StateEvent.Changed.class::cast)
@@ -131,7 +144,7 @@ final class TestNode {
     }
 
     /// Describes the members, announces a timestamp if necessary, and removes tombstones.
-    void removeTombstones(TestNode... members) {
+    public void removeTombstones(TestNode... members) {
         for (TestNode each : members) {
             events.addAll(map.setPresence(each.origin, WriterState.REACHABLE));
         }

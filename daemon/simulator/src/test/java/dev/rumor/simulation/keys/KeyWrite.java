@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.disk.SimulatedDisk;
-import dev.rumor.state.Change;
-import dev.rumor.state.SystemKeys;
-import dev.rumor.state.WriteVersion;
+import dev.rumor.state.entry.Change;
+import dev.rumor.state.entry.SystemKeys;
+import dev.rumor.state.entry.WriteVersion;
 
 /// The change of one key in a record. A client has requested it, or a node has repeated an earlier one.
 final class KeyWrite {

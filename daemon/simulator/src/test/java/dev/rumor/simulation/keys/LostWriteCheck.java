@@ -2,7 +2,7 @@ package dev.rumor.simulation.keys;
 
 import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.invariant.Violation;
-import dev.rumor.state.KeyEntry;
+import dev.rumor.state.entry.KeyEntry;
 import java.util.List;
 
 /// Checks the final map against the history: no acknowledged write is lost without a report, and no deleted key

@@ -5,9 +5,9 @@ import dev.rumor.protocol.Status.MemberStatus;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.invariant.Violation;
-import dev.rumor.state.KeyEntry;
-import dev.rumor.state.Lifetime;
-import dev.rumor.state.StateMap;
+import dev.rumor.state.entry.KeyEntry;
+import dev.rumor.state.entry.Lifetime;
+import dev.rumor.state.map.StateMap;
 import java.time.Duration;
 import java.util.Arrays;
 

@@ -2,11 +2,11 @@ package dev.rumor.simulation.keys;
 
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
-import dev.rumor.state.Draft;
-import dev.rumor.state.KeyEntry;
-import dev.rumor.state.RolloutProgress.Phase;
-import dev.rumor.state.StateMap;
-import dev.rumor.state.SystemKeys;
+import dev.rumor.state.entry.Draft;
+import dev.rumor.state.entry.KeyEntry;
+import dev.rumor.state.entry.SystemKeys;
+import dev.rumor.state.map.StateMap;
+import dev.rumor.state.rollout.RolloutProgress.Phase;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;

@@ -8,7 +8,7 @@ import dev.rumor.protocol.log.Run;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.SimulationObserver;
-import dev.rumor.state.StateRecord;
+import dev.rumor.state.entry.StateRecord;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

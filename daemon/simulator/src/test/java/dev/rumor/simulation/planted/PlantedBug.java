@@ -202,58 +202,58 @@ record PlantedBug(String description, long seed, String file, String original, S
             new PlantedBug(
                     "a deleted key is forgotten before all members have sent their older writes",
                     250,
-                    "state/StateMap.java",
+                    "state/map/StateMap.java",
                     "long complete = lifetimes.completeTimestamp(this::timestamp);",
                     // The map also keeps no tombstone for watchers, as when it is near its limits.
                     "long complete = lifetimes.completeTimestamp(_ -> Long.MAX_VALUE); keepNanos = 0; keepCount = 0;"),
             new PlantedBug(
                     "the write that arrives last wins",
                     184,
-                    "state/Conflicts.java",
+                    "state/map/Conflicts.java",
                     "boolean isWinner = written.compareOrder(known) > 0;",
                     "boolean isWinner = true;"),
             new PlantedBug(
                     "a node with a slow clock cannot replace newer values",
                     12,
-                    "state/LocalWrites.java",
+                    "state/apply/LocalWrites.java",
                     "lastTimestamp = Math.min(StateRecord.MAX_TIMESTAMP, Math.max(last + 1, wall + ahead));",
                     "lastTimestamp = Math.min(StateRecord.MAX_TIMESTAMP, wall);"),
             new PlantedBug(
                     "a node deletes the keys that another member has not received yet",
                     16,
-                    "state/StateMap.java",
+                    "state/map/StateMap.java",
                     "&& other.mayHaveRemoved(own.version())) {",
                     "&& true) {"),
             new PlantedBug(
                     "a member does not send the values that are not in the log",
                     6,
-                    "state/MapSync.java",
+                    "state/sync/MapSync.java",
                     "if (own.hash() == theirs.hash()) {",
                     "if (own.hash() == own.hash()) {"),
             new PlantedBug(
                     "a member never announces that it has sent its older writes",
                     7,
-                    "state/StateMap.java",
+                    "state/map/StateMap.java",
                     "return newest > 0 && newest >= progressOf(own).timestamp();",
                     "return newest < 0;"),
             new PlantedBug(
                     "a lost update is not reported",
                     8,
-                    "state/KeyEntry.java",
+                    "state/entry/KeyEntry.java",
                     "return (isUndo || !writes.covers(other.version)) && !isExpired",
                     "return writes.covers(other.version) && !isExpired"),
             new PlantedBug(
                     "a write names only the write that it replaces, and a conflict is reported only if two"
                             + " writes name the same one",
                     8,
-                    "state/KeyEntry.java",
+                    "state/entry/KeyEntry.java",
                     "return (isUndo || !writes.covers(other.version)) && !isExpired",
                     "return writes.newest().stream().skip(1).findFirst()"
                             + ".equals(other.writes.newest().stream().skip(1).findFirst()) && !isExpired"),
             new PlantedBug(
                     "a node claims to have copied a map after the first part",
                     82,
-                    "state/MapSync.java",
+                    "state/sync/MapSync.java",
                     "differing.addAll(answer.differing());",
                     "map.advance(progress);"),
             new PlantedBug(

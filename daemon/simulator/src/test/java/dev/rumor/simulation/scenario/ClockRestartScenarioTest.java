@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.SimulationOptions;
-import dev.rumor.state.Draft;
-import dev.rumor.state.KeyEntry;
-import dev.rumor.state.Lifetime;
+import dev.rumor.state.entry.Draft;
+import dev.rumor.state.entry.KeyEntry;
+import dev.rumor.state.entry.Lifetime;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;

@@ -1,0 +1,171 @@
+package dev.rumor.host.keys;
+
+import dev.rumor.api.NodeException;
+import dev.rumor.client.Acknowledgement;
+import dev.rumor.client.ErrorCode;
+import dev.rumor.client.KeyAttributes;
+import dev.rumor.client.KeyChange;
+import dev.rumor.client.Wait;
+import dev.rumor.history.Authorship;
+import dev.rumor.host.ApiMapper;
+import dev.rumor.host.Callback;
+import dev.rumor.host.KeyMapper;
+import dev.rumor.host.records.RequestHandler;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.log.Run;
+import dev.rumor.state.Replica;
+import dev.rumor.state.entry.Draft;
+import dev.rumor.state.entry.Limits;
+import dev.rumor.state.entry.Preparation;
+import dev.rumor.state.entry.StateRecord;
+import dev.rumor.wire.RecordCodec;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.NullMarked;
+
+/// Turns changes of keys into records, and passes them to the node. It belongs to the event loop.
+@NullMarked
+final class KeyWriter {
+
+    /// A record that the node has not got yet.
+    ///
+    /// @param cancel completes with a task that stops waiting for other members
+    private record Write(
+            StateRecord record,
+            Authorship by,
+            Wait waitFor,
+            Callback<Acknowledgement> callback,
+            CompletableFuture<Runnable> cancel) {}
+
+    /// Writes are refused while the values that the map has not applied need more memory than this. Clients that
+    /// [#isBehind] can pause never reach the limit.
+    private static final long MAX_UNAPPLIED_MEMORY =
+            Math.max(16 << 20, Runtime.getRuntime().maxMemory() / 8);
+
+    private final Replica replica;
+    private final RequestHandler requests;
+    private final MapWaiters waiters;
+    private final Executor loop;
+    private final Limits limits;
+
+    /// In the order of their timestamps.
+    private final ArrayDeque<Write> unwritten = new ArrayDeque<>();
+
+    KeyWriter(Replica replica, RequestHandler requests, MapWaiters waiters, Executor loop, Limits limits) {
+        this.replica = replica;
+        this.requests = requests;
+        this.waiters = waiters;
+        this.loop = loop;
+        this.limits = limits;
+    }
+
+    boolean isBehind() {
+        return replica.unappliedMemory() > MAX_UNAPPLIED_MEMORY / 4 && !replica.isTooSmall();
+    }
+
+    /// See [KeyValues#write].
+    Runnable write(
+            List<KeyChange> changes,
+            Map<String, KeyAttributes> attributes,
+            Authorship by,
+            Wait wait,
+            Callback<Acknowledgement> callback) {
+        if (replica.unappliedValueMemory() > MAX_UNAPPLIED_MEMORY) {
+            callback.failed(new NodeException(
+                    ErrorCode.OVERLOADED,
+                    "this node is overloaded: the limit is " + MAX_UNAPPLIED_MEMORY + " bytes of unfinished writes"));
+            return () -> {};
+        }
+        long now = replica.clusterMillis();
+        for (KeyChange change : changes) {
+            long ttl = TimeUnit.MILLISECONDS.convert(change.ttl());
+            String problem = change.ttl().isZero() ? "" : replica.findProblemOfLifetime(ttl);
+            if (!problem.isEmpty()) {
+                callback.failed(new NodeException(ErrorCode.NOT_READY, problem));
+                return () -> {};
+            }
+        }
+        List<Draft> drafts = changes.stream()
+                .map(change -> KeyMapper.draft(change, attributes, now))
+                .toList();
+        return write(drafts, by, wait, callback);
+    }
+
+    Runnable write(List<Draft> drafts, Authorship by, Wait wait, Callback<Acknowledgement> callback) {
+        CompletableFuture<Runnable> cancel = new CompletableFuture<>();
+        switch (replica.prepare(drafts, by.attributes())) {
+            case Preparation.Ready(StateRecord record) -> append(new Write(record, by, wait, callback, cancel));
+            case Preparation.ConditionFailed failed -> callback.failed(KeyMapper.failure(failed));
+            case Preparation.Rejected rejected -> callback.failed(KeyMapper.failure(rejected));
+        }
+        return () -> cancel.thenAccept(Runnable::run);
+    }
+
+    /// Passes the records to the node in the order in which they were prepared, and not while the node handles an
+    /// event.
+    private void append(Write write) {
+        unwritten.add(write);
+        loop.execute(() -> {
+            Write next = unwritten.remove();
+            Run.Draft draft = encode(next).withFreesSpace(replica.freesSpace(next.record()));
+            RequestHandler.PendingBroadcast pending = requests.broadcast(draft, next.waitFor(), new Callback<>() {
+                @Override
+                public void succeeded(Acknowledgement result) {
+                    Origin origin = ApiMapper.origin(result.first());
+                    // A map that is too small may never apply an announcement.
+                    boolean hasChanges = !next.record().changes().isEmpty();
+                    waiters.whenApplied(new MapWaiters.Waiting(
+                            hasChanges ? Map.of(origin, result.first().number()) : Map.of(),
+                            () -> next.callback().succeeded(result),
+                            reason -> next.callback().succeeded(result)));
+                }
+
+                @Override
+                public void failed(NodeException failure) {
+                    replica.rejected(next.record());
+                    next.callback().failed(failure);
+                }
+            });
+            next.cancel().complete(() -> {
+                if (pending.cancel()) {
+                    replica.rejected(next.record());
+                }
+            });
+        });
+    }
+
+    /// The author and the message do not count towards the size limit.
+    private Run.Draft encode(Write write) {
+        Run.Draft draft = RecordCodec.draft(write.record(), write.by().label());
+        long added = write.by().encodedBytes();
+        return added == 0 ? draft : RecordCodec.allowing(limits.maxValueBytes() + added, draft);
+    }
+
+    /// Appends a prepared record. The callback succeeds when the map has applied it.
+    private void append(StateRecord record, Callback<Acknowledgement> callback) {
+        append(new Write(record, Authorship.NONE, Wait.local(), callback, new CompletableFuture<>()));
+    }
+
+    void append(Preparation prepared, Callback<Acknowledgement> callback) {
+        switch (prepared) {
+            case Preparation.Ready(StateRecord record) -> append(record, callback);
+            case Preparation.ConditionFailed failed -> callback.failed(KeyMapper.failure(failed));
+            case Preparation.Rejected rejected -> callback.failed(KeyMapper.failure(rejected));
+        }
+    }
+
+    /// Appends a record of the replica, for which no client waits.
+    void append(StateRecord record) {
+        append(record, new Callback<>() {
+            @Override
+            public void succeeded(Acknowledgement result) {}
+
+            @Override
+            public void failed(NodeException failure) {}
+        });
+    }
+}

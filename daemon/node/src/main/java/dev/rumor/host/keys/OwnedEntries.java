@@ -1,0 +1,214 @@
+package dev.rumor.host.keys;
+
+import dev.rumor.api.NodeException;
+import dev.rumor.client.Acknowledgement;
+import dev.rumor.client.ErrorCode;
+import dev.rumor.host.Callback;
+import dev.rumor.protocol.Effect;
+import dev.rumor.protocol.Event;
+import dev.rumor.protocol.Status;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.state.Replica;
+import dev.rumor.state.entry.Draft;
+import dev.rumor.state.entry.KeyEntry;
+import dev.rumor.state.entry.Lifetime;
+import dev.rumor.state.entry.StateEvent;
+import dev.rumor.state.entry.SystemKeys;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// Writes and observes the system entries that belong to a member, see [SystemKeys#OWNED]. They survive a restart,
+/// return when a removed member rejoins, and are deleted when it leaves.
+@NullMarked
+public final class OwnedEntries {
+
+    /// @param value null if the entry was deleted. Do not change the array
+    public record Value(Origin writer, String path, byte @Nullable [] value, Instant written) {}
+
+    /// The calls run on the event loop, and begin when the map has the values of the cluster.
+    public interface Observer {
+
+        /// Precedes the first entries, and follows changes of the members, their absence, or the cluster version.
+        ///
+        /// @param isCurrent false shortly after the start, until the node knows the absent members
+        void membersChanged(Status status, boolean isCurrent);
+
+        /// @param isComplete whether these entries replace all earlier ones
+        void entriesChanged(List<Value> entries, boolean isComplete);
+    }
+
+    private record Subscriber(String prefix, Observer observer) {}
+
+    /// A write of up to this size is one record, so it succeeds or fails as a whole.
+    public static final int ATOMIC_BYTES = 1 << 20;
+
+    /// The status takes time for each member, so a large cluster collects its changes for longer.
+    private static final long DELAY_MICROS_PER_MEMBER = 200;
+
+    private final KeyValues keys;
+    private final Replica replica;
+    private final Supplier<Status> status;
+    private final ScheduledExecutorService loop;
+    private final List<Subscriber> subscribers = new ArrayList<>();
+    private final StartDelay startDelay;
+
+    private boolean hasStarted;
+    private boolean isReportScheduled;
+    private long membersVersion;
+    private int memberCount;
+
+    OwnedEntries(
+            KeyValues keys,
+            Replica replica,
+            Supplier<Status> status,
+            BooleanSupplier isLivenessKnown,
+            ScheduledExecutorService loop) {
+        this.keys = keys;
+        this.replica = replica;
+        this.status = status;
+        this.loop = loop;
+        this.startDelay = new StartDelay(() -> !isLivenessKnown.getAsBoolean(), loop, this::reportMembers);
+    }
+
+    // --- observers
+
+    /// Observes the entries of all members whose paths have this prefix. Call it before the node starts.
+    public void observe(String prefix, Observer observer) {
+        subscribers.add(new Subscriber(prefix, observer));
+    }
+
+    /// A map that is not ready can be emptied without events.
+    void readinessChanged() {
+        if (replica.isReady()) {
+            hasStarted = true;
+            reportMembers();
+            report(replica.map().listSystem(SystemKeys.OWNED), true);
+        }
+    }
+
+    void changed(List<StateEvent> events) {
+        List<KeyEntry> changed = new ArrayList<>();
+        for (StateEvent event : events) {
+            if (event instanceof StateEvent.Changed(KeyEntry _, KeyEntry after) && SystemKeys.isOwned(after.key())) {
+                changed.add(after);
+            }
+        }
+        if (hasStarted && !changed.isEmpty()) {
+            report(changed, false);
+        }
+    }
+
+    private void report(List<KeyEntry> entries, boolean isComplete) {
+        for (Subscriber subscriber : subscribers) {
+            List<Value> values = entries.stream()
+                    .map(OwnedEntries::value)
+                    .filter(each -> each.path().startsWith(subscriber.prefix()))
+                    .toList();
+            subscriber.observer().entriesChanged(values, isComplete);
+        }
+    }
+
+    private static Value value(KeyEntry entry) {
+        Origin writer = entry.version().id().origin();
+        String path =
+                entry.key().substring(SystemKeys.ownedBy(writer.name(), "").length());
+        return new Value(
+                writer, path, entry.isVisible() ? entry.value() : null, Instant.ofEpochMilli(entry.wallMillis()));
+    }
+
+    /// Call this on the event loop after each event of the node.
+    ///
+    /// @param version see [ProtocolNode#membersVersion]
+    public void eventHandled(Event event, List<Effect> effects, long version) {
+        boolean hasChanged = version != membersVersion || event instanceof Event.Disconnected;
+        for (Effect effect : effects) {
+            hasChanged |= effect instanceof Effect.Accept || effect instanceof Effect.SaveClusterVersion;
+        }
+        membersVersion = version;
+        if (hasChanged && hasStarted && !isReportScheduled) {
+            isReportScheduled = true;
+            loop.schedule(this::reportMembers, memberCount * DELAY_MICROS_PER_MEMBER, TimeUnit.MICROSECONDS);
+        }
+    }
+
+    private void reportMembers() {
+        isReportScheduled = false;
+        Status current = status.get();
+        memberCount = current.members().size();
+        subscribers.forEach(each -> each.observer().membersChanged(current, startDelay.pass()));
+    }
+
+    // --- writes
+
+    /// Changes entries of this member, and raises the cluster version if necessary. Any thread can call this
+    /// method. The observers receive the changes before the future completes.
+    ///
+    /// @param member the name of this member
+    /// @param changes by path; an empty value deletes the entry
+    /// @param isLimited whether the capacity of the members limits this write
+    public CompletableFuture<Void> write(String member, Map<String, Optional<byte[]>> changes, boolean isLimited) {
+        List<Draft> drafts = new ArrayList<>();
+        changes.forEach((path, value) ->
+                drafts.add(new Draft(SystemKeys.ownedBy(member, path), value.orElse(null), Lifetime.WHILE_UP, null)));
+        Result<Void> writable = new Result<>();
+        CompletableFuture<Void> written = writable.thenCompose(done -> writeNow(drafts, isLimited));
+        try {
+            loop.execute(() -> keys.whyNotReady()
+                    .filter(problem -> !keys.acceptsWrites())
+                    .ifPresentOrElse(writable::failed, () -> keys.whenWritable(writable)));
+        } catch (RejectedExecutionException ended) {
+            writable.failed(new NodeException(ErrorCode.STOPPED, "the node has stopped"));
+        }
+        return written;
+    }
+
+    private CompletableFuture<Void> writeNow(List<Draft> drafts, boolean isLimited) {
+        String problem = isLimited ? replica.findProblemOfCapacity(drafts) : "";
+        if (!problem.isEmpty()) {
+            throw new NodeException(ErrorCode.QUOTA, problem);
+        }
+        List<CompletableFuture<?>> records = new ArrayList<>();
+        int first = 0;
+        long bytes = 0;
+        for (int k = 0; k < drafts.size(); k++) {
+            Draft draft = drafts.get(k);
+            bytes += draft.key().length() + (draft.value() == null ? 0 : draft.value().length);
+            if (bytes > ATOMIC_BYTES || k == drafts.size() - 1) {
+                records.add(append(drafts.subList(first, k + 1)));
+                first = k + 1;
+                bytes = 0;
+            }
+        }
+        return CompletableFuture.allOf(records.toArray(CompletableFuture<?>[]::new));
+    }
+
+    private CompletableFuture<?> append(List<Draft> drafts) {
+        Result<Acknowledgement> result = new Result<>();
+        keys.writer().append(replica.prepare(drafts), result);
+        return result;
+    }
+
+    private static final class Result<T> extends CompletableFuture<Boolean> implements Callback<T> {
+
+        @Override
+        public void succeeded(T result) {
+            complete(true);
+        }
+
+        @Override
+        public void failed(NodeException failure) {
+            completeExceptionally(failure);
+        }
+    }
+}

@@ -1,0 +1,194 @@
+package dev.rumor.host.records;
+
+import dev.rumor.protocol.Effect;
+import dev.rumor.protocol.Event;
+import dev.rumor.protocol.cluster.Entry;
+import dev.rumor.protocol.cluster.Member;
+import dev.rumor.protocol.cluster.Removal;
+import dev.rumor.protocol.log.Gap;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.log.Run;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/// The part of each log that readers can see. It is updated from the events and effects of the node.
+public final class ReadableLogs {
+
+    private static final class ReadableLog {
+        /// Number of the last record that was trimmed.
+        private long begin;
+
+        /// Number of the last record that readers can see.
+        private long last;
+
+        /// The lost records, in order.
+        private List<Gap> skipped = List.of();
+
+        private long availableAfter(long number) {
+            long next = Math.max(number, begin);
+            for (Gap gap : skipped) {
+                boolean isInside =
+                        gap.after().number() <= next && next < gap.upTo().number();
+                next = isInside ? gap.upTo().number() : next;
+            }
+            return next;
+        }
+    }
+
+    private final Map<Origin, ReadableLog> logs = new HashMap<>();
+
+    /// The [Removal#storedUpTo] of each removed origin.
+    private final Map<Origin, Long> removals = new HashMap<>();
+
+    private final Set<Origin> members = new HashSet<>();
+
+    /// The last run that the store has got, or null. Most reads need only this run.
+    private Run appended;
+
+    /// Returns the last run that the store has got if it consists of these records, and null otherwise.
+    public Run appended(Origin origin, long after, long upTo) {
+        boolean isSame = appended != null
+                && appended.end().number() == upTo
+                && appended.previous().number() == after
+                && appended.origin().equals(origin);
+        return isSame ? appended : null;
+    }
+
+    /// Returns the number of the last record that readers can see, or 0 if they can see none.
+    public long last(Origin origin) {
+        ReadableLog log = logs.get(origin);
+        return log == null ? 0 : log.last;
+    }
+
+    /// If the records that follow this number were trimmed or lost, returns the number of the last one of them.
+    /// Otherwise returns `number`.
+    public long availableAfter(Origin origin, long number) {
+        ReadableLog log = logs.get(origin);
+        return log == null ? number : log.availableAfter(number);
+    }
+
+    /// Whether all records that follow `after`, up to and including `upTo`, are in the log.
+    public boolean contains(Origin origin, long after, long upTo) {
+        if (upTo <= after) {
+            return true;
+        }
+        ReadableLog log = logs.get(origin);
+        return log != null
+                && log.begin <= after
+                && log.last >= upTo
+                && log.skipped.stream()
+                        .noneMatch(gap ->
+                                gap.upTo().number() > after && gap.after().number() < upTo);
+    }
+
+    /// The number of the last record of each log.
+    Map<Origin, Long> newest() {
+        Map<Origin, Long> numbers = new TreeMap<>();
+        logs.forEach((origin, log) -> numbers.put(origin, log.last));
+        return numbers;
+    }
+
+    /// For each log, the number of the last record before the oldest available one. A reader that starts there
+    /// receives no gap for the records that were trimmed.
+    Map<Origin, Long> begins() {
+        Map<Origin, Long> numbers = new TreeMap<>();
+        logs.forEach((origin, log) -> numbers.put(origin, Math.min(log.availableAfter(0), log.last)));
+        return numbers;
+    }
+
+    /// Whether the members have stopped exchanging the records of a removed origin up to this number.
+    boolean isClosed(Origin origin, long upTo) {
+        Long storedUpTo = removals.get(origin);
+        return storedUpTo == null ? removals.size() >= Removal.MAX_KEPT : storedUpTo >= upTo;
+    }
+
+    boolean isInMemberList(Origin origin) {
+        return members.contains(origin) || removals.containsKey(origin);
+    }
+
+    // --- changes
+
+    void entrySaved(Entry entry) {
+        if (entry instanceof Removal removal) {
+            removals.put(removal.origin(), removal.storedUpTo());
+            members.remove(removal.origin());
+        } else if (entry instanceof Member && !removals.containsKey(entry.origin())) {
+            members.add(entry.origin());
+        }
+    }
+
+    void entryDeleted(Entry entry) {
+        if (entry instanceof Removal) {
+            removals.remove(entry.origin());
+        }
+    }
+
+    void started(Event.Started started) {
+        started.entries().forEach(this::entrySaved);
+        for (Event.StoredLog stored : started.logs()) {
+            ReadableLog log = log(stored.origin());
+            log.begin = stored.begin().number();
+            log.last = stored.runEnds().isEmpty()
+                    ? log.begin
+                    : stored.runEnds().getLast().number();
+            log.skipped = stored.skipped();
+        }
+    }
+
+    private ReadableLog log(Origin origin) {
+        return logs.computeIfAbsent(origin, any -> new ReadableLog());
+    }
+
+    void setAppended(Run run) {
+        appended = run;
+    }
+
+    public void delivered(Effect.Deliver effect) {
+        ReadableLog log = log(effect.origin());
+        log.last = Math.max(log.last, effect.upTo());
+    }
+
+    public void skipped(Effect.Skip effect) {
+        ReadableLog log = log(effect.origin());
+        List<Gap> skipped = new ArrayList<>(log.skipped);
+        skipped.add(effect.gap());
+        skipped.sort(
+                (one, other) -> Long.compare(one.after().number(), other.after().number()));
+        log.skipped = skipped;
+    }
+
+    void trimmed(Event.Trimmed event) {
+        for (Event.LogBegin each : event.logs()) {
+            ReadableLog log = log(each.origin());
+            log.begin = Math.max(log.begin, each.begin().number());
+            log.skipped = log.skipped.stream()
+                    .filter(gap -> gap.upTo().number() > log.begin)
+                    .toList();
+        }
+    }
+
+    void moved(Effect.MoveRecords effect) {
+        appended = null;
+        ReadableLog from = log(effect.from());
+        ReadableLog to = log(effect.to());
+        long after = effect.after().number();
+        to.begin = after;
+        to.last = Math.max(after, from.last);
+        to.skipped = from.skipped.stream()
+                .filter(gap -> gap.after().number() >= after)
+                .toList();
+        from.last = Math.min(after, from.last);
+        from.skipped = from.skipped.stream()
+                .filter(gap -> gap.after().number() < after)
+                .toList();
+    }
+
+    void forgotten(Origin origin) {
+        logs.remove(origin);
+    }
+}

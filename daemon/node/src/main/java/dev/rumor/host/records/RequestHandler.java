@@ -1,0 +1,433 @@
+package dev.rumor.host.records;
+
+import dev.rumor.api.NodeException;
+import dev.rumor.client.Acknowledgement;
+import dev.rumor.client.ErrorCode;
+import dev.rumor.client.Receipts;
+import dev.rumor.client.Wait;
+import dev.rumor.host.ApiMapper;
+import dev.rumor.host.Callback;
+import dev.rumor.protocol.Effect;
+import dev.rumor.protocol.Event;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.log.Run;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.IntSupplier;
+import java.util.function.LongFunction;
+
+/// Passes the requests of clients and of the application to the node as events, and calls their callbacks when
+/// the node answers. Adds the time limits of broadcasts that wait for other members.
+///
+/// Runs on the node's event loop.
+public final class RequestHandler {
+
+    /// Maximum size of the broadcasts that wait for the node to start.
+    public static final long MAX_QUEUED_BYTES = 64L << 20;
+
+    /// Maximum number of broadcasts that wait for other members at the same time.
+    public static final int MAX_WAITING = 4_096;
+
+    private final Consumer<Event> eventHandler;
+    private final IntSupplier activeMembers;
+    private final ScheduledExecutorService loop;
+
+    /// The broadcasts that the node has received and not completed, by request.
+    private final Map<Long, PendingBroadcast> broadcasts = new LinkedHashMap<>();
+
+    private final Map<Long, Callback<Void>> membershipChanges = new LinkedHashMap<>();
+    private final Map<Long, Callback<Optional<Receipts>>> statusRequests = new LinkedHashMap<>();
+    private final Deque<PendingBroadcast> queue = new ArrayDeque<>();
+
+    /// The broadcasts whose quorum depends on the members, while the node does not know them.
+    private final Set<PendingBroadcast> held = new LinkedHashSet<>();
+
+    private boolean isSynchronised = true;
+    private long queuedBytes;
+    private long lastRequest;
+
+    /// The number of broadcasts that the node has not stored yet.
+    private int unstored;
+
+    /// The number of pending broadcasts that wait for other members.
+    private int waiting;
+
+    private boolean ready;
+    private boolean diskFull;
+    private String closeReason = "";
+
+    /// @param eventHandler passes an event to the node and performs its effects before it returns
+    public RequestHandler(Consumer<Event> eventHandler, IntSupplier activeMembers, ScheduledExecutorService loop) {
+        this.eventHandler = eventHandler;
+        this.activeMembers = activeMembers;
+        this.loop = loop;
+    }
+
+    // --- broadcasts
+
+    /// A broadcast that is not complete.
+    public final class PendingBroadcast {
+        private final Run.Draft draft;
+        private final Wait wait;
+        private final Callback<Acknowledgement> callback;
+        private final long deadline;
+        private long request;
+        private boolean isDone;
+
+        /// Null until this node has stored the records.
+        private Effect.Acknowledge stored;
+
+        private Future<?> timer;
+
+        /// Null if this broadcast does not depend on another one, or is done.
+        private Future<?> previous;
+
+        private PendingBroadcast(Run.Draft draft, Wait wait, Callback<Acknowledgement> callback) {
+            this.draft = draft;
+            this.wait = wait;
+            this.callback = callback;
+            this.deadline = System.nanoTime() + wait.within().toNanos();
+        }
+
+        /// Stops waiting without calling the callback. If the node has not received the broadcast yet, it is
+        /// discarded.
+        ///
+        /// @return whether the broadcast was discarded
+        public boolean cancel() {
+            if (isDone) {
+                return false;
+            }
+            boolean isReceived = broadcasts.containsKey(request);
+            end();
+            if (isReceived && !wait.isLocal()) {
+                eventHandler.accept(new Event.WaitCancelled(request));
+            }
+            return !isReceived;
+        }
+
+        private void stored(Effect.Acknowledge effect) {
+            stored = effect;
+            unstored--;
+            if (wait.isLocal()) {
+                complete(true, Optional.empty());
+            } else {
+                timer = loop.schedule(this::timedOut, deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+            }
+        }
+
+        /// The time limit is exceeded. Asks the node which members have not stored the records.
+        private void timedOut() {
+            if (isDone) {
+                return;
+            }
+            long last = stored.first() + stored.count() - 1;
+            eventHandler.accept(new Event.WaitCancelled(request));
+            requestReceipts(stored.origin(), last, new Callback<>() {
+                @Override
+                public void succeeded(Optional<Receipts> receipts) {
+                    complete(false, receipts);
+                }
+
+                @Override
+                public void failed(NodeException failure) {
+                    complete(false, Optional.empty());
+                }
+            });
+        }
+
+        private void complete(boolean isReached, Optional<Receipts> receipts) {
+            if (!isDone) {
+                end();
+                callback.succeeded(ApiMapper.acknowledgement(stored, isReached, receipts));
+            }
+        }
+
+        private void fail(NodeException failure) {
+            if (!isDone) {
+                end();
+                callback.failed(failure);
+            }
+        }
+
+        private void end() {
+            isDone = true;
+            previous = null; // otherwise, the last broadcast of a client would keep all earlier ones in memory
+            waiting -= wait.isLocal() ? 0 : 1;
+            if (timer != null) {
+                timer.cancel(false);
+            }
+            if (held.remove(this)) {
+                queuedBytes -= draft.size();
+            }
+            if (broadcasts.remove(request) != null && stored == null) {
+                unstored--;
+            }
+        }
+    }
+
+    /// Broadcasts records, and waits until a quorum has stored them. They are queued until the node is ready.
+    public PendingBroadcast broadcast(Run.Draft draft, Wait wait, Callback<Acknowledgement> callback) {
+        return broadcast(draft, wait, null, callback);
+    }
+
+    /// @param previous the result of an earlier broadcast, or null. If it fails, this broadcast fails too: the
+    ///     previous one has either failed when the node gets this one, or the node rejects both together
+    public PendingBroadcast broadcast(
+            Run.Draft draft, Wait wait, Future<?> previous, Callback<Acknowledgement> callback) {
+        PendingBroadcast broadcast = new PendingBroadcast(draft, wait, callback);
+        broadcast.previous = previous;
+        waiting += wait.isLocal() ? 0 : 1;
+        NodeException rejection = findRejection(draft, wait);
+        if (rejection != null) {
+            broadcast.fail(rejection);
+        } else if (isHeld(wait)) {
+            held.add(broadcast);
+            queuedBytes += draft.size();
+            broadcast.timer = loop.schedule(
+                    () -> broadcast.fail(NodeException.notSynchronised()),
+                    wait.within().toNanos(),
+                    TimeUnit.NANOSECONDS);
+        } else if (previous != null && held.stream().anyMatch(each -> each.callback == previous)) {
+            broadcast.fail(NodeException.notSynchronised()); // it must not overtake the previous one
+        } else {
+            queueOrSubmit(broadcast);
+        }
+        return broadcast;
+    }
+
+    private void queueOrSubmit(PendingBroadcast broadcast) {
+        if (isQueueing()) {
+            queue.add(broadcast);
+            queuedBytes += broadcast.draft.size();
+        } else {
+            submit(broadcast);
+        }
+    }
+
+    /// Whether the quorum is a share of the members.
+    public static boolean needsMembers(Wait wait) {
+        return wait.quorum() == Wait.Quorum.ALL || wait.quorum() == Wait.Quorum.MAJORITY;
+    }
+
+    private boolean isHeld(Wait wait) {
+        return needsMembers(wait) && (!isSynchronised || !held.isEmpty());
+    }
+
+    /// Until the node is synchronised, it can be the only member that it knows.
+    public void setSynchronised(boolean synchronised) {
+        if (synchronised && !isSynchronised) {
+            loop.execute(this::releaseHeld);
+        }
+        isSynchronised = synchronised;
+    }
+
+    private void releaseHeld() {
+        while (!held.isEmpty()) {
+            PendingBroadcast next = held.iterator().next();
+            held.remove(next);
+            queuedBytes -= next.draft.size();
+            next.timer.cancel(false);
+            queueOrSubmit(next);
+        }
+    }
+
+    private boolean isQueueing() {
+        return !diskFull && (!ready || !queue.isEmpty());
+    }
+
+    /// Returns null if the broadcast is possible.
+    private NodeException findRejection(Run.Draft draft, Wait wait) {
+        if (!closeReason.isEmpty()) {
+            return stopped();
+        }
+        if ((isQueueing() || isHeld(wait)) && queuedBytes + draft.size() > MAX_QUEUED_BYTES) {
+            return new NodeException(
+                    ErrorCode.NOT_READY,
+                    "the node is starting, and the records that wait for it have reached the limit of "
+                            + MAX_QUEUED_BYTES + " bytes");
+        }
+        if (waiting > MAX_WAITING) {
+            return new NodeException(
+                    ErrorCode.OVERLOADED,
+                    "too many broadcasts are waiting for other members: the limit is " + MAX_WAITING);
+        }
+        // While no member is active, the cluster is starting, and enough members may still join.
+        int active = wait.quorum() == Wait.Quorum.COUNT ? activeMembers.getAsInt() : 0;
+        return active > 0 && wait.members() > active
+                ? new NodeException(
+                        ErrorCode.NOT_READY,
+                        "cannot wait for " + wait.members() + " members: only " + active
+                                + (active == 1 ? " is active" : " are active"))
+                : null;
+    }
+
+    private NodeException stopped() {
+        return new NodeException(ErrorCode.STOPPED, closeReason);
+    }
+
+    private void submit(PendingBroadcast broadcast) {
+        Future<?> previous = broadcast.previous;
+        if (previous != null && previous.isDone() && previous.state() != Future.State.SUCCESS) {
+            broadcast.fail(new NodeException(
+                    ErrorCode.CONDITION_FAILED,
+                    "the records were not stored, because an earlier broadcast has failed"));
+            return;
+        }
+        broadcast.request = ++lastRequest;
+        broadcasts.put(broadcast.request, broadcast);
+        unstored++;
+        eventHandler.accept(new Event.BroadcastRequested(
+                broadcast.request, broadcast.draft, ApiMapper.quorum(broadcast.wait), System.currentTimeMillis()));
+    }
+
+    private void submitQueue() {
+        while (!queue.isEmpty() && (ready || diskFull)) {
+            PendingBroadcast next = queue.remove();
+            queuedBytes -= next.draft.size();
+            if (!next.isDone) {
+                submit(next);
+            }
+        }
+    }
+
+    /// Size of the broadcasts that wait for the node to start.
+    public long queuedBytes() {
+        return queuedBytes;
+    }
+
+    /// The number of broadcasts that wait for other members.
+    public int waiting() {
+        return waiting;
+    }
+
+    // --- other requests
+
+    /// Asks which members have stored a record. The result is empty if the node does not know this.
+    public void requestReceipts(Origin origin, long number, Callback<Optional<Receipts>> callback) {
+        if (!closeReason.isEmpty()) {
+            callback.failed(stopped());
+            return;
+        }
+        statusRequests.put(++lastRequest, callback);
+        eventHandler.accept(new Event.StatusRequested(lastRequest, origin, number));
+    }
+
+    /// Asks the node to leave the cluster or to evict a member.
+    ///
+    /// @param event creates the event for a request
+    public void changeMembership(LongFunction<Event> event, Callback<Void> callback) {
+        if (!closeReason.isEmpty()) {
+            callback.failed(stopped());
+            return;
+        }
+        membershipChanges.put(++lastRequest, callback);
+        eventHandler.accept(event.apply(lastRequest));
+    }
+
+    // --- the node's answers
+
+    /// @param isReady whether the node accepts records; false while it changes its origin
+    public void setReady(boolean isReady) {
+        ready = isReady;
+        if (isReady) {
+            loop.execute(this::submitQueue);
+        }
+    }
+
+    /// Called when the disk becomes full, and when it has space again. While it is full, the host refuses all
+    /// broadcasts. They are not queued, because a starting node may need disk space to become ready.
+    public void setDiskFull(boolean full) {
+        diskFull = full;
+        if (full) {
+            loop.execute(this::submitQueue);
+        }
+    }
+
+    public void acknowledge(Effect.Acknowledge effect) {
+        PendingBroadcast broadcast = broadcasts.get(effect.request());
+        if (broadcast != null) {
+            broadcast.stored(effect);
+        } else {
+            // The broadcast was cancelled before the node started to wait for other members.
+            loop.execute(() -> eventHandler.accept(new Event.WaitCancelled(effect.request())));
+        }
+    }
+
+    public void confirm(Effect.Confirm effect) {
+        PendingBroadcast broadcast = broadcasts.get(effect.request());
+        if (broadcast != null) {
+            broadcast.complete(true, Optional.empty());
+        }
+    }
+
+    public void reject(Effect.Reject effect) {
+        PendingBroadcast broadcast = broadcasts.get(effect.request());
+        Callback<Void> change = membershipChanges.remove(effect.request());
+        if (broadcast != null) {
+            broadcast.fail(ApiMapper.failure(effect));
+        } else if (change != null) {
+            change.failed(ApiMapper.failure(effect));
+        }
+    }
+
+    public void reportStatus(Effect.ReportStatus effect) {
+        Callback<Optional<Receipts>> callback = statusRequests.remove(effect.request());
+        if (callback != null) {
+            callback.succeeded(ApiMapper.receipts(effect.status(), activeMembers.getAsInt()));
+        }
+    }
+
+    public void complete(Effect.Complete effect) {
+        Callback<Void> change = membershipChanges.remove(effect.request());
+        if (change != null) {
+            change.succeeded(null);
+        }
+    }
+
+    // --- shutdown
+
+    /// Whether the node has received broadcasts that it has not stored yet.
+    public boolean hasUnstoredBroadcasts() {
+        return unstored > 0;
+    }
+
+    /// Fails all broadcasts that the node has received but not stored. It may still store them.
+    public void failUnstored(String reason) {
+        List.copyOf(broadcasts.values()).stream()
+                .filter(each -> each.stored == null)
+                .forEach(each -> each.fail(new NodeException(ErrorCode.OUTCOME_UNKNOWN, reason)));
+    }
+
+    /// Completes all broadcasts that wait for other members with the receipts that have arrived so far.
+    public void endWaits() {
+        List.copyOf(broadcasts.values()).stream()
+                .filter(each -> each.stored != null)
+                .forEach(PendingBroadcast::timedOut);
+    }
+
+    /// Fails all unanswered requests and all later ones.
+    public void close(String reason) {
+        closeReason = reason;
+        List.copyOf(statusRequests.values()).forEach(each -> each.failed(stopped()));
+        statusRequests.clear();
+        failUnstored(reason);
+        List.copyOf(broadcasts.values()).forEach(each -> each.complete(false, Optional.empty()));
+        List.copyOf(membershipChanges.values())
+                .forEach(each -> each.failed(new NodeException(ErrorCode.OUTCOME_UNKNOWN, reason)));
+        membershipChanges.clear();
+        List.copyOf(held).forEach(each -> each.fail(stopped()));
+        queue.forEach(each -> each.fail(stopped()));
+        queue.clear();
+        queuedBytes = 0;
+    }
+}

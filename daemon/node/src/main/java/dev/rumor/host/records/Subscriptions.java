@@ -1,0 +1,338 @@
+package dev.rumor.host.records;
+
+import dev.rumor.api.NodeException;
+import dev.rumor.client.ErrorCode;
+import dev.rumor.host.ProtocolNode;
+import dev.rumor.protocol.Effect;
+import dev.rumor.protocol.Event;
+import dev.rumor.protocol.Settings;
+import dev.rumor.protocol.cluster.Entry;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.log.Run;
+import dev.rumor.state.map.RetiredOrigins;
+import dev.rumor.storage.log.Store;
+import dev.rumor.wire.CursorCodec;
+import dev.rumor.wire.Format1Cursor;
+import dev.rumor.wire.MalformedException;
+import dev.rumor.wire.RecordCodec;
+import dev.rumor.wire.StoredRecord;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/// Opens the readers of a node at a cursor, and notifies them of new records.
+///
+/// Runs on the node's event loop.
+public final class Subscriptions {
+
+    /// Starts a reader at the oldest record that the node has stored.
+    public static final String FROM_START = "start";
+
+    /// Starts a reader after the newest record.
+    public static final String FROM_NOW = "now";
+
+    /// Maximum size of the records that all readers together keep in memory between two batches.
+    /// The batches of subscribers in this process can take 1.5 times this size in addition.
+    private static final long MAX_BUFFERED_BYTES = 32 << 20;
+
+    private static final long MAX_BUFFERED_BYTES_EACH = 4 << 20;
+
+    private static final long CURSOR_CHECK_MILLIS = 50;
+    private static final int MAX_CURSOR_CHECKS = 100;
+
+    private final CursorCodec cursorCodec;
+    private final Store store;
+    private final ScheduledExecutorService loop;
+    private final Executor runOnLoop;
+    private final ReadableLogs logs = new ReadableLogs();
+    private final List<LogReader> readers = new CopyOnWriteArrayList<>();
+
+    /// The names in the member list at the start. A [Format1Cursor] contains only hashes of them.
+    private List<String> knownNames = List.of();
+
+    private Supplier<RetiredOrigins> retired = () -> RetiredOrigins.NONE;
+    private RetiredOrigins lastRetired = RetiredOrigins.NONE;
+    private BooleanSupplier isMapCurrent = () -> false;
+
+    private boolean notificationScheduled;
+    private boolean heartbeatScheduled;
+    private boolean closed;
+
+    /// @param runOnLoop runs a task immediately if called on the event loop, otherwise later on the event loop
+    public Subscriptions(String cluster, Store store, ScheduledExecutorService loop, Executor runOnLoop) {
+        this.cursorCodec = new CursorCodec(cluster);
+        this.store = store;
+        this.loop = loop;
+        this.runOnLoop = runOnLoop;
+    }
+
+    /// @param source returns those of the map of this node
+    /// @param isCurrent whether this map has all lists that still exist
+    public void setRetiredOrigins(Supplier<RetiredOrigins> source, BooleanSupplier isCurrent) {
+        retired = source;
+        isMapCurrent = isCurrent;
+    }
+
+    /// Also removes the origins of deleted lists from the readers, whose cursors would otherwise name them.
+    RetiredOrigins retired() {
+        RetiredOrigins current = retired.get();
+        for (Origin origin : current.droppedSince(lastRetired)) {
+            if (logs.last(origin) == 0 && !logs.isInMemberList(origin)) {
+                readers.forEach(each -> each.forget(origin));
+            }
+        }
+        lastRetired = current.detached();
+        return current;
+    }
+
+    /// Opens a reader.
+    ///
+    /// @param from a cursor, [#FROM_START] or [#FROM_NOW]; empty for the start
+    /// @param topic selects the records of one topic
+    /// @param limit maximum number of records
+    /// @param follow whether the reader also receives new records; it then ends only at the limit
+    /// @throws MalformedException with a sentence for the user if the cursor is invalid
+    public LogReader open(String from, Optional<String> topic, long limit, boolean follow) throws MalformedException {
+        return open(from, topic, limit, follow, any -> true);
+    }
+
+    /// @param mayRead selects the topics that the client may read
+    public LogReader open(String from, Optional<String> topic, long limit, boolean follow, Predicate<String> mayRead)
+            throws MalformedException {
+        ReaderPosition position = switch (from) {
+            case "", FROM_START -> new ReaderPosition(withClosedLogs(logs.begins()), false);
+            case FROM_NOW -> new ReaderPosition(withClosedLogs(logs.newest()), false);
+            default -> decode(from);
+        };
+        logs.newest().forEach(position::extend);
+        LogReader reader = new LogReader(
+                this, position, topic.map(only -> mayRead.and(only::equals)).orElse(mayRead), limit, follow);
+        if (!closed) {
+            readers.add(reader);
+            readers.forEach(LogReader::reduceMemory);
+            scheduleHeartbeat();
+        }
+        return reader;
+    }
+
+    private ReaderPosition decode(String cursor) throws MalformedException {
+        if (Format1Cursor.matches(cursor)) {
+            return new ReaderPosition(
+                    Format1Cursor.decode(cursor, cursorCodec.cluster(), logs.newest(), knownNames), true);
+        }
+        RetiredOrigins.Expansion known = retired().resolve(cursorCodec.decode(cursor));
+        if (!known.isComplete() && !isMapCurrent.getAsBoolean()) {
+            throw new NodeException(
+                    ErrorCode.NOT_READY,
+                    "the node has not received the list of removed members that the cursor needs; try again,"
+                            + " or use another node");
+        }
+        ReaderPosition position = new ReaderPosition(known.numbers(), true);
+        if (known.unknownUpTo() > 0) {
+            logs.newest().forEach((origin, last) -> {
+                boolean mayBeListed = !known.isComplete() || !logs.isInMemberList(origin);
+                if (mayBeListed
+                        && last <= known.unknownUpTo()
+                        && !known.numbers().containsKey(origin)) {
+                    position.setUnknown(origin, last);
+                }
+            });
+        }
+        return position;
+    }
+
+    /// A node never receives the records that all members had deleted before it joined. A new reader starts after
+    /// them, as it does on the other nodes, so that its cursor need not name their origins.
+    private Map<Origin, Long> withClosedLogs(Map<Origin, Long> numbers) {
+        retired().ends().forEach((origin, end) -> {
+            if (logs.isClosed(origin, end)) {
+                numbers.putIfAbsent(origin, end);
+            }
+        });
+        return numbers;
+    }
+
+    /// Runs the action when [#open] can use this cursor, or after a few seconds. A node that is starting or joining
+    /// can lack a list of removed origins.
+    public void whenCursorIsKnown(String from, Runnable action) {
+        whenCursorIsKnown(from, action, MAX_CURSOR_CHECKS);
+    }
+
+    private void whenCursorIsKnown(String from, Runnable action, int checks) {
+        if (checks == 0 || closed || !lacksList(from)) {
+            action.run();
+        } else {
+            loop.schedule(
+                    () -> whenCursorIsKnown(from, action, checks - 1), CURSOR_CHECK_MILLIS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private boolean lacksList(String cursor) {
+        try {
+            return retired().expand(cursorCodec.decode(cursor)).isEmpty();
+        } catch (MalformedException reportedByOpen) {
+            return false;
+        }
+    }
+
+    /// Reads a single record. The result is empty if the record is not stored, or not available to readers yet.
+    public CompletableFuture<Optional<StoredRecord>> find(Origin origin, long number) {
+        CompletableFuture<Optional<StoredRecord>> found = new CompletableFuture<>();
+        long last = logs.last(origin);
+        if (number > last) {
+            found.complete(Optional.empty());
+            return found;
+        }
+        store.read(
+                origin,
+                number - 1,
+                last,
+                1,
+                runs -> found.complete(runs.stream()
+                        .flatMap(run -> RecordCodec.readableRecords(run).stream())
+                        .filter(record -> record.number() == number)
+                        .findFirst()));
+        return found;
+    }
+
+    // --- events and effects of the node
+
+    /// Called before the node handles the event.
+    public void eventOccurred(Event event) {
+        switch (event) {
+            case Event.Started started -> {
+                logs.started(started);
+                knownNames = started.entries().stream()
+                        .map(each -> each.origin().name())
+                        .distinct()
+                        .toList();
+            }
+            case Event.Trimmed trimmed -> logs.trimmed(trimmed);
+            default -> {}
+        }
+    }
+
+    public void runAppended(Run run) {
+        logs.setAppended(run);
+    }
+
+    /// Notifies readers that these records are available, or that they are lost.
+    public void recordsDelivered(Effect.Deliver effect) {
+        Origin origin = effect.origin();
+        logs.delivered(effect);
+        Run run = logs.appended(origin, effect.after(), effect.upTo());
+        for (LogReader reader : readers) {
+            if (reader.follows() && (run == null || !reader.offer(run))) {
+                reader.extend(origin, logs.availableAfter(origin, 0), effect.upTo());
+            }
+        }
+        if (!notificationScheduled && !readers.isEmpty()) {
+            notificationScheduled = true;
+            loop.execute(() -> {
+                notificationScheduled = false;
+                readers.forEach(LogReader::continueReading);
+            });
+        }
+    }
+
+    /// Keeps the records that subscribers in this process have not read yet, until the log is almost full.
+    public Effect.Trim limit(Effect.Trim trim, ProtocolNode node) {
+        Effect.Trim read = trim.limitedTo(this::lastReadInProcess);
+        if (read.equals(trim)) {
+            return trim;
+        }
+        Settings.Retention limits = node.settings().retention();
+        return node.status().bytes() <= limits.almostFullBytes()
+                ? read
+                : new Effect.Trim(trim.removable(), limits.almostFullBytes(), trim.maxAgeMillis());
+    }
+
+    private long lastReadInProcess(Origin origin) {
+        return readers.stream()
+                .filter(LogReader::isInProcess)
+                .mapToLong(reader -> reader.number(origin))
+                .reduce(Long.MAX_VALUE, Math::min);
+    }
+
+    public void recordsSkipped(Effect.Skip effect) {
+        logs.skipped(effect);
+    }
+
+    public void recordsMoved(Effect.MoveRecords effect) {
+        logs.moved(effect);
+        readers.forEach(each -> each.move(effect.from(), effect.after().number(), effect.to()));
+    }
+
+    public void logForgotten(Origin origin) {
+        logs.forgotten(origin);
+        Long end = readers.isEmpty() ? null : retired().ends().get(origin);
+        boolean isRetired = end != null && logs.isClosed(origin, end);
+        readers.forEach(each -> each.remove(origin, isRetired));
+    }
+
+    public void entrySaved(Entry entry) {
+        logs.entrySaved(entry);
+    }
+
+    public void entryDeleted(Entry entry) {
+        logs.entryDeleted(entry);
+    }
+
+    private void scheduleHeartbeat() {
+        if (!heartbeatScheduled && readers.stream().anyMatch(reader -> !reader.isInProcess())) {
+            heartbeatScheduled = true;
+            loop.schedule(
+                    () -> {
+                        heartbeatScheduled = false;
+                        readers.forEach(LogReader::sendHeartbeatIfDue);
+                        scheduleHeartbeat();
+                    },
+                    LogReader.HEARTBEAT_INTERVAL.toMillis() / 2,
+                    TimeUnit.MILLISECONDS);
+        }
+    }
+
+    public void close() {
+        closed = true;
+        readers.forEach(LogReader::close);
+    }
+
+    // --- for the readers
+
+    /// Maximum size of the records that one reader keeps in memory.
+    long maxReaderBytes() {
+        return Math.min(MAX_BUFFERED_BYTES_EACH, MAX_BUFFERED_BYTES / Math.max(1, readers.size()));
+    }
+
+    void runOnLoop(Runnable task) {
+        runOnLoop.execute(task);
+    }
+
+    ScheduledExecutorService loop() {
+        return loop;
+    }
+
+    Store store() {
+        return store;
+    }
+
+    public ReadableLogs logs() {
+        return logs;
+    }
+
+    public CursorCodec cursorCodec() {
+        return cursorCodec;
+    }
+
+    void remove(LogReader reader) {
+        readers.remove(reader);
+    }
+}

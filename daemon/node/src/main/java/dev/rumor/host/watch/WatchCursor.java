@@ -1,0 +1,51 @@
+package dev.rumor.host.watch;
+
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.state.map.WatchPosition;
+import dev.rumor.wire.CursorCodec;
+import java.lang.ref.WeakReference;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// A position in the changes of the keys. All watchers share it, so it is encoded once, and only if one of them needs
+/// it. It belongs to the executor of [KeyWatchers].
+@NullMarked
+final class WatchCursor {
+
+    private final WatchPosition position;
+    private final CursorCodec codec;
+    private @Nullable String text;
+
+    /// The argument of the last [#suffixFor]. A strong reference would keep all earlier positions in memory.
+    private WeakReference<WatchCursor> suffixBase = new WeakReference<>(null);
+
+    private String suffix = "";
+
+    WatchCursor(WatchPosition position, CursorCodec codec) {
+        this.position = position;
+        this.codec = codec;
+    }
+
+    Map<Origin, Long> parts() {
+        return position.cursor();
+    }
+
+    String text() {
+        if (text == null) {
+            text = codec.encode(parts());
+        }
+        return text;
+    }
+
+    /// Empty if the watcher needs the whole [#text].
+    String suffixFor(WatchCursor earlier) {
+        if (!suffixBase.refersTo(earlier)) {
+            suffixBase = new WeakReference<>(earlier);
+            suffix = position.differenceFrom(earlier.position)
+                    .map(difference -> CursorCodec.encodeSuffix(difference.removed(), difference.changed()))
+                    .orElse("");
+        }
+        return suffix;
+    }
+}

@@ -1,0 +1,2 @@
+/// Reads and writes the files of earlier releases.
+package dev.rumor.storage.legacy;

@@ -1,0 +1,516 @@
+package dev.rumor.storage.log;
+
+import dev.rumor.protocol.Effect;
+import dev.rumor.protocol.Event;
+import dev.rumor.protocol.cluster.Entry;
+import dev.rumor.protocol.log.Gap;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.log.Position;
+import dev.rumor.protocol.log.Run;
+import dev.rumor.protocol.version.ClusterVersion;
+import dev.rumor.state.cluster.ClusterNotes;
+import dev.rumor.state.map.Snapshot;
+import dev.rumor.storage.DataDirectory;
+import dev.rumor.storage.DirectoryFormat;
+import dev.rumor.storage.log.LogWriter.WriteRequest;
+import dev.rumor.storage.log.LogWriter.WrittenGroup;
+import dev.rumor.storage.log.RetainedSegments.TrimLimits;
+import dev.rumor.storage.log.RetainedSegments.TrimResult;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/// Stores records in a log on disk. [LogWriter] writes the records, [LogIndex] finds them, and
+/// [BackgroundReader] reads them if they are not in memory.
+public final class DurableStore implements Store {
+
+    /// The retained records fill about this many segments. Only complete segments can be deleted, so a log of a
+    /// few large segments would exceed its limits by far.
+    static final int RETAINED_SEGMENTS = 16;
+
+    private static final long MIN_SEGMENT_MILLIS = 1_000;
+
+    /// The maximum cost of the durable runs that remain in memory.
+    private static final long CACHE_BYTES =
+            Math.min(16 << 20, Runtime.getRuntime().maxMemory() / 32);
+
+    /// A larger backlog is written at once.
+    private static final long MAX_DEFERRED_BYTES = 2 << 20;
+
+    /// For this time after a write of a client, the store expects further ones.
+    private static final long WRITING_NANOS = Duration.ofMillis(100).toNanos();
+
+    /// The location of a run that is not durable yet. No segment has the number 0.
+    private static final long PENDING = 0;
+
+    static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
+
+    /// A node that stops cancels a save of the keys after this time.
+    private static final Duration SAVE_TIMEOUT_AT_CLOSE = Duration.ofSeconds(1);
+
+    /// Receives measurements on the event loop.
+    @FunctionalInterface
+    public interface StoreObserver {
+
+        /// A group of records was written and synced.
+        ///
+        /// @param nanos duration of the write and the sync
+        void synced(int records, long nanos);
+
+        /// A read from the disk failed and will be repeated.
+        default void readFailed() {}
+    }
+
+    private final StoreOptions options;
+    private final Consumer<Event> post;
+    private final Executor eventLoop;
+    private final StoreObserver observer;
+    private final Logger log;
+    private final BackgroundReader reader;
+    private LogIndex index;
+    private RetainedSegments segments;
+    private LogWriter writer;
+    private long backlogBytes;
+    private int urgentRuns;
+    private long lastUrgentWrite = System.nanoTime() - WRITING_NANOS;
+
+    /// The newest durable runs that are still in memory, oldest first.
+    private final Deque<Run> cache = new ArrayDeque<>();
+
+    private long cachedBytes;
+
+    /// The moves that are not durable yet.
+    private final Deque<StateChange.Moved> pendingMoves = new ArrayDeque<>();
+
+    private Consumer<String> fullListener = reason -> {};
+    private final StateFile stateFile;
+    private final NotesFile notesFile;
+    private final DirectoryFormat format;
+
+    /// The thread that saves the keys; null if they were never saved.
+    private Thread stateWriter;
+
+    private volatile boolean isSaveCancelled;
+    private volatile boolean hasSaveFailed;
+
+    /// @param directory is closed by this store
+    /// @param retainBytes amount of data to retain, which determines the size of a segment
+    /// @param post receives the events on the event loop
+    public DurableStore(
+            DataDirectory directory,
+            long retainBytes,
+            Consumer<Event> post,
+            Executor eventLoop,
+            StoreObserver observer) {
+        this(StoreOptions.of(directory, retainBytes), post, eventLoop, observer);
+    }
+
+    DurableStore(StoreOptions options, Consumer<Event> post, Executor eventLoop, StoreObserver observer) {
+        this.options = options;
+        this.post = post;
+        this.eventLoop = eventLoop;
+        this.observer = observer;
+        this.log = LoggerFactory.getLogger("rumor." + options.name());
+        this.format = new DirectoryFormat(options.disk());
+        this.stateFile = new StateFile(options.disk());
+        this.notesFile = new NotesFile(options.disk(), log);
+        this.reader = new BackgroundReader(
+                options.name(), options.disk(), eventLoop, this::isWriting, observer, this::fail, log);
+    }
+
+    @Override
+    public Event.Started open(long wallMillis) throws IOException {
+        try {
+            Recovery recovery = Recovery.run(options.disk());
+            Event.Started found = recovery.describe(wallMillis);
+            Event.Started event = found.with(format.load(MigratedRuns.clusterVersion(found.logs())));
+            index = recovery.index();
+            logRecovery(recovery, event);
+            SegmentWriter segmentWriter = recovery.openWriter(options.saltSource());
+            segments = new RetainedSegments(index, recovery.segments());
+            segments.add(segmentWriter.segment());
+            writer = new LogWriter(
+                    options,
+                    format,
+                    ReservedSpace.open(options.disk()),
+                    segmentWriter,
+                    recovery.state(),
+                    new LogWriter.Callbacks(eventLoop, this::reportDurable, this::reportDiskFull, this::fail));
+            writer.start();
+            return event;
+        } catch (IOException e) {
+            throw new IOException("the record log cannot be opened: " + DataDirectory.reason(e), e);
+        }
+    }
+
+    private void fail(String reason) {
+        post.accept(new Event.StoreFailed(reason));
+    }
+
+    /// Logs warnings only if data was lost.
+    private void logRecovery(Recovery recovery, Event.Started started) {
+        boolean isUnclean = !started.entries().isEmpty() || started.origin().isPresent();
+        if (recovery.discardedBytes() > 0 || isUnclean && !recovery.state().isCleanShutdown()) {
+            String summary = String.format(
+                    Locale.ROOT,
+                    "unclean shutdown: recovered %,d records, discarded %,d bytes",
+                    index.recordCount(),
+                    recovery.discardedBytes());
+            log.atLevel(recovery.discardedBytes() > 0 ? Level.WARN : Level.INFO).log(summary);
+        }
+        for (Event.StoredLog each : started.logs()) {
+            if (!each.damaged().isEmpty()) {
+                log.warn(
+                        "the records {} of {} are damaged; this node fetches them from other members",
+                        each.damaged(),
+                        each.origin());
+            }
+        }
+        if (!recovery.state().isComplete()) {
+            log.warn("a part of the record log is missing; this node fetches the missing records from other members");
+        }
+    }
+
+    // --- writing
+
+    @Override
+    public void openOrigin(Origin origin) {
+        write(new StateChange.OriginOpened(origin), () -> post.accept(new Event.OriginOpened()));
+    }
+
+    @Override
+    public void saveEntry(Entry entry) {
+        write(new StateChange.EntrySaved(entry), () -> {});
+    }
+
+    @Override
+    public void deleteEntry(Entry entry) {
+        write(new StateChange.EntryDeleted(entry.key()), () -> {});
+    }
+
+    @Override
+    public void saveClusterVersion(ClusterVersion version) {
+        format.require(version);
+        writer.add(new WriteRequest.UpdateState(List.of(), List.of(), () -> {}));
+    }
+
+    private void write(StateChange change, Runnable onDurable) {
+        writer.add(new WriteRequest.UpdateState(List.of(change), List.of(), onDurable));
+    }
+
+    @Override
+    public void append(Run run) {
+        append(run, true);
+    }
+
+    @Override
+    public void appendDeferred(Run run) {
+        append(run, backlogBytes + run.cost() > MAX_DEFERRED_BYTES);
+    }
+
+    private void append(Run run, boolean isUrgent) {
+        OriginIndex existing = index.getOrCreate(run.origin());
+        if (run.end().number() <= existing.begin().number()) {
+            // The damaged run was trimmed in the meantime.
+            Event stored = new Event.Stored(run.origin(), run.previous(), run.end());
+            writer.add(new WriteRequest.UpdateState(List.of(), List.of(), () -> post.accept(stored)));
+            return;
+        }
+        WriteRequest.AppendRun append = new WriteRequest.AppendRun(
+                run, run.end().number() <= existing.end().number(), isUrgent);
+        index.add(run, PENDING);
+        backlogBytes += run.cost();
+        urgentRuns += isUrgent ? 1 : 0;
+        writer.add(append);
+    }
+
+    @Override
+    public void skip(Origin origin, Gap gap) {
+        index.skip(origin, gap);
+        write(new StateChange.Skipped(origin, gap), () -> {});
+    }
+
+    @Override
+    public void moveRecords(Origin from, Position after, Origin to) {
+        OriginIndex log = index.get(from);
+        Position end = log == null ? after : log.end();
+        index.move(from, after, to);
+        if (end.number() > after.number()) {
+            StateChange.Moved moved = new StateChange.Moved(from, new Gap(after, end), to);
+            pendingMoves.add(moved);
+            write(moved, pendingMoves::remove);
+        } else {
+            write(new StateChange.Log(to, after, after), () -> {});
+        }
+    }
+
+    @Override
+    public void forget(Origin origin) {
+        index.forget(origin);
+        write(new StateChange.Forgotten(origin), () -> {});
+    }
+
+    @Override
+    public long backlogBytes() {
+        return backlogBytes;
+    }
+
+    @Override
+    public void setDiskFullListener(Consumer<String> listener) {
+        fullListener = listener;
+    }
+
+    private void reportDiskFull(boolean full) {
+        if (full) {
+            log.warn(
+                    "the disk is full: free some space in {}. Until then this node refuses broadcasts and does not "
+                            + "store records from other members. Reads still work, and no restart is needed.",
+                    options.disk());
+        } else {
+            log.info("the disk has space again; this node accepts broadcasts");
+        }
+        fullListener.accept(full ? "the disk of this node is full: free some space in " + options.disk() : "");
+    }
+
+    private void reportDurable(WrittenGroup group) {
+        segments.add(group.newestSegment());
+        int records = 0;
+        for (WriteRequest request : group.requests()) {
+            if (request instanceof WriteRequest.AppendRun append) {
+                markDurable(append);
+                records += append.run.count();
+            }
+        }
+        group.runs().forEach(post);
+        observer.synced(records, group.nanos());
+        for (WriteRequest request : group.requests()) {
+            switch (request) {
+                case WriteRequest.UpdateState update -> update.onDurable().run();
+                case WriteRequest.StartSegment roll -> roll.onDurable().run();
+                case WriteRequest.AppendRun _, WriteRequest.Close _ -> {}
+            }
+        }
+    }
+
+    private void markDurable(WriteRequest.AppendRun append) {
+        Run run = append.run;
+        backlogBytes -= run.cost();
+        if (append.isUrgent) {
+            urgentRuns--;
+            lastUrgentWrite = System.nanoTime();
+        }
+        segments.add(append.segment);
+        append.segment.addRun(run, append.isRepair ? 0 : run.cost());
+        OriginIndex current = find(run);
+        if (current != null) {
+            current.relocate(run.end(), PENDING, append.location);
+        }
+        cache.add(run);
+        cachedBytes += run.cost();
+        while (cachedBytes > CACHE_BYTES) {
+            Run oldest = cache.remove();
+            cachedBytes -= oldest.cost();
+            index.removeFromMemory(oldest);
+        }
+    }
+
+    /// Returns the log that contains the run, which may have moved after it was appended.
+    private OriginIndex find(Run run) {
+        OriginIndex log = index.get(run.origin());
+        Origin origin = run.origin();
+        for (StateChange.Moved move : pendingMoves) {
+            boolean isFound = log != null && log.contains(run.end());
+            if (!isFound && move.from().equals(origin)) {
+                origin = move.to();
+                log = index.get(origin);
+            }
+        }
+        return log;
+    }
+
+    // --- reading
+
+    private boolean isWriting() {
+        return urgentRuns > 0 || System.nanoTime() - lastUrgentWrite < WRITING_NANOS;
+    }
+
+    @Override
+    public void read(Origin origin, long after, long upTo, int maxBytes, Consumer<List<Run>> callback) {
+        List<StoredRun> found = index.find(origin, after, upTo, maxBytes);
+        List<Run> cached = index.readFromMemory(origin, found, maxBytes);
+        if (found.isEmpty() || !cached.isEmpty()) {
+            callback.accept(cached);
+            return;
+        }
+        List<StoredRun> durable =
+                found.stream().takeWhile(run -> run.location() != PENDING).toList();
+        reader.read(origin, durable, maxBytes, result -> {
+            reportDamage(origin, result.damaged());
+            callback.accept(result.runs());
+        });
+    }
+
+    /// Ignores runs that were trimmed, moved or repaired during the read.
+    private void reportDamage(Origin origin, StoredRun damaged) {
+        OriginIndex current = damaged == null ? null : index.get(origin);
+        if (current != null && current.relocate(damaged.end(), damaged.location(), Extent.DAMAGED)) {
+            log.warn(
+                    "the records of {} from {} to {} are damaged ({}, position {})",
+                    origin,
+                    damaged.previous().number() + 1,
+                    damaged.end().number(),
+                    Segment.fileName(Segment.numberAt(damaged.location())),
+                    Segment.positionAt(damaged.location()));
+            post.accept(new Event.Damaged(origin, new Gap(damaged.previous(), damaged.end())));
+        }
+    }
+
+    @Override
+    public long nextReadable(Origin origin, long after, long upTo) {
+        return index.nextReadable(origin, after, upTo);
+    }
+
+    @Override
+    public List<LogRange> logs() {
+        return index.ranges();
+    }
+
+    @Override
+    public long recordCount() {
+        return index.recordCount();
+    }
+
+    // --- trimming
+
+    /// Deletes complete segments. Before the newest segment can be deleted, the writer must start the next one.
+    @Override
+    public void trim(List<Effect.Removable> removable, long maxBytes, long maxAgeMillis) {
+        long wallMillis = options.wallMillis().getAsLong();
+        long oldestMillis = maxAgeMillis > 0 ? wallMillis - maxAgeMillis : Long.MIN_VALUE;
+        long segmentMillis = Math.max(MIN_SEGMENT_MILLIS, maxAgeMillis / RETAINED_SEGMENTS);
+        TrimLimits limits = new TrimLimits(removable, maxBytes, oldestMillis);
+        Segment newest = segments.newest();
+        boolean hasOldRecords = maxAgeMillis > 0 && newest.hasRecordsBefore(wallMillis - segmentMillis);
+        List<Segment> found = segments.findRemovable(limits);
+        if (hasOldRecords || newest.cost() > 0 && found.contains(newest) || segments.isNewestTooLarge(maxBytes)) {
+            writer.add(new WriteRequest.StartSegment(() -> delete(segments.findRemovable(limits), removable)));
+        } else {
+            delete(found, removable);
+        }
+    }
+
+    private void delete(List<Segment> found, List<Effect.Removable> removable) {
+        TrimResult result = segments.remove(found, removable);
+        Event trimmed = new Event.Trimmed(result.logs(), result.bytes());
+        if (result.segments().isEmpty() && result.logs().isEmpty()) {
+            post.accept(trimmed);
+            return;
+        }
+        List<StateChange> changes = new ArrayList<>();
+        result.logs().forEach(each -> changes.add(new StateChange.Trimmed(each.origin(), each.begin())));
+        writer.add(new WriteRequest.UpdateState(changes, result.segments(), () -> {
+            reader.closeFiles(result.segments());
+            post.accept(trimmed);
+        }));
+    }
+
+    // --- keys and values
+
+    @Override
+    public long unloadedMemory() {
+        return stateFile.unloadedMemory();
+    }
+
+    @Override
+    public Snapshot savedState(long maxMemory) {
+        try {
+            return stateFile.load(maxMemory);
+        } catch (IOException e) {
+            log.warn(
+                    "the saved keys are damaged ({}); this node copies them from another member",
+                    DataDirectory.reason(e));
+            return null;
+        }
+    }
+
+    /// Uses another thread than the log, because a large map takes some seconds.
+    @Override
+    public void saveState(Snapshot state, Consumer<Boolean> callback) {
+        stateWriter = Thread.ofVirtual().name("rumor-state-" + options.name()).start(() -> {
+            boolean isSaved = false;
+            try {
+                format.save();
+                isSaved = stateFile.save(state, () -> isSaveCancelled);
+            } catch (IOException e) {
+                if (!hasSaveFailed) {
+                    log.warn("the keys could not be saved, and will be saved later: {}", DataDirectory.reason(e));
+                }
+            }
+            if (hasSaveFailed && isSaved) {
+                log.info("the keys are saved again");
+            }
+            hasSaveFailed = !isSaved;
+            boolean result = isSaved;
+            eventLoop.execute(() -> callback.accept(result));
+        });
+    }
+
+    @Override
+    public ClusterNotes savedNotes() {
+        return notesFile.load();
+    }
+
+    @Override
+    public void saveNotes(ClusterNotes notes, Runnable done) {
+        notesFile.save(notes, () -> eventLoop.execute(done));
+    }
+
+    private void stopStateWriter() {
+        notesFile.close(options.closeTimeout());
+        try {
+            if (stateWriter != null && !stateWriter.join(SAVE_TIMEOUT_AT_CLOSE)) {
+                isSaveCancelled = true;
+                stateWriter.join(options.closeTimeout());
+            }
+        } catch (InterruptedException e) {
+            isSaveCancelled = true;
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    // --- end
+
+    /// Waits up to five seconds until all records are durable, and then unlocks the data directory. If the disk
+    /// needs longer, another thread unlocks the directory later. Do not call this method on an event loop.
+    @Override
+    public void close() {
+        stopStateWriter();
+        reader.close();
+        if (writer == null || writer.close(options.closeTimeout())) {
+            unlock();
+        } else {
+            log.warn("the disk is slow: the data directory remains locked until all pending writes are finished");
+            Thread.ofVirtual().name("rumor-unlock-" + options.name()).start(() -> {
+                writer.awaitEnd();
+                unlock();
+            });
+        }
+    }
+
+    private void unlock() {
+        try {
+            options.lock().close();
+        } catch (Exception e) {
+            log.warn("the data directory could not be unlocked: {}", e.toString());
+        }
+    }
+}

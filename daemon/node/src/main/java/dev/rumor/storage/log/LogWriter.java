@@ -1,0 +1,460 @@
+package dev.rumor.storage.log;
+
+import dev.rumor.protocol.Event;
+import dev.rumor.protocol.log.Run;
+import dev.rumor.storage.DataDirectory;
+import dev.rumor.storage.DirectoryFormat;
+import dev.rumor.storage.Disk;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedTransferQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+
+/// The thread that writes the log. It writes all queued requests as one group, syncs the group with one
+/// `fdatasync`, and then reports it to the event loop. Requests that arrive in the meantime form the next group.
+///
+/// Most errors stop the writer, because the operating system may have discarded data, and a second attempt could
+/// then succeed without writing this data. A full disk does not stop the writer: runs wait in memory until there
+/// is space, and state is written to the [ReservedSpace].
+public final class LogWriter {
+
+    /// A request in the queue of the writer.
+    public sealed interface WriteRequest {
+
+        /// Writes a run. The writer sets its segment and location.
+        final class AppendRun implements WriteRequest {
+            final Run run;
+            final boolean isRepair;
+            final boolean isUrgent;
+            Segment segment;
+            long location;
+
+            /// @param isRepair whether the run replaces a damaged one
+            /// @param isUrgent false if the run can wait for [#MAX_DEFER_NANOS]
+            public AppendRun(Run run, boolean isRepair, boolean isUrgent) {
+                this.run = run;
+                this.isRepair = isRepair;
+                this.isUrgent = isUrgent;
+            }
+        }
+
+        /// @param obsoleteSegments are deleted when the changes are durable
+        /// @param onDurable runs on the event loop
+        record UpdateState(List<StateChange> changes, List<Segment> obsoleteSegments, Runnable onDurable)
+                implements WriteRequest {
+
+            /// Whether the changes refer to the runs that were appended before, and not to those that follow.
+            /// [Recovery] applies the runs of a group first, so runs that follow must be in the next group.
+            boolean dependsOnOrder() {
+                return changes.stream()
+                        .anyMatch(each -> each instanceof StateChange.Moved || each instanceof StateChange.Forgotten);
+            }
+        }
+
+        /// Starts a new segment if the current one contains records.
+        ///
+        /// @param onDurable runs on the event loop
+        record StartSegment(Runnable onDurable) implements WriteRequest {}
+
+        /// Ends the thread.
+        record Close() implements WriteRequest {}
+    }
+
+    /// A group accepts no more requests when its runs reach this cost.
+    private static final long MAX_GROUP_BYTES = 8 << 20;
+
+    /// Runs that are not urgent wait this long for others, so that they share a sync.
+    private static final long MAX_DEFER_NANOS = Duration.ofMillis(50).toNanos();
+
+    /// After this time without requests, the writer calls [SegmentWriter#writeSyncedOffset].
+    private static final long IDLE_MILLIS = 100;
+
+    /// How often the writer checks whether a full disk has space again.
+    private static final long FULL_DISK_CHECK_MILLIS = 1_000;
+
+    /// @param eventLoop runs the other three callbacks
+    /// @param onWritten receives each group when it is durable
+    /// @param onDiskFull receives true when the disk becomes full, and false when it has space again
+    /// @param onFailure receives the reason when the writer stops because of an error
+    record Callbacks(
+            Executor eventLoop,
+            Consumer<WrittenGroup> onWritten,
+            Consumer<Boolean> onDiskFull,
+            Consumer<String> onFailure) {}
+
+    /// @param runs the written runs; consecutive runs of an origin are combined
+    /// @param newestSegment the segment that will contain the next group
+    /// @param nanos duration of the write and the sync
+    record WrittenGroup(List<WriteRequest> requests, List<Event.Stored> runs, Segment newestSegment, long nanos) {}
+
+    private final LinkedTransferQueue<WriteRequest> queue = new LinkedTransferQueue<>();
+    private final AtomicInteger urgentRequests = new AtomicInteger();
+    private final StoreOptions options;
+    private final Disk disk;
+    private final DirectoryFormat format;
+    private final ReservedSpace reservedSpace;
+    private final ReusableFiles reusableFiles;
+    private final LogState state;
+    private final Callbacks callbacks;
+    private final Thread thread;
+
+    /// The requests of the next group.
+    private final List<WriteRequest> group = new ArrayList<>();
+
+    /// Runs that wait for space on a full disk, and changes that depend on their order.
+    private final List<WriteRequest> postponed = new ArrayList<>();
+
+    /// Whether requests did not fit into the last group. They have waited with that group already.
+    private boolean hasBacklog;
+
+    private SegmentWriter segmentWriter;
+    private boolean syncedOffsetWritten = true;
+    private boolean failed;
+
+    /// Whether the disk is full. Initially true, so that the writer first checks the [ReservedSpace].
+    private boolean full = true;
+
+    private boolean reportedFull;
+
+    /// @param state the state after the last group in `segmentWriter`; only the writer uses it from now on
+    LogWriter(
+            StoreOptions options,
+            DirectoryFormat format,
+            ReservedSpace reservedSpace,
+            SegmentWriter segmentWriter,
+            LogState state,
+            Callbacks callbacks) {
+        this.options = options;
+        this.disk = options.disk();
+        this.format = format;
+        this.reservedSpace = reservedSpace;
+        this.reusableFiles = new ReusableFiles(disk, options.wallMillis());
+        this.segmentWriter = segmentWriter;
+        this.state = state;
+        this.callbacks = callbacks;
+        this.thread =
+                Thread.ofPlatform().daemon().name("rumor-log-" + options.name()).unstarted(this::run);
+    }
+
+    void start() {
+        thread.start();
+    }
+
+    void add(WriteRequest request) {
+        queue.add(request);
+        if (isUrgent(request)) {
+            urgentRequests.incrementAndGet();
+            LockSupport.unpark(thread);
+        }
+    }
+
+    private static boolean isUrgent(WriteRequest request) {
+        return !(request instanceof WriteRequest.AppendRun append) || append.isUrgent;
+    }
+
+    /// Writes all queued requests and ends the thread.
+    ///
+    /// @return false if the disk needs longer than `timeout`; the thread then continues
+    boolean close(Duration timeout) {
+        add(new WriteRequest.Close());
+        try {
+            return thread.join(timeout);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    void awaitEnd() {
+        try {
+            thread.join();
+        } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private void run() {
+        runUnlessFailed(this::processGroup);
+        boolean closing = false;
+        while (!closing) {
+            takeRequests();
+            closing = !group.isEmpty() && group.getLast() instanceof WriteRequest.Close;
+            runUnlessFailed(this::processGroup);
+        }
+        runUnlessFailed(this::writeCleanShutdown);
+        runUnlessFailed(this::stopReusingFiles);
+        try {
+            segmentWriter.close();
+        } catch (IOException e) {
+            // All acknowledged data is synced.
+        }
+    }
+
+    private interface Step {
+        void run() throws IOException;
+    }
+
+    /// Reports the first error, and skips all steps after an error.
+    private void runUnlessFailed(Step step) {
+        try {
+            if (!failed) {
+                step.run();
+            }
+        } catch (IOException | RuntimeException | Error e) {
+            failed = true;
+            String reason = e instanceof IOException error ? DataDirectory.reason(error) : e.toString();
+            runOnEventLoop(() -> callbacks.onFailure.accept(
+                    "the log cannot be written: " + reason + "; nothing more will be acknowledged"));
+        }
+        if (failed) {
+            group.clear();
+        }
+    }
+
+    /// Waits for requests and moves them to the group.
+    private void takeRequests() {
+        try {
+            WriteRequest request = syncedOffsetWritten && !full && !reusableFiles.isEnabled()
+                    ? queue.take()
+                    : queue.poll(full ? FULL_DISK_CHECK_MILLIS : IDLE_MILLIS, TimeUnit.MILLISECONDS);
+            if (request != null && !isUrgent(request) && !hasBacklog) {
+                awaitUrgentRequest();
+            }
+            long cost = 0;
+            boolean hasOrderedChange = false;
+            while (request != null) {
+                group.add(request);
+                if (isUrgent(request)) {
+                    urgentRequests.decrementAndGet();
+                }
+                cost += cost(request);
+                hasOrderedChange |= dependsOnOrder(request);
+                WriteRequest next = queue.peek();
+                boolean isLast = next == null
+                        || request instanceof WriteRequest.StartSegment
+                        || request instanceof WriteRequest.Close
+                        || hasOrderedChange && next instanceof WriteRequest.AppendRun
+                        || cost >= maxGroupCost();
+                hasBacklog = next != null;
+                request = isLast ? null : queue.poll();
+            }
+        } catch (InterruptedException e) {
+            group.add(new WriteRequest.Close());
+        }
+    }
+
+    /// A group ends where its segment is full. The node deletes a segment as a whole, so it would delete the
+    /// newest records of a larger segment together with the old ones.
+    private long maxGroupCost() {
+        long used = isSegmentFull() ? 0 : segmentWriter.cost();
+        return Math.min(MAX_GROUP_BYTES, options.segmentBytes() - used);
+    }
+
+    private void awaitUrgentRequest() {
+        long end = System.nanoTime() + MAX_DEFER_NANOS;
+        for (long left = MAX_DEFER_NANOS; left > 0 && urgentRequests.get() <= 0; left = end - System.nanoTime()) {
+            LockSupport.parkNanos(left);
+        }
+    }
+
+    private static long cost(WriteRequest request) {
+        return request instanceof WriteRequest.AppendRun append ? append.run.cost() : 0;
+    }
+
+    private static boolean dependsOnOrder(WriteRequest request) {
+        return request instanceof WriteRequest.UpdateState update && update.dependsOnOrder();
+    }
+
+    private void processGroup() throws IOException {
+        if (full) {
+            postponed.addAll(removeRuns());
+            writePostponed();
+        } else if (!group.isEmpty()) {
+            writeOrPostpone();
+        } else if (!syncedOffsetWritten) {
+            full = !tryWrite(this::writeSyncedOffset);
+        }
+        if (reusableFiles.isEnabled() && (full || reusableFiles.isExpired())) {
+            stopReusingFiles();
+        }
+        if (full && group.isEmpty() && postponed.isEmpty()) {
+            full = !reservedSpace.fill();
+        }
+        if (full != reportedFull) {
+            boolean isFull = full;
+            reportedFull = isFull;
+            runOnEventLoop(() -> callbacks.onDiskFull.accept(isFull));
+        }
+    }
+
+    private void stopReusingFiles() throws IOException {
+        reusableFiles.disable();
+        segmentWriter.removeOldBytes();
+    }
+
+    /// Writes the group, and as many postponed requests as the disk has space for.
+    private void writePostponed() throws IOException {
+        int before;
+        do {
+            before = postponed.size();
+            resumeRuns();
+            if (!group.isEmpty()) {
+                writeOrPostpone();
+            }
+        } while (postponed.size() < before);
+    }
+
+    private boolean isSegmentFull() {
+        long cost = segmentWriter.cost();
+        return cost >= options.segmentBytes() || segmentWriter.position() >= 2 * options.segmentBytes() && cost > 0;
+    }
+
+    /// Writes the group. On a full disk, runs are postponed, and state is written to the reserved space. If the
+    /// disk becomes full during the write, a small group is written to the reserved space completely, because
+    /// the node has already accepted its records.
+    private void writeOrPostpone() throws IOException {
+        if (isSegmentFull()) {
+            reusableFiles.enable();
+            rollSegment();
+        }
+        while (!tryWrite(this::writeGroup)) {
+            if (full || groupCost() > ReservedSpace.BYTES / 2) {
+                postponed.addAll(0, removeRuns()); // they are older than the other postponed runs
+            }
+            full = true;
+            if (group.isEmpty() || !reservedSpace.release(groupCost())) {
+                return;
+            }
+        }
+    }
+
+    /// @return false if the disk is full; the bytes that the step wrote are then removed
+    private boolean tryWrite(Step step) throws IOException {
+        try {
+            step.run();
+            return true;
+        } catch (IOException e) {
+            if (!disk.isFullDiskError(e, groupCost())) {
+                throw e;
+            }
+            segmentWriter.discardUnsynced();
+            syncedOffsetWritten = false;
+            return false;
+        }
+    }
+
+    private long groupCost() {
+        return group.stream().mapToLong(LogWriter::cost).sum();
+    }
+
+    /// Removes the runs from the group, together with the changes that depend on their order.
+    private List<WriteRequest> removeRuns() {
+        List<WriteRequest> removed = new ArrayList<>();
+        group.removeIf(request ->
+                (request instanceof WriteRequest.AppendRun || dependsOnOrder(request)) && removed.add(request));
+        return removed;
+    }
+
+    /// Returns the oldest postponed requests to the group if the disk has space for them.
+    private void resumeRuns() {
+        long cost = 0;
+        int count = 0;
+        boolean hasOrderedChange = false;
+        while (count < postponed.size() && cost < maxGroupCost()) {
+            WriteRequest next = postponed.get(count);
+            if (hasOrderedChange && next instanceof WriteRequest.AppendRun) {
+                break;
+            }
+            hasOrderedChange |= dependsOnOrder(next);
+            cost += cost(next);
+            count++;
+        }
+        if (disk.hasSpace(cost + 2 * ReservedSpace.BYTES)) {
+            List<WriteRequest> next = postponed.subList(0, count);
+            group.addAll(0, next);
+            next.clear();
+        }
+    }
+
+    private void writeGroup() throws IOException {
+        format.save();
+        List<WriteRequest.AppendRun> appends = new ArrayList<>(group.size());
+        List<StateChange> changes = new ArrayList<>();
+        boolean roll = false;
+        for (WriteRequest request : group) {
+            switch (request) {
+                case WriteRequest.AppendRun append -> appends.add(append);
+                case WriteRequest.UpdateState update -> changes.addAll(update.changes());
+                case WriteRequest.StartSegment _ -> roll = true;
+                case WriteRequest.Close _ -> {}
+            }
+        }
+        long start = System.nanoTime();
+        GroupHeader written = segmentWriter.writeGroup(appends, changes);
+        long nanos = System.nanoTime() - start;
+        state.addRuns(written.runs(), written.lastClock());
+        changes.forEach(state::apply);
+        syncedOffsetWritten = false;
+        deleteObsoleteSegments();
+        if (roll && segmentWriter.cost() > 0) {
+            rollSegment();
+        }
+        WrittenGroup result = new WrittenGroup(List.copyOf(group), written.runs(), segmentWriter.segment(), nanos);
+        group.clear();
+        runOnEventLoop(() -> callbacks.onWritten.accept(result));
+    }
+
+    private void writeSyncedOffset() throws IOException {
+        segmentWriter.writeSyncedOffset();
+        syncedOffsetWritten = true;
+    }
+
+    private void rollSegment() throws IOException {
+        try {
+            segmentWriter = segmentWriter.createNext(options.saltSource().getAsLong(), state, reusableFiles);
+            syncedOffsetWritten = true;
+        } catch (Disk.SyncFailedException e) {
+            throw e;
+        } catch (IOException e) {
+            // The log continues in the current segment, and the next group tries again.
+        }
+    }
+
+    private void deleteObsoleteSegments() throws IOException {
+        boolean deleted = false;
+        for (WriteRequest request : group) {
+            if (request instanceof WriteRequest.UpdateState update) {
+                for (Segment segment : update.obsoleteSegments()) {
+                    reusableFiles.keepOrDelete(segment);
+                    deleted = true;
+                }
+            }
+        }
+        if (deleted) {
+            disk.sync();
+        }
+    }
+
+    /// Uses a separate group, so that no other data is lost if this write fails.
+    private void writeCleanShutdown() throws IOException {
+        if (group.isEmpty()) {
+            group.add(new WriteRequest.UpdateState(List.of(new StateChange.CleanShutdown()), List.of(), () -> {}));
+            writeOrPostpone();
+        }
+    }
+
+    private void runOnEventLoop(Runnable task) {
+        try {
+            callbacks.eventLoop.execute(task);
+        } catch (RejectedExecutionException e) {
+            // The node has ended.
+        }
+    }
+}

@@ -1,0 +1,48 @@
+package dev.rumor.storage.log;
+
+import dev.rumor.protocol.Event;
+import dev.rumor.protocol.log.Gap;
+import dev.rumor.protocol.log.Position;
+import dev.rumor.protocol.log.Run;
+import dev.rumor.protocol.version.ClusterVersion;
+import dev.rumor.wire.Format1Stream;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/// The rules for a log that contains runs of release 0.1, see [Format1Stream].
+@NullMarked
+final class MigratedRuns {
+    private MigratedRuns() {}
+
+    /// Release 0.2 refuses migrated runs from its peers, so their cluster needs a newer version. This is derived
+    /// from the logs at each start, because a crash can follow the migration at once.
+    static ClusterVersion clusterVersion(List<Event.StoredLog> logs) {
+        boolean hasMigratedRuns = logs.stream()
+                .anyMatch(log -> !log.runEnds().isEmpty()
+                        && Format1Stream.isMigrated(log.runEnds().getLast()));
+        return hasMigratedRuns ? ClusterVersion.V0_3 : ClusterVersion.V0_2;
+    }
+
+    /// The part of [Run#cost] that does not count for a stored run. Records that were one run in format 1 are many runs
+    /// now. With their full cost, the node would trim records that release 0.1 has kept within the same limits.
+    static long uncountedBytes(Run run) {
+        return Format1Stream.isMigrated(run) ? Run.RUN_OVERHEAD_BYTES : 0;
+    }
+
+    /// Adds the ends of missing migrated runs. The log of another member can end at any of them, and the node would
+    /// take an unknown position for another continuation of the log.
+    static Event.StoredLog withMissingRunEnds(Event.StoredLog log) {
+        if (log.damaged().isEmpty()) {
+            return log;
+        }
+        List<Position> ends = new ArrayList<>(log.runEnds());
+        for (Gap gap : log.damaged()) {
+            ends.addAll(Format1Stream.positionsInside(gap));
+        }
+        ends.sort(Comparator.comparingLong(Position::number));
+        return new Event.StoredLog(
+                log.origin(), log.begin(), ends.stream().distinct().toList(), log.damaged(), log.skipped());
+    }
+}

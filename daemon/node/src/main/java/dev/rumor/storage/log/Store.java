@@ -1,0 +1,131 @@
+package dev.rumor.storage.log;
+
+import dev.rumor.protocol.Effect;
+import dev.rumor.protocol.Event;
+import dev.rumor.protocol.cluster.Entry;
+import dev.rumor.protocol.log.Gap;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.log.Position;
+import dev.rumor.protocol.log.Run;
+import dev.rumor.protocol.version.ClusterVersion;
+import dev.rumor.state.cluster.ClusterNotes;
+import dev.rumor.state.map.Snapshot;
+import java.io.IOException;
+import java.util.List;
+import java.util.function.Consumer;
+
+/// Stores the records of a node.
+///
+/// The event loop of the node calls all methods. Only [#open] and [#close] wait for the disk. The store posts
+/// results as events to the consumer that its constructor received, during the call or later. The effects of the
+/// node and the methods with the same names have the same meaning, see [Effect].
+public interface Store extends AutoCloseable {
+
+    /// The stored log of an origin. It can contain damaged and skipped records.
+    ///
+    /// @param begin number of the last record before the log
+    /// @param last number of the last record; equal to `begin` if the log is empty
+    record LogRange(Origin origin, long begin, long last) {}
+
+    /// Reads the existing records. Must be called once, before all other methods except [#close].
+    ///
+    /// @param wallMillis milliseconds since 1970, for the returned event
+    /// @throws IOException with a message for the user if the existing data cannot be used
+    Event.Started open(long wallMillis) throws IOException;
+
+    /// Saves the origin of this data directory, and then posts [Event.OriginOpened].
+    void openOrigin(Origin origin);
+
+    /// Appends the run, or replaces the damaged run with the same end. The run can be read immediately.
+    /// [Event.Stored] reports when it is durable. One event can cover several consecutive runs.
+    void append(Run run);
+
+    /// Like [#append], but may delay the write. Use it when no client waits for a receipt.
+    default void appendDeferred(Run run) {
+        append(run);
+    }
+
+    /// Remembers that these records are lost, see [Effect.Skip].
+    void skip(Origin origin, Gap gap);
+
+    /// Removes the oldest runs, see [Effect.Trim], and then posts [Event.Trimmed]. The result is not exact if
+    /// the store can only delete complete files.
+    void trim(List<Effect.Removable> removable, long maxBytes, long maxAgeMillis);
+
+    /// Moves all records of `from` that follow this position to another origin, see [Effect.MoveRecords].
+    /// [Event.Stored] reports runs that were appended earlier under their old origin.
+    void moveRecords(Origin from, Position after, Origin to);
+
+    /// Removes all information about the log of this origin, which has no records any more.
+    void forget(Origin origin);
+
+    /// Saves an entry of the member list. [#open] returns it at the next start.
+    void saveEntry(Entry entry);
+
+    void deleteEntry(Entry entry);
+
+    /// Saves the version before all later writes, see [Effect.SaveClusterVersion]. A store in memory does nothing.
+    default void saveClusterVersion(ClusterVersion version) {}
+
+    /// The total [Run#cost] of the appended runs that are not durable yet.
+    long backlogBytes();
+
+    /// The number of stored records.
+    long recordCount();
+
+    /// Reads the runs that follow the record `after`. The first one contains the next record, so it can also
+    /// contain earlier records. Each further run follows the end of the previous one. Any number of reads can
+    /// run at the same time.
+    ///
+    /// If the next record is damaged, the store posts [Event.Damaged] before it calls `callback`.
+    ///
+    /// @param upTo runs that end after this number are not read
+    /// @param maxBytes limit for the total number of bytes; the result contains at least one run
+    /// @param callback receives the runs on the event loop. The list is empty if the next record is damaged,
+    ///     skipped or trimmed, and can be shorter than the limit allows.
+    void read(Origin origin, long after, long upTo, int maxBytes, Consumer<List<Run>> callback);
+
+    /// Returns the number of the next readable record after `after`. If all records are lost, returns `upTo + 1`.
+    /// The records before it are not available, so a reader has to report a gap.
+    long nextReadable(Origin origin, long after, long upTo);
+
+    /// The logs of all origins, ordered by origin.
+    List<LogRange> logs();
+
+    /// Returns the saved map of keys and values. Returns null if nothing was saved, if the file is damaged, or if
+    /// the map needs more than this memory. Call this after [#open]. It reads a file, so do not call it on the
+    /// event loop.
+    default Snapshot savedState(long maxMemory) {
+        return null;
+    }
+
+    /// The memory that the saved map needs if [#savedState] has found it too large, or 0.
+    default long unloadedMemory() {
+        return 0;
+    }
+
+    /// Saves the map of keys and values, so that the node has it after a restart. A store in memory does nothing.
+    ///
+    /// @param callback is called on the event loop; its argument is false if the map could not be saved
+    default void saveState(Snapshot state, Consumer<Boolean> callback) {
+        callback.accept(true);
+    }
+
+    /// Reads a file, so do not call it on the event loop.
+    default ClusterNotes savedNotes() {
+        return ClusterNotes.NONE;
+    }
+
+    /// @param done is called on the event loop, also if the notes could not be saved
+    default void saveNotes(ClusterNotes notes, Runnable done) {
+        done.run();
+    }
+
+    /// Sets a listener that runs on the event loop. It receives a message for the user when the disk becomes
+    /// full, and an empty string when the disk has space again. Records that are appended in between wait in
+    /// memory.
+    default void setDiskFullListener(Consumer<String> listener) {}
+
+    @Override
+    void close();
+}

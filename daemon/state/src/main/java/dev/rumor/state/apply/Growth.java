@@ -1,0 +1,72 @@
+package dev.rumor.state.apply;
+
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.state.entry.Attributes;
+import dev.rumor.state.entry.Change;
+import dev.rumor.state.entry.Entries;
+import dev.rumor.state.entry.KeyEntry;
+import dev.rumor.state.entry.Rank;
+import dev.rumor.state.entry.StateRecord;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// How much a change enlarges a map. Negative values shrink it.
+///
+/// @param keys see [Limits#maxKeys]
+/// @param bytes see [Limits#maxBytes]
+/// @param memory see [KeyEntry#memory]
+@NullMarked
+record Growth(long keys, long bytes, long memory) {
+
+    static final Growth NONE = new Growth(0, 0, 0);
+
+    /// Does not count a further writer of the key, so that every member can replace a value.
+    ///
+    /// @param entry the replaced entry, or null
+    static Growth of(Change change, Attributes ofRecord, @Nullable KeyEntry entry) {
+        // The attributes of a delete disappear with its tombstone.
+        Attributes attributes = change.value() == null ? Attributes.NONE : ofRecord.with(change.attributes());
+        Growth added = new Growth(
+                change.value() == null ? 0 : 1,
+                KeyEntry.cost(change.key(), change.value(), attributes),
+                KeyEntry.memory(change.key(), change.value(), attributes));
+        return entry == null
+                ? added
+                : added.minus(new Growth(
+                        entry.isTombstone() ? 0 : 1,
+                        entry.cost(),
+                        KeyEntry.memory(entry.key(), entry.value(), entry.attributes())));
+    }
+
+    /// The memory that a map needs in addition to apply a record of any member.
+    static long memory(StateRecord record, Origin writer, Entries entries) {
+        long sum = 0;
+        for (Change change : record.changes()) {
+            KeyEntry entry = entries.get(change.key());
+            if (entry == null || Rank.of(entry).timestamp() <= record.timestamp()) {
+                sum += of(change, record.attributes(), entry).memory();
+            }
+            sum += change.value() == null ? 0 : addedWriters(change, writer, entry) * KeyEntry.WRITER_BYTES;
+        }
+        return sum;
+    }
+
+    private static long addedWriters(Change change, Origin writer, @Nullable KeyEntry entry) {
+        long others = change.seen().newest().stream()
+                .filter(each -> !each.id().origin().equals(writer))
+                .count();
+        return Math.max(0, others - (entry == null ? 0 : entry.otherWriters()));
+    }
+
+    Growth plus(Growth other) {
+        return new Growth(keys + other.keys, bytes + other.bytes, memory + other.memory);
+    }
+
+    Growth minus(Growth other) {
+        return new Growth(keys - other.keys, bytes - other.bytes, memory - other.memory);
+    }
+
+    Growth withoutShrinking() {
+        return new Growth(Math.max(0, keys), Math.max(0, bytes), Math.max(0, memory));
+    }
+}

@@ -1,0 +1,452 @@
+package dev.rumor.state.apply;
+
+import dev.rumor.protocol.Event;
+import dev.rumor.protocol.log.Gap;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.log.Position;
+import dev.rumor.state.Replica;
+import dev.rumor.state.entry.InvalidStateException;
+import dev.rumor.state.entry.Limits;
+import dev.rumor.state.entry.LoggedRecord;
+import dev.rumor.state.entry.StateEvent;
+import dev.rumor.state.entry.StateRecord;
+import dev.rumor.state.entry.StateRecordId;
+import dev.rumor.state.entry.WriteVersion;
+import dev.rumor.state.map.StateMap;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/// Applies the records of all logs to the map, in the order of each log.
+///
+/// A record that cannot be decoded never counts as applied, and its log stops there. Otherwise, a member that can
+/// decode it would conclude from this map that its keys were deleted, see [StateMap#merge]. Only a record that no
+/// release can decode is skipped, as release 0.2 has done.
+///
+/// A log also stops at a record for which the map has no memory, see [MemoryShortage].
+///
+/// The follower also reads the records that a copy has already covered. The other map can have given them up, or
+/// can have followed another continuation of the log.
+public final class LogFollower {
+    private static final int MAX_GAPS = 64;
+
+    private static final class Log {
+        /// The last record that can be read.
+        private long available;
+
+        /// The last record that was read or passed. A copy can advance the map beyond it.
+        private long position;
+
+        /// The log does not contain the next records up to this number. 0 if it contains them.
+        private long missingUpTo;
+
+        /// The number of the current read, or 0.
+        private long read;
+
+        /// The last record that could not be decoded, or 0.
+        private long undecodable;
+
+        private String problem = "";
+        private boolean hasForgottenWrites;
+
+        /// The records that the node had skipped before its start.
+        private List<Gap> skipped = List.of();
+
+        /// The records that it has skipped since then, unless the map has passed them.
+        private final List<Gap> newlySkipped = new ArrayList<>();
+
+        /// The memory that the next record needs in addition, if the log has stopped for that reason.
+        private long missingMemory;
+    }
+
+    private final Replica.Host host;
+    private final StateMap map;
+    private final Limits limits;
+    private final Map<Origin, Log> logs = new LinkedHashMap<>();
+
+    /// The logs of the current reads.
+    private final TreeMap<Long, Origin> reads = new TreeMap<>();
+
+    /// The logs with missing records.
+    private final TreeSet<Origin> gaps = new TreeSet<>();
+
+    /// The logs that have stopped for lack of memory.
+    private final TreeSet<Origin> full = new TreeSet<>();
+
+    /// Null until this node accepts records.
+    private Origin own;
+
+    /// The last record that the own log had at that time.
+    private long ownAtStart;
+
+    /// Whether a log has paused for the own one, see [#mustLeaveRoom].
+    private boolean isOwnAwaited;
+
+    private long lastRead;
+    private boolean isReading;
+    private boolean isPaused;
+
+    public LogFollower(Replica.Host host, StateMap map, Limits limits) {
+        this.host = host;
+        this.map = map;
+        this.limits = limits;
+    }
+
+    public void setOwnOrigin(Origin origin) {
+        own = origin;
+        ownAtStart = available(origin);
+    }
+
+    /// The map is empty now. No record is applied until [#resume].
+    public void restartPaused() {
+        isPaused = true;
+        reads.clear();
+        gaps.clear();
+        full.clear();
+        for (Log log : logs.values()) {
+            log.read = 0;
+            log.missingUpTo = 0;
+            log.undecodable = 0;
+        }
+    }
+
+    public void resume() {
+        if (isPaused) {
+            logs.forEach((origin, log) -> log.position = Math.min(log.available, map.applied(origin)));
+        }
+        isPaused = false;
+        readNext();
+    }
+
+    /// The next [#readNext] begins with this record at the latest.
+    public void rewindTo(StateRecordId id) {
+        Log log = logs.get(id.origin());
+        if (log != null && id.number() <= position(id.origin())) {
+            reads.remove(log.read);
+            log.read = 0;
+            log.missingUpTo = 0;
+            log.position = Math.min(log.position, id.number() - 1);
+        }
+    }
+
+    public boolean isBehind(Origin origin) {
+        return position(origin) < available(origin);
+    }
+
+    /// The map has the changes of this log up to this number.
+    public long position(Origin origin) {
+        Log log = logs.get(origin);
+        return log == null ? 0 : Math.min(Math.max(log.position, log.missingUpTo), map.applied(origin));
+    }
+
+    public boolean isPaused() {
+        return isPaused;
+    }
+
+    /// The memory that the map lacks for the next record of each stopped log; 0 if no log has stopped for that
+    /// reason.
+    public long missingMemory() {
+        return full.isEmpty()
+                ? 0
+                : full.stream()
+                        .mapToLong(origin -> logs.get(origin).missingMemory)
+                        .sum();
+    }
+
+    /// The own log stops later than the others, so that the clients of this node can still delete keys.
+    private long freeMemory(Origin origin) {
+        return (origin.equals(own) ? limits.maxOwnMemory() : limits.maxMemory())
+                - map.entries().memory();
+    }
+
+    private boolean hasMemoryFor(StateRecord record, Origin origin, Log log) {
+        long growth = limits.maxMemory() == Limits.UNLIMITED ? 0 : Growth.memory(record, origin, map.entries());
+        if (growth > 0 && growth > freeMemory(origin) && !fitsIntoReserve(record, growth)) {
+            log.missingMemory = growth;
+            full.add(origin);
+            return false;
+        }
+        boolean waits = growth > 0 && !origin.equals(own) && mustLeaveRoom(growth);
+        isOwnAwaited |= waits;
+        return !waits;
+    }
+
+    /// After a restart, the other logs leave room for the own one. A node whose own log has stopped cannot delete
+    /// keys.
+    private boolean mustLeaveRoom(long growth) {
+        return isLoadingOwnLog() && map.entries().memory() + growth > limits.maxMemory() - limits.capacity();
+    }
+
+    private boolean isLoadingOwnLog() {
+        return own == null || map.applied(own) < ownAtStart && isReading(own);
+    }
+
+    private boolean fitsIntoReserve(StateRecord record, long growth) {
+        long excess = map.entries().memory() + growth - limits.maxMemory();
+        return record.hasNoValues() && excess <= Limits.tombstoneReserve(limits.maxMemory());
+    }
+
+    /// The records up to this number can be read, unless they were trimmed or lost.
+    public void extended(Origin origin, long upTo) {
+        Log log = logs.computeIfAbsent(origin, any -> new Log());
+        log.available = Math.max(log.available, upTo);
+        readNext(origin, log);
+    }
+
+    /// Skips records without changes if the map has applied all records before them, and returns whether it did.
+    public boolean skip(Origin origin, long after, long upTo) {
+        Log log = logs.get(origin);
+        if (log == null || log.available != after || position(origin) != after) {
+            return false;
+        }
+        log.available = upTo;
+        log.position = upTo;
+        map.skip(origin, upTo);
+        return true;
+    }
+
+    /// Continues to read all logs, and tries again to read damaged records.
+    public void readNext() {
+        new TreeMap<>(logs).forEach(this::readNext);
+    }
+
+    /// The host can answer immediately, so this is a loop and not a recursion.
+    private void readNext(Origin origin, Log log) {
+        if (isReading || isPaused) {
+            return;
+        }
+        if (log.missingMemory <= freeMemory(origin)) {
+            full.remove(origin);
+        }
+        isReading = true;
+        for (long before = -1; log.read == 0 && before < position(origin) && !full.contains(origin); ) {
+            before = position(origin);
+            if (before < log.available && before >= log.missingUpTo && !isStopped(origin)) {
+                log.read = ++lastRead;
+                reads.put(log.read, origin);
+                host.read(log.read, origin, before, log.available);
+            }
+        }
+        isReading = false;
+    }
+
+    /// @param upTo the last record that was read, even if it does not change the map
+    /// @param publisher receives the changes before later records are applied
+    public void received(long read, long upTo, List<LoggedRecord> records, Consumer<List<StateEvent>> publisher) {
+        List<StateEvent> events = new ArrayList<>();
+        Origin origin = reads.remove(read);
+        if (origin != null) {
+            Log log = logs.get(origin);
+            log.read = 0;
+            for (LoggedRecord each : records) {
+                if (!apply(new StateRecordId(origin, each.number()), each, log, events)) {
+                    publisher.accept(events);
+                    return;
+                }
+                log.position = Math.max(log.position, each.number());
+            }
+            if (upTo > position(origin) || !records.isEmpty()) {
+                log.position = Math.max(log.position, upTo);
+                map.skip(origin, upTo);
+                publisher.accept(events);
+                readNext(origin, log);
+            }
+            if (isOwnAwaited && !isReading && !isLoadingOwnLog()) {
+                isOwnAwaited = false;
+                readNext();
+            }
+        }
+    }
+
+    /// Returns false if the log stops at this record.
+    private boolean apply(StateRecordId id, LoggedRecord logged, Log log, List<StateEvent> events) {
+        boolean isCopied = id.number() <= map.applied(id.origin());
+        try {
+            StateRecord whole = logged.decode();
+            StateRecord record = isCopied ? map.missingPart(id, whole) : whole;
+            if (!hasMemoryFor(record, id.origin(), log)) {
+                return false;
+            }
+            if (!isCopied && !log.hasForgottenWrites && map.isForgotten(new WriteVersion(record.timestamp(), id))) {
+                log.hasForgottenWrites = true;
+                host.warn("the cluster has forgotten the writer of " + id
+                        + ", so this node skips its writes that are older than a forgotten deletion;"
+                        + " set a key again if it is missing");
+            }
+            host.applying(id, logged, whole);
+            events.addAll(isCopied ? map.repair(id, logged.clock(), record) : map.apply(id, logged.clock(), record));
+            events.addAll(map.findHiddenConflicts(id, logged.clock(), whole));
+            return true;
+        } catch (InvalidStateException e) {
+            if (isCopied) {
+                return true;
+            }
+            if (logged.isInvalidInAllReleases()) {
+                host.undecodable("the record " + id + " is invalid, and no node applies it: " + e.getMessage());
+                return true;
+            }
+            log.undecodable = id.number();
+            log.problem = e.getMessage();
+            report(id.origin(), log);
+            return false;
+        }
+    }
+
+    /// Whether the log has stopped at a record that cannot be decoded. A copy of another map can end this.
+    public boolean isStopped(Origin origin) {
+        Log log = logs.get(origin);
+        return log != null && log.undecodable > map.applied(origin);
+    }
+
+    public void reportStoppedLogs() {
+        logs.forEach((origin, log) -> {
+            if (isStopped(origin)) {
+                report(origin, log);
+            }
+        });
+    }
+
+    private void report(Origin origin, Log log) {
+        host.undecodable("this node applies no more changes of keys by " + origin + ", because it cannot decode "
+                + origin.recordId(log.undecodable) + ": " + log.problem);
+    }
+
+    /// The log does not contain the next records up to this number.
+    public void receivedGap(long read, long upTo) {
+        Origin origin = reads.remove(read);
+        if (origin != null) {
+            Log log = logs.get(origin);
+            log.read = 0;
+            log.missingUpTo = upTo;
+            if (map.precedesBranch(new StateRecordId(origin, upTo))) {
+                map.skip(origin, upTo);
+            }
+            if (upTo > map.applied(origin)) {
+                gaps.add(origin);
+            } else {
+                readNext(origin, log);
+            }
+        }
+    }
+
+    public void skipped(Origin origin, Gap gap) {
+        List<Gap> skipped = logs.computeIfAbsent(origin, any -> new Log()).newlySkipped;
+        skipped.removeIf(each -> each.upTo().number() <= map.applied(origin));
+        // A map that has stopped must not collect gaps without a limit.
+        boolean joinsLast = skipped.size() >= MAX_GAPS
+                && skipped.getLast().upTo().number() < gap.upTo().number();
+        skipped.add(joinsLast ? new Gap(skipped.removeLast().after(), gap.upTo()) : gap);
+    }
+
+    /// The last record that the log contains without a gap after this number.
+    public long readableAfter(Origin origin, long number) {
+        Log log = logs.get(origin);
+        return log == null
+                ? 0
+                : Stream.concat(log.skipped.stream(), log.newlySkipped.stream())
+                        .filter(gap -> gap.upTo().number() > number)
+                        .mapToLong(gap -> gap.after().number())
+                        .reduce(log.available, Math::min);
+    }
+
+    /// The last record of this log, or 0.
+    public long available(Origin origin) {
+        Log log = logs.get(origin);
+        return log == null ? 0 : log.available;
+    }
+
+    public boolean isReading(Origin origin) {
+        Log log = logs.get(origin);
+        return log != null && log.read != 0;
+    }
+
+    /// Whether the map has advanced over missing records since the last call of [#hasGaps].
+    public boolean hasPassedGap() {
+        return gaps.stream().anyMatch(origin -> logs.get(origin).missingUpTo <= map.applied(origin));
+    }
+
+    public boolean hasGaps() {
+        gaps.removeIf(origin -> logs.get(origin).missingUpTo <= map.applied(origin));
+        return !gaps.isEmpty();
+    }
+
+    public List<Origin> gaps() {
+        return hasGaps() ? List.copyOf(gaps) : List.of();
+    }
+
+    /// No other member has the missing records.
+    public void skipGaps() {
+        for (Origin origin : gaps) {
+            host.warn("changes of the keys by " + origin + " are lost, because no member has them any more");
+            map.giveUp(origin, logs.get(origin).missingUpTo);
+        }
+        readNext();
+    }
+
+    /// Whether the map has applied all records that can be read and decoded.
+    ///
+    /// @param acceptsSkipped whether it is enough to reach a gap that the node has had since before its start
+    public boolean isCaughtUp(boolean acceptsSkipped) {
+        // A starting node asks after each read, and would otherwise search thousands of logs each time.
+        return reads.values().stream().allMatch(origin -> isCaughtUp(origin, acceptsSkipped))
+                && logs.keySet().stream().allMatch(origin -> isCaughtUp(origin, acceptsSkipped));
+    }
+
+    private boolean isCaughtUp(Origin origin, boolean acceptsSkipped) {
+        long applied = map.applied(origin);
+        return applied >= available(origin)
+                || isStopped(origin)
+                || acceptsSkipped && logs.get(origin).skipped.stream().anyMatch(gap -> gap.contains(applied + 1));
+    }
+
+    /// A node trims only changes that it has saved or never applied. Without a saved map, it may have lost the file.
+    public void start(Event.StoredLog stored, boolean hasSavedMap) {
+        List<Gap> skipped = new ArrayList<>(stored.skipped());
+        if (hasSavedMap && stored.begin().number() > 0) {
+            skipped.add(new Gap(Position.START, stored.begin()));
+        }
+        Position end =
+                stored.runEnds().isEmpty() ? stored.begin() : stored.runEnds().getLast();
+        Log log = logs.computeIfAbsent(stored.origin(), any -> new Log());
+        log.skipped = skipped;
+        log.position = startPosition(stored);
+        extended(stored.origin(), end.number());
+    }
+
+    /// The saved map can have followed another continuation of the log: it can be older than the branch, or have its
+    /// progress from a copy.
+    private long startPosition(Event.StoredLog stored) {
+        if (map.hasBranch(stored.origin())) {
+            return 0;
+        }
+        long applied = map.applied(stored.origin());
+        boolean isInLog = stored.runEnds().stream().anyMatch(each -> each.number() == applied);
+        return isInLog ? applied : Math.min(applied, stored.begin().number());
+    }
+
+    public void moved(Origin from, long after, Origin to) {
+        Log log = logs.get(from);
+        if (log != null) {
+            long available = log.available;
+            forgotten(from);
+            logs.computeIfAbsent(from, any -> new Log()).position = Math.min(log.position, after);
+            logs.computeIfAbsent(to, any -> new Log()).position = log.position;
+            extended(from, Math.min(available, after));
+            extended(to, available);
+        }
+    }
+
+    public void forgotten(Origin origin) {
+        Log log = logs.remove(origin);
+        if (log != null) {
+            reads.remove(log.read);
+            gaps.remove(origin);
+            full.remove(origin);
+        }
+    }
+}

@@ -1,0 +1,182 @@
+package dev.rumor.state.apply;
+
+import dev.rumor.state.entry.Attributes;
+import dev.rumor.state.entry.Change;
+import dev.rumor.state.entry.Draft;
+import dev.rumor.state.entry.Entries;
+import dev.rumor.state.entry.KeyEntry;
+import dev.rumor.state.entry.Limits;
+import dev.rumor.state.entry.Rank;
+import dev.rumor.state.entry.StateRecord;
+import dev.rumor.state.entry.SystemKeys;
+import dev.rumor.state.map.StateMap;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.NullMarked;
+
+/// Refuses local writes that exceed a limit of this node, or the capacity of a member.
+@NullMarked
+public final class WriteLimits {
+
+    private static final String SOLUTION = "delete keys that are not needed";
+
+    /// A record that the map has not applied yet.
+    ///
+    /// @param memory that of the record itself
+    /// @param valueMemory the part of it that its values occupy
+    private record Unfinished(Growth growth, long memory, long valueMemory) {}
+
+    private final StateMap map;
+    private final Limits limits;
+
+    /// By timestamp.
+    private final TreeMap<Long, Unfinished> unfinished = new TreeMap<>();
+
+    private Growth reserved = Growth.NONE;
+    private long unfinishedMemory;
+    private long unfinishedValueMemory;
+    private long ownCapacity;
+
+    /// The names of the other members, by capacity.
+    private TreeMap<Long, String> capacities = new TreeMap<>();
+
+    /// The names of the other members that cannot hold twice their capacity, by [Limits#maxMemory].
+    private TreeMap<Long, String> maxMemories = new TreeMap<>();
+
+    WriteLimits(StateMap map, Limits limits) {
+        this.map = map;
+        this.limits = limits;
+        this.ownCapacity = limits.capacity();
+    }
+
+    public void setCapacities(long own, TreeMap<Long, String> others) {
+        ownCapacity = own;
+        capacities = others;
+    }
+
+    public void setMaxMemories(TreeMap<Long, String> others) {
+        maxMemories = others;
+    }
+
+    /// The smallest capacity, and the name of its member; an empty name for this node. A member cannot hold a map
+    /// of more than twice its capacity, even if it has not noticed that yet.
+    public Map.Entry<Long, String> smallest() {
+        Map.Entry<Long, String> other = capacities.ceilingEntry(map.entries().memory() / 2);
+        return other != null && other.getKey() < ownCapacity ? other : Map.entry(ownCapacity, "");
+    }
+
+    /// Returns an empty string if the changes are allowed. Changes that do not enlarge the map are always allowed,
+    /// and so are [SystemKeys] and the undo of a rollout.
+    String findProblem(Collection<Change> changes, Attributes ofRecord) {
+        Entries entries = map.entries();
+        Growth growth = Growth.NONE;
+        long ofUnknownKeys = 0;
+        for (Change change : changes) {
+            KeyEntry entry = entries.get(change.key());
+            Rank rank = change.attributes().rank();
+            if (SystemKeys.contains(change.key()) || rank != null && rank.isUndo()) {
+                continue;
+            }
+            if (entry == null && change.value() == null) {
+                ofUnknownKeys += Growth.of(change, ofRecord, null).memory();
+            } else {
+                growth = growth.plus(Growth.of(change, ofRecord, entry));
+            }
+        }
+        Growth total = growth.plus(reserved);
+        if (growth.keys() > 0 && entries.keys() + total.keys() > limits.maxKeys()) {
+            return "the limit of " + limits.maxKeys() + " keys is reached; " + SOLUTION;
+        }
+        if (growth.bytes() > 0 && entries.cost() + total.bytes() > limits.maxBytes()) {
+            return "the limit of " + limits.maxBytes() + " bytes for all keys and values is reached; " + SOLUTION;
+        }
+        return findProblemOfMemory(growth.memory(), ofUnknownKeys, entries.memory() + total.memory());
+    }
+
+    /// For [SystemKeys] that clients can add in any number.
+    public String findProblemOfCapacity(List<Draft> drafts) {
+        long growth = 0;
+        for (Draft draft : drafts) {
+            KeyEntry entry = map.find(draft.key());
+            growth += KeyEntry.memory(draft.key(), draft.value(), draft.attributes());
+            growth -= entry == null ? 0 : entry.memory();
+        }
+        return findProblemOfMemory(growth, 0, map.entries().memory() + reserved.memory() + growth);
+    }
+
+    private String findProblemOfMemory(long growth, long ofUnknownKeys, long memory) {
+        Map.Entry<Long, String> smallest = smallest();
+        long capacity = smallest.getKey();
+        String member = smallest.getValue();
+        if (growth > 0 && memory > capacity) {
+            return member.isEmpty()
+                    ? "this node has a capacity of " + capacity + " bytes for keys and values, and they would need "
+                            + memory + "; " + SOLUTION + ", or give this node a larger heap (-Xmx) or disk"
+                    : "the member " + member + " has a capacity of " + capacity + " bytes for keys and values, and "
+                            + "they would need " + memory + "; " + SOLUTION + ", give " + member + " a larger heap "
+                            + "(-Xmx) or disk, or start this node with --ignore-capacity-of " + member;
+        }
+        return ofUnknownKeys > 0 && growth + ofUnknownKeys > 0
+                ? findProblemOfTombstones(ofUnknownKeys, memory + ofUnknownKeys)
+                : "";
+    }
+
+    /// The deletion of an unknown key adds a tombstone. These can use half of the capacity in addition, but must
+    /// leave each member room for the writes that always pass. If values have taken that memory, the tombstones
+    /// still have [Limits#tombstoneReserve].
+    private String findProblemOfTombstones(long added, long memory) {
+        Map.Entry<Long, String> other = maxMemories.firstEntry();
+        Map.Entry<Long, String> tightest =
+                other != null && other.getKey() < limits.maxMemory() ? other : Map.entry(limits.maxMemory(), "");
+        Map.Entry<Long, String> smallest = smallest();
+        long ofMaxMemory = tightest.getKey() - tightest.getKey() / 16;
+        long limit = Math.min(ofMaxMemory, smallest.getKey() + smallest.getKey() / 2);
+        long maxMemory = Math.min(tightest.getKey(), 2 * smallest.getKey());
+        long reserve = Limits.tombstoneReserve(maxMemory);
+        long tombstones = (long) (map.entries().size() - map.entries().keys()) * KeyEntry.TOMBSTONE_BYTES;
+        if (memory <= limit || tombstones + reserved.memory() + added <= reserve && memory <= maxMemory + reserve) {
+            return "";
+        }
+        String member = (limit == ofMaxMemory ? tightest : smallest).getValue();
+        return (member.isEmpty() ? "this node" : "the member " + member) + " has no memory to remember the deletion "
+                + "of a key that does not exist; its limit is " + limit + " bytes; " + SOLUTION
+                + ", and start or remove the absent members";
+    }
+
+    /// The record counts against the limits until [#finish], because clients can write faster than the disk.
+    void reserve(StateRecord record) {
+        Growth growth = Growth.NONE;
+        long memory = 0;
+        long valueMemory = 0;
+        for (Change change : record.changes()) {
+            growth = growth.plus(Growth.of(change, record.attributes(), map.find(change.key())));
+            memory += KeyEntry.memory(change.key(), change.value(), Attributes.NONE);
+            valueMemory += KeyEntry.memory(change.value());
+        }
+        finish(record); // timestamps repeat at their upper limit
+        unfinished.put(record.timestamp(), new Unfinished(growth.withoutShrinking(), memory, valueMemory));
+        reserved = reserved.plus(growth.withoutShrinking());
+        unfinishedMemory += memory;
+        unfinishedValueMemory += valueMemory;
+    }
+
+    void finish(StateRecord record) {
+        Unfinished finished = unfinished.remove(record.timestamp());
+        if (finished != null) {
+            reserved = reserved.minus(finished.growth());
+            unfinishedMemory -= finished.memory();
+            unfinishedValueMemory -= finished.valueMemory();
+        }
+    }
+
+    /// The memory of the records that the map has not applied yet.
+    public long unfinishedMemory() {
+        return unfinishedMemory;
+    }
+
+    public long unfinishedValueMemory() {
+        return unfinishedValueMemory;
+    }
+}

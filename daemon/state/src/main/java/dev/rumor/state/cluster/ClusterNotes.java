@@ -1,0 +1,71 @@
+package dev.rumor.state.cluster;
+
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.state.entry.Attributes;
+import dev.rumor.state.entry.Decoder;
+import dev.rumor.state.entry.Encoder;
+import dev.rumor.state.entry.Format;
+import dev.rumor.state.entry.InvalidStateException;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.NullMarked;
+
+/// What a node must remember about its cluster after a restart, apart from the members and the keys.
+///
+/// @param contactMillis when the node was last connected to a member, in milliseconds since 1970; 0 if unknown
+/// @param clockCorrectionMillis see [ClusterClock]
+/// @param reachedMillis see [ClusterClock#reachedMillis]; 0 if unknown
+/// @param hidden the members whose values are hidden, with the version of their entry in the member list
+/// @param origins see [ReturningValues]
+@NullMarked
+public record ClusterNotes(
+        Synchronised synchronised,
+        long contactMillis,
+        long clockCorrectionMillis,
+        long reachedMillis,
+        SortedMap<Origin, Long> hidden,
+        SortedSet<Origin> origins) {
+
+    /// The notes of a new directory, and of one from release 0.2.
+    public static final ClusterNotes NONE =
+            new ClusterNotes(Synchronised.UNKNOWN, 0, 0, 0, new TreeMap<>(), new TreeSet<>());
+
+    /// See [Synchronisation].
+    public enum Synchronised {
+        UNKNOWN,
+        NO,
+        YES
+    }
+
+    public byte[] encode() {
+        Encoder encoder = Encoder.begin(Format.TAGGED)
+                .number(synchronised.ordinal())
+                .fixed(contactMillis)
+                .fixed(clockCorrectionMillis)
+                .number(hidden.size());
+        hidden.forEach((origin, version) -> encoder.origin(origin).number(version));
+        encoder.number(origins.size());
+        origins.forEach(encoder::origin);
+        return encoder.attributes(Attributes.NONE).fixed(reachedMillis).toBytes();
+    }
+
+    public static ClusterNotes decode(byte[] bytes) throws InvalidStateException {
+        Decoder decoder = Decoder.begin(bytes);
+        Synchronised synchronised = Synchronised.values()[(int) decoder.number("state", Synchronised.YES.ordinal())];
+        long contactMillis = decoder.fixed();
+        long clockCorrectionMillis = decoder.fixed();
+        SortedMap<Origin, Long> hidden = new TreeMap<>();
+        SortedSet<Origin> origins = new TreeSet<>();
+        for (long count = decoder.number(); count > 0; count--) {
+            hidden.put(decoder.origin(), decoder.number());
+        }
+        for (long count = decoder.number(); count > 0; count--) {
+            origins.add(decoder.origin());
+        }
+        decoder.attributes();
+        long reachedMillis = decoder.hasMore() ? decoder.fixed() : 0; // older files end before this field
+        return new ClusterNotes(synchronised, contactMillis, clockCorrectionMillis, reachedMillis, hidden, origins);
+    }
+}

@@ -1,0 +1,172 @@
+package dev.rumor.state.cluster;
+
+import dev.rumor.protocol.Status;
+import dev.rumor.protocol.Status.LogStatus;
+import dev.rumor.protocol.Status.MemberStatus;
+import dev.rumor.protocol.cluster.Removal;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.state.Replica;
+import dev.rumor.state.entry.Format;
+import dev.rumor.state.entry.StateEvent;
+import dev.rumor.state.map.StateMap;
+import dev.rumor.state.map.WriterState;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/// Describes the members of the cluster to the map.
+public final class Members {
+
+    /// A new member can be unknown for a moment after its first record has arrived. Without a notice of its
+    /// removal, an origin that was never a member counts as removed only after this time.
+    private static final long UNKNOWN_NANOS = Duration.ofSeconds(30).toNanos();
+
+    /// A working disk has stored a removal long before this time has passed.
+    private static final long UNSAVED_NANOS = Duration.ofMinutes(10).toNanos();
+
+    private final Replica.Host host;
+    private final StateMap map;
+    private final long hideNanos;
+
+    /// Since when each origin has no member.
+    private final TreeMap<Origin, Long> missingSince = new TreeMap<>();
+
+    /// All members, and former members, that this node knows.
+    private final TreeSet<Origin> known = new TreeSet<>();
+
+    /// The newest removals with their times, at most [Replica.Host#keptRemovals] after each update.
+    private final Map<Origin, Long> removals = new LinkedHashMap<>();
+
+    /// The members whose values are hidden, with the version of their entry. They stay hidden until this node
+    /// reaches the member or gets a newer entry, because a restarted node may not know that they are absent.
+    private TreeMap<Origin, Long> hidden;
+
+    /// When this node has noticed the removal of a member that is still [#hidden].
+    private final TreeMap<Origin, Long> removedSince = new TreeMap<>();
+
+    public Members(Replica.Host host, StateMap map, Duration hideAfter, SortedMap<Origin, Long> hiddenBefore) {
+        this.hidden = new TreeMap<>(hiddenBefore);
+        this.host = host;
+        this.map = map;
+        this.hideNanos = hideAfter.toNanos();
+    }
+
+    public void removed(Removal removal) {
+        known.add(removal.origin());
+        removals.put(removal.origin(), removal.removedMillis());
+    }
+
+    /// Returns whether this node had removed the member. It undoes a removal that too few members have confirmed.
+    public boolean readmit(Origin origin) {
+        return removals.remove(origin) != null;
+    }
+
+    /// The former members that have neither a log nor one of the newest removals.
+    public Set<Origin> expired(Status status) {
+        Set<Origin> expired = new TreeSet<>();
+        if (removals.size() >= host.keptRemovals()
+                && status.clusterVersion().compareTo(Format.TAGGED.clusterVersion) >= 0) {
+            expired.addAll(map.lifetimes().completeOrigins());
+            // This map can have forgotten an origin before another member listed it.
+            map.retiredOrigins().ends().keySet().stream()
+                    .filter(origin -> map.applied(origin) == 0)
+                    .forEach(expired::add);
+            expired.removeIf(removals::containsKey);
+            status.logs().forEach(log -> expired.remove(log.origin()));
+        }
+        return expired;
+    }
+
+    /// Forgets the expired origins that no list names, so all members forget an origin at about the same time. The
+    /// map must be complete.
+    public void forget(Set<Origin> expired) {
+        List<Origin> origins = new ArrayList<>(expired);
+        if (!origins.isEmpty()) {
+            origins.removeAll(map.retiredOrigins().ends().keySet());
+        }
+        if (!origins.isEmpty()) {
+            map.forget(origins);
+            origins.forEach(known::remove);
+            origins.forEach(missingSince::remove);
+        }
+    }
+
+    private void dropOldRemovals() {
+        if (removals.size() > host.keptRemovals()) {
+            List<Origin> byAge = new ArrayList<>(removals.keySet());
+            byAge.sort(Comparator.<Origin, Long>comparing(removals::get).thenComparing(Comparator.naturalOrder()));
+            byAge.subList(0, byAge.size() - host.keptRemovals()).forEach(removals::remove);
+        }
+    }
+
+    SortedMap<Origin, Long> hidden() {
+        return hidden;
+    }
+
+    private boolean isHidden(MemberStatus status) {
+        Origin origin = status.member().origin();
+        boolean wasHidden = hidden.getOrDefault(origin, 0L) == status.member().version();
+        return switch (status.reachability()) {
+            case SELF, CONNECTED -> false;
+            case INDIRECT -> wasHidden && !status.isReached();
+            case ABSENT -> status.silentNanos() >= hideNanos || hidden.containsKey(origin);
+        };
+    }
+
+    public List<StateEvent> update(Status status) {
+        dropOldRemovals();
+        TreeMap<Origin, Long> hiddenNow = new TreeMap<>();
+        map.setClusterVersion(status.clusterVersion());
+        Map<Origin, WriterState> presences = new LinkedHashMap<>();
+        for (MemberStatus each : status.members()) {
+            boolean isHidden = isHidden(each);
+            if (isHidden) {
+                hiddenNow.put(each.member().origin(), each.member().version());
+            }
+            presences.put(each.member().origin(), isHidden ? WriterState.UNREACHABLE : WriterState.REACHABLE);
+            missingSince.remove(each.member().origin());
+        }
+        keepRemoved(hiddenNow);
+        hidden = hiddenNow;
+        known.addAll(presences.keySet());
+        for (Origin origin : map.versionVector().keySet()) {
+            if (!known.contains(origin) && missingNanos(origin) >= UNKNOWN_NANOS) {
+                known.add(origin);
+            }
+        }
+        for (LogStatus log : status.logs()) {
+            if (log.committed() < log.stored().number()) {
+                presences.putIfAbsent(log.origin(), WriterState.REMOVED);
+            }
+        }
+        List<StateEvent> events = new ArrayList<>();
+        for (Origin origin : known) {
+            events.addAll(map.setPresence(origin, presences.getOrDefault(origin, WriterState.COMPLETE)));
+        }
+        return events;
+    }
+
+    /// The notes can reach the disk before a removal does. After a crash between both, the member is in the list
+    /// again, and its values must still be hidden.
+    private void keepRemoved(Map<Origin, Long> hiddenNow) {
+        hidden.forEach((origin, version) -> {
+            if (removals.containsKey(origin)
+                    && host.nanos() - removedSince.computeIfAbsent(origin, any -> host.nanos()) < UNSAVED_NANOS) {
+                hiddenNow.putIfAbsent(origin, version);
+            }
+        });
+        removedSince.keySet().removeIf(origin -> !hiddenNow.containsKey(origin) || !removals.containsKey(origin));
+    }
+
+    private long missingNanos(Origin origin) {
+        Long since = missingSince.putIfAbsent(origin, host.nanos());
+        return since == null ? 0 : host.nanos() - since;
+    }
+}

@@ -1,0 +1,226 @@
+package dev.rumor.state.cluster;
+
+import dev.rumor.protocol.Event;
+import dev.rumor.protocol.Status;
+import dev.rumor.protocol.cluster.Details;
+import dev.rumor.state.Replica;
+import dev.rumor.state.apply.LogFollower;
+import dev.rumor.state.apply.WriteLimits;
+import dev.rumor.state.entry.Entries;
+import dev.rumor.state.entry.KeyUsage;
+import dev.rumor.state.entry.Limits;
+import dev.rumor.state.entry.StateRecord;
+import dev.rumor.state.map.StateMap;
+import java.time.Duration;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+
+/// Decides whether this node is too small for the keys of its cluster, and when it tries again. It also states the
+/// capacity of this node.
+///
+/// A node is too small if the next record of a log, a copy, or its saved map exceeds [Limits#maxMemory]. It never
+/// counts a change as applied that its map lacks, so no other member concludes that a key was deleted.
+///
+/// The deletions that make the keys fit again follow the record at which a log has stopped. When another member
+/// states that its map is small enough, the node therefore empties its own map and copies that one. Until the new
+/// map is complete it is *unloaded*: the disk can have keys that the map lacks, so the map must not be saved.
+@NullMarked
+public final class MemoryShortage {
+
+    private static final long MIN_PAUSE_NANOS = Duration.ofSeconds(4).toNanos();
+    private static final long MAX_PAUSE_NANOS = Duration.ofMinutes(5).toNanos();
+
+    /// The pause if the size of the other maps is unknown.
+    private static final long BLIND_PAUSE_NANOS = Duration.ofMinutes(1).toNanos();
+
+    private final Replica.Host host;
+    private final StateMap map;
+    private final Limits limits;
+    private final LogFollower follower;
+    private final WriteLimits writeLimits;
+
+    private MemberCapacities others = MemberCapacities.NONE;
+    private Details stated = Details.NONE;
+    private boolean isTooSmall;
+    private boolean isUnloaded;
+    private boolean hasCopyFailed;
+    private long neededMemory;
+    private long lastAttempt;
+    private long pause = MIN_PAUSE_NANOS;
+
+    public MemoryShortage(
+            Replica.Host host, StateMap map, Limits limits, LogFollower follower, WriteLimits writeLimits) {
+        this.host = host;
+        this.map = map;
+        this.limits = limits;
+        this.follower = follower;
+        this.writeLimits = writeLimits;
+        neededMemory = host.unloadedMemory();
+        if (neededMemory > 0) {
+            isTooSmall = true;
+            isUnloaded = true;
+            hasCopyFailed = true;
+            follower.restartPaused();
+        }
+    }
+
+    public boolean isTooSmall() {
+        return isTooSmall;
+    }
+
+    public boolean isUnloaded() {
+        return isUnloaded;
+    }
+
+    /// Whether another member keeps the keys, so that this node can remove records that it has not applied.
+    public boolean reliesOnOthers() {
+        return isTooSmall && others.hasHolder();
+    }
+
+    /// Whether a full log must accept this record of this node. If all members are too small, none can trim its log
+    /// before keys are deleted and their tombstones are removed. The memory of the map limits the number of such
+    /// records.
+    public boolean isRelievedBy(StateRecord record) {
+        if (!isTooSmall && !others.hasTooSmall() || !record.hasNoValues()) {
+            return false;
+        }
+        return record.changes().isEmpty()
+                ? !reliesOnOthers()
+                : record.changes().stream()
+                        .map(change -> map.find(change.key()))
+                        .anyMatch(entry -> entry == null ? isTooSmall : !entry.isTombstone());
+    }
+
+    /// Whether other members may copy the map, although it is behind. It can have keys that no other member has.
+    public boolean allowsAnswers() {
+        return !isUnloaded && !reliesOnOthers();
+    }
+
+    /// Whether no copy can help at the moment.
+    public boolean blocksCopies() {
+        return hasCopyFailed || follower.missingMemory() > 0;
+    }
+
+    /// Whether missing records can still be in a saved map, here or at another member.
+    public boolean hasUnloadedMap() {
+        return isUnloaded || others.hasUnloaded();
+    }
+
+    /// Whether all members have this multiple of the memory that the map needs.
+    boolean hasRoomFor(int factor) {
+        return !isTooSmall
+                && !others.hasTooSmall()
+                && map.entries().memory() < writeLimits.smallest().getKey() / factor;
+    }
+
+    public KeyUsage usage() {
+        Entries entries = map.entries();
+        Map.Entry<Long, String> smallest = writeLimits.smallest();
+        return new KeyUsage(
+                limits,
+                entries.keys(),
+                entries.cost(),
+                entries.memory(),
+                smallest.getKey(),
+                smallest.getValue(),
+                isTooSmall ? Math.max(neededMemory, others.heldMemory()) : 0);
+    }
+
+    /// Call this after each change of the map.
+    ///
+    /// @param excess the memory at which a copy has stopped, or 0
+    public void check(long excess) {
+        if (excess > 0) {
+            hasCopyFailed = true;
+            begin(excess);
+        } else if (follower.missingMemory() > 0) {
+            begin(map.entries().memory() + follower.missingMemory());
+        } else if (isTooSmall && !hasCopyFailed && !follower.isPaused() && follower.isCaughtUp(false)) {
+            isTooSmall = false;
+            isUnloaded = false;
+            pause = MIN_PAUSE_NANOS;
+            stateShortage();
+        }
+    }
+
+    private void begin(long memory) {
+        neededMemory = memory;
+        if (!isTooSmall) {
+            isTooSmall = true;
+            lastAttempt = host.nanos();
+            stateShortage();
+        }
+    }
+
+    /// @param isComplete whether the map has all keys that this node knows of
+    public void update(Status status, boolean isComplete) {
+        others = MemberCapacities.of(status, limits.ignoredMembers());
+        long capacity = Math.min(limits.capacity(), host.diskCapacity());
+        writeLimits.setCapacities(capacity, others.byCapacity());
+        state(MemberCapacities.CAPACITY, capacity == Limits.UNLIMITED ? "" : Long.toString(capacity));
+        writeLimits.setMaxMemories(others.byMaxMemory());
+        boolean hasLittleRoom = capacity < Limits.UNLIMITED && limits.maxMemory() < 2 * capacity;
+        state(MemberCapacities.MAX_MEMORY, hasLittleRoom ? Long.toString(limits.maxMemory()) : "");
+        boolean statesMemory = isComplete && !isTooSmall && others.mustStateMemory();
+        state(
+                MemberCapacities.MEMORY,
+                statesMemory ? Long.toString(roundUp(map.entries().memory())) : "");
+        stateShortage();
+    }
+
+    /// Keeps five binary digits, so that most writes need no new statement.
+    private static long roundUp(long memory) {
+        long step = Math.max(1, Long.highestOneBit(memory) >> 4);
+        return (memory / step + 1) * step;
+    }
+
+    private void stateShortage() {
+        if (isTooSmall) {
+            state(MemberCapacities.MEMORY, "");
+        }
+        String kind = isUnloaded ? MemberCapacities.UNLOADED : MemberCapacities.LOADED;
+        state(Details.TOO_SMALL, isTooSmall ? kind : "");
+    }
+
+    private void state(String name, String value) {
+        if (!stated.get(name).equals(value)) {
+            stated = stated.with(name, value);
+            host.post(new Event.DetailChanged(name, value));
+        }
+    }
+
+    /// Empties the map if the map of another member probably fits, and returns whether it did. The caller then
+    /// copies that map.
+    public boolean tryAgain() {
+        boolean isBlind = others.heldMemory() == MemberCapacities.UNKNOWN;
+        if (!blocksCopies() || host.nanos() - lastAttempt < Math.max(pause, isBlind ? BLIND_PAUSE_NANOS : 0)) {
+            return false;
+        }
+        if (others.hasHolder() && fits(others.heldMemory())) {
+            beginAttempt();
+            isUnloaded = true;
+            map.clear();
+            follower.restartPaused();
+            stateShortage();
+            return true;
+        }
+        if (hasCopyFailed
+                && !isUnloaded
+                && !others.hasHolder()
+                && fits(map.entries().memory())) {
+            beginAttempt(); // clients of this node have deleted keys
+        }
+        return false;
+    }
+
+    /// Leaves room, so that the next writes do not stop the node again.
+    private boolean fits(long memory) {
+        return memory <= Math.max(limits.capacity(), limits.maxMemory() / 4 * 3);
+    }
+
+    private void beginAttempt() {
+        hasCopyFailed = false;
+        lastAttempt = host.nanos();
+        pause = Math.min(MAX_PAUSE_NANOS, 2 * pause);
+    }
+}

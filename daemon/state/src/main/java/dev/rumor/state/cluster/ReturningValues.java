@@ -1,0 +1,139 @@
+package dev.rumor.state.cluster;
+
+import dev.rumor.protocol.Event;
+import dev.rumor.protocol.Status;
+import dev.rumor.protocol.cluster.Branch;
+import dev.rumor.protocol.cluster.Entry;
+import dev.rumor.protocol.cluster.Removal;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.state.apply.LogFollower;
+import dev.rumor.state.entry.Draft;
+import dev.rumor.state.entry.Format;
+import dev.rumor.state.entry.KeyEntry;
+import dev.rumor.state.entry.Lifetime;
+import dev.rumor.state.entry.SystemKeys;
+import dev.rumor.state.map.StateMap;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.jspecify.annotations.NullMarked;
+
+/// Writes the values with [Lifetime#isWhileUp] again when this node rejoins. The other members delete them when
+/// they remove its former origin, but the programs that have set them still run.
+///
+/// The map of this node keeps such a value until the new write replaces it, so no crash in between can lose it.
+@NullMarked
+public final class ReturningValues {
+
+    private final StateMap map;
+    private final LogFollower follower;
+
+    /// The origins of this data directory whose values return.
+    private final SortedSet<Origin> origins;
+
+    /// The members whose removal this node has undone, until it has written their [#noticeKey].
+    private final SortedSet<Origin> readmitted = new TreeSet<>();
+
+    /// @param saved the result of [#origins] before the restart
+    public ReturningValues(StateMap map, LogFollower follower, SortedSet<Origin> saved) {
+        this.map = map;
+        this.follower = follower;
+        this.origins = new TreeSet<>(saved);
+        map.lifetimes().keepValuesOf(origins::contains);
+    }
+
+    /// A node that has left on purpose does not get its values back.
+    public void start(Event.Started started) {
+        started.origin().ifPresent(origins::add);
+        for (Entry entry : started.entries()) {
+            if (entry instanceof Branch branch) {
+                moved(branch.origin(), branch.target()); // a crash can precede the next save of the origins
+            }
+        }
+        boolean hasLeft = started.entries().stream()
+                .anyMatch(entry -> entry instanceof Removal removal
+                        && removal.reason() == Removal.Reason.LEFT
+                        && started.origin().filter(removal.origin()::equals).isPresent());
+        if (hasLeft) {
+            origins.clear();
+        }
+    }
+
+    /// The directory can be a copy from a node with another name.
+    public void opened(Origin own) {
+        origins.removeIf(origin -> !origin.name().equals(own.name()));
+        origins.add(own);
+        if (origins.size() > 1) {
+            readCopiedValuesAgain(own);
+        }
+    }
+
+    /// While a record was damaged, the map can have copied the tombstone that the removal has left of its value.
+    private void readCopiedValuesAgain(Origin own) {
+        map.entries().stream("")
+                .filter(entry -> entry.isTombstone() && entry.lifetime().equals(Lifetime.WHILE_UP))
+                .map(entry -> entry.version().id())
+                .filter(id -> origins.contains(id.origin()) && !id.origin().equals(own))
+                .forEach(follower::rewindTo);
+    }
+
+    /// Records of this directory that move to a branch remain its own.
+    public void moved(Origin from, Origin to) {
+        if (origins.contains(from)) {
+            origins.add(to);
+        }
+    }
+
+    public SortedSet<Origin> origins() {
+        return new TreeSet<>(origins);
+    }
+
+    public void readmitted(Origin member) {
+        readmitted.add(member);
+    }
+
+    /// A readmitted member keeps its origin, and does not know that some nodes have deleted its values. Each of these
+    /// nodes writes this key, and the member then repeats its older values.
+    private static String noticeKey(Origin member) {
+        return SystemKeys.of("readmitted/" + member.name());
+    }
+
+    /// Returns the notices for other members, and the values that a notice for this node requests.
+    public List<Draft> afterReadmissions(Status status) {
+        List<Draft> drafts = new ArrayList<>();
+        Origin own = status.origin();
+        if (own == null || status.clusterVersion().isBefore(Format.TAGGED.clusterVersion)) {
+            return drafts;
+        }
+        readmitted.forEach(member -> drafts.add(Draft.put(noticeKey(member), new byte[0])));
+        readmitted.clear();
+        KeyEntry notice = map.find(noticeKey(own));
+        if (notice != null) {
+            map.whileUpValues(own).stream()
+                    .filter(entry -> entry.version().compareTo(notice.version()) < 0)
+                    .forEach(entry -> drafts.add(Draft.repeat(entry)));
+        }
+        return drafts;
+    }
+
+    /// A copy of another map would skip these records, and contains only the tombstones of their values.
+    public boolean isReadingOwnRecords() {
+        return origins.stream().anyMatch(follower::isReading);
+    }
+
+    /// Returns the writes for the values of former origins, and forgets the origins that have no values any more.
+    public List<Draft> drafts(Origin own) {
+        if (origins.size() < 2 || isReadingOwnRecords()) {
+            return List.of();
+        }
+        origins.removeIf(origin -> !origin.equals(own)
+                && !follower.isBehind(origin)
+                && map.whileUpValues(origin).isEmpty());
+        return origins.stream()
+                .filter(origin -> !origin.equals(own))
+                .flatMap(origin -> map.whileUpValues(origin).stream())
+                .map(Draft::repeat)
+                .toList();
+    }
+}

@@ -1,0 +1,103 @@
+package dev.rumor.state.cluster;
+
+import dev.rumor.protocol.Status;
+import dev.rumor.protocol.log.Hash;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.state.apply.LogFollower;
+import dev.rumor.state.entry.KeyEntry;
+import dev.rumor.state.entry.Limits;
+import dev.rumor.state.entry.Rank;
+import dev.rumor.state.entry.RolloutKeys;
+import dev.rumor.state.entry.StateRecordId;
+import dev.rumor.state.map.StateMap;
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.jspecify.annotations.NullMarked;
+
+/// Decides which tombstones remain although no member can send an older write any more.
+@NullMarked
+public final class TombstoneRetention {
+
+    /// The newest tombstones remain while there is room, because a removed member, a backup or a copy of a
+    /// directory can bring an older write at any time.
+    public static final int KEPT = 10_000;
+
+    /// How long the others remain, so that a watcher that reconnects gets the deletion and no reset.
+    private static final long RESUME_NANOS = Duration.ofMinutes(1).toNanos();
+
+    /// About this many members announce their timestamps in one update, see [#mayAnnounce].
+    private static final int ANNOUNCERS = 100;
+
+    private final StateMap map;
+    private final Limits limits;
+    private final MemoryShortage shortage;
+    private final LogFollower follower;
+
+    public TombstoneRetention(StateMap map, Limits limits, MemoryShortage shortage, LogFollower follower) {
+        this.map = map;
+        this.limits = limits;
+        this.shortage = shortage;
+        this.follower = follower;
+    }
+
+    /// A node that is alone may not have reached its cluster yet. It needs its tombstones to detect conflicts
+    /// with the writes of that cluster, so it keeps them while they need little room.
+    public boolean keepsAll(Status status) {
+        return status.members().size() < 2 && usesLessThan(10);
+    }
+
+    /// After a deletion, every member writes a record that announces its timestamp. The members of a large cluster take
+    /// turns, so the rate of these records does not grow with their number. The newest tombstones remain anyway,
+    /// unless the keys need their room.
+    ///
+    /// @param update increases by one with each periodic update
+    public boolean mayAnnounce(Status status, Origin own, long update) {
+        return hasTurn(own, status.members().size(), update) || !usesLessThan(2);
+    }
+
+    public static boolean hasTurn(Origin member, int members, long update) {
+        int turns = Math.max(1, Math.ceilDiv(members, ANNOUNCERS));
+        return Math.floorMod(Hash.of(member), turns) == Math.floorMod(update, turns);
+    }
+
+    /// A tombstone remains until its record is committed, because it is the only copy if the record is damaged.
+    public void removeOthers(Status status, long nanos) {
+        if (follower.hasGaps()) {
+            return; // the records behind a gap can be older than a tombstone, even if their writer was removed
+        }
+        Map<Origin, Long> committed = new TreeMap<>();
+        // A member that is too small confirms nothing, and needs the room.
+        if (shortage.hasRoomFor(1)) {
+            status.logs().stream()
+                    .filter(log -> log.committed() < follower.available(log.origin()))
+                    .forEach(log -> committed.put(log.origin(), log.committed()));
+        }
+        Predicate<KeyEntry> isRemovable = tombstone -> {
+            StateRecordId id = tombstone.version().id();
+            return id.number() <= committed.getOrDefault(id.origin(), Long.MAX_VALUE) && !mayBeUndone(tombstone);
+        };
+        boolean hasRoom = usesLessThan(2);
+        if (!hasRoom) {
+            // The deleted value can still be on its way if its writer is not a member.
+            map.removeTombstones(nanos, 0, 0, isRemovable.and(tombstone -> map.hasApplied(tombstone.writes())));
+        }
+        map.removeTombstones(nanos, RESUME_NANOS, hasRoom ? KEPT : 0, isRemovable);
+    }
+
+    /// A late abort restores a key that its rollout has deleted. Only the tombstone shows that no client has
+    /// deleted the key again. The limit for ended rollouts also limits these tombstones.
+    private boolean mayBeUndone(KeyEntry tombstone) {
+        Rank rank = tombstone.attributes().rank();
+        KeyEntry plan = rank == null ? null : map.find(RolloutKeys.definition(rank.rollout()));
+        return plan != null && plan.isVisible();
+    }
+
+    /// Whether the map is smaller than all limits, divided by this number.
+    private boolean usesLessThan(int divisor) {
+        return map.size() < limits.maxKeys() / divisor
+                && map.cost() < limits.maxBytes() / divisor
+                && shortage.hasRoomFor(divisor);
+    }
+}

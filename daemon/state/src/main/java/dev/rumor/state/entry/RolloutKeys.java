@@ -1,0 +1,64 @@
+package dev.rumor.state.entry;
+
+import org.jspecify.annotations.NullMarked;
+
+/// The system keys of rollouts. Each fact has its own key, so that concurrent writers cannot replace it with
+/// another fact.
+@NullMarked
+public final class RolloutKeys {
+
+    public static final String NAME = "rollout/";
+
+    private static final String PREFIX = SystemKeys.of(NAME);
+    private static final String REPORTS = "rollouts";
+
+    private RolloutKeys() {}
+
+    /// Whether the key describes a rollout. The reports of members have other keys.
+    public static boolean contains(String key) {
+        return key.startsWith(PREFIX);
+    }
+
+    public static String definition(String id) {
+        return PREFIX + id;
+    }
+
+    public static String stage(String id, int index) {
+        return definition(id) + "/stage/" + index;
+    }
+
+    /// The writer of this key advances the rollout. The value is the number of tolerated members.
+    public static String takeover(String id) {
+        return definition(id) + "/takeover";
+    }
+
+    public static String end(String id, RolloutEnd.Cause cause) {
+        return definition(id) + "/end/" + cause.name();
+    }
+
+    public static String undone(String id) {
+        return definition(id) + "/undone";
+    }
+
+    public static String idOf(String key) {
+        int slash = key.indexOf('/', PREFIX.length());
+        return key.substring(PREFIX.length(), slash < 0 ? key.length() : slash);
+    }
+
+    /// A member replaces its earlier reports, so they need no cleanup.
+    public static String reports(String member) {
+        return SystemKeys.ownedBy(member, REPORTS);
+    }
+
+    public static boolean isReports(String key) {
+        return SystemKeys.isOwned(key)
+                && key.endsWith("/" + REPORTS)
+                && key.chars().filter(c -> c == '/').count() == 2;
+    }
+
+    /// Whether the record only stops a rollout or reports on it. A member writes few of these for each rollout.
+    public static boolean isUrgent(StateRecord record) {
+        String key = record.changes().size() == 1 ? record.changes().getFirst().key() : "";
+        return isReports(key) || contains(key) && key.startsWith(definition(idOf(key)) + "/end/");
+    }
+}

@@ -1,0 +1,127 @@
+package dev.rumor.state.map;
+
+import dev.rumor.state.entry.Attributes;
+import dev.rumor.state.entry.KeyEntry;
+import dev.rumor.state.entry.StateEvent;
+import dev.rumor.state.entry.SystemKeys;
+import dev.rumor.state.entry.WriteVersion;
+import dev.rumor.state.entry.Writes;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// Finds the writes that have lost against a concurrent one.
+///
+/// The entry of another map names all writes that were merged into it, also those that its writer has not seen. If
+/// such an entry arrives before the records, it hides their conflict. This class therefore keeps the earlier entry of
+/// the key, and compares the records with that one when they arrive.
+@NullMarked
+final class Conflicts {
+
+    /// The records may never arrive, so the oldest earlier entries are forgotten above this limit.
+    static final long MAX_MEMORY = 4 << 20;
+
+    private static final Writes NONE = new Writes(0, List.of());
+
+    /// @param entry the entry that the records alone have produced, or null if they have not written the key
+    /// @param reported the lost writes that the map has reported since the copy
+    private record Earlier(String key, @Nullable KeyEntry entry, Writes reported) {
+
+        long memory() {
+            return entry == null ? KeyEntry.memory(key, null, Attributes.NONE) : entry.memory();
+        }
+    }
+
+    private final LifetimeRules lifetimes;
+    private final SequencedMap<String, Earlier> earlier = new LinkedHashMap<>();
+    private long memory;
+    private boolean keepsEarlierEntries;
+
+    Conflicts(LifetimeRules lifetimes) {
+        this.lifetimes = lifetimes;
+    }
+
+    /// Call this when the map is complete. The conflicts in the first copy of a new member precede its watchers.
+    void keepEarlierEntries() {
+        keepsEarlierEntries = true;
+    }
+
+    /// The map has lost its entries, or their ids have changed.
+    void reset() {
+        earlier.clear();
+        memory = 0;
+        keepsEarlierEntries = false;
+    }
+
+    /// The map merges these two entries of a key.
+    void merging(KeyEntry known, KeyEntry written, List<StateEvent> events) {
+        StateEvent.Conflict conflict = find(known, written);
+        if (conflict == null) {
+            return;
+        }
+        events.add(conflict);
+        Earlier kept = earlier.get(known.key());
+        if (kept != null) {
+            WriteVersion lost = conflict.lost().version();
+            put(new Earlier(kept.key(), kept.entry(), kept.reported().with(lost)));
+        }
+    }
+
+    /// The map is about to copy an entry that names records which it has not applied.
+    void copyingAhead(@Nullable KeyEntry known, KeyEntry copied) {
+        boolean hasSeveralWriters = copied.writes().newest().size() > 1;
+        if (keepsEarlierEntries && hasSeveralWriters && !earlier.containsKey(copied.key())) {
+            put(new Earlier(copied.key(), known, NONE));
+        }
+    }
+
+    boolean awaitsRecords(String key) {
+        return earlier.containsKey(key);
+    }
+
+    /// The map has read this write from the log.
+    ///
+    /// @param current the entry of the key in the map
+    void read(KeyEntry written, @Nullable KeyEntry current, List<StateEvent> events) {
+        Earlier kept = earlier.get(written.key());
+        if (kept == null || SystemKeys.hasWrongWriter(written)) {
+            return;
+        }
+        KeyEntry merged = written;
+        if (kept.entry() != null) {
+            KeyEntry known = lifetimes.apply(kept.entry());
+            StateEvent.Conflict conflict = find(known, written);
+            if (conflict != null && !kept.reported().covers(conflict.lost().version())) {
+                events.add(conflict);
+            }
+            merged = known.merge(written);
+        }
+        if (current == null || current.writes().newest().stream().allMatch(merged.writes()::covers)) {
+            remove(kept);
+        } else {
+            put(new Earlier(kept.key(), merged, kept.reported()));
+        }
+    }
+
+    private static StateEvent.@Nullable Conflict find(KeyEntry known, KeyEntry written) {
+        boolean isWinner = written.compareOrder(known) > 0;
+        KeyEntry winner = isWinner ? written : known;
+        KeyEntry loser = isWinner ? known : written;
+        return winner.conflictsWith(loser) ? new StateEvent.Conflict(loser, winner) : null;
+    }
+
+    private void put(Earlier next) {
+        Earlier previous = earlier.put(next.key(), next);
+        memory += next.memory() - (previous == null ? 0 : previous.memory());
+        while (memory > MAX_MEMORY) {
+            remove(earlier.firstEntry().getValue());
+        }
+    }
+
+    private void remove(Earlier kept) {
+        earlier.remove(kept.key());
+        memory -= kept.memory();
+    }
+}

@@ -1,0 +1,114 @@
+package dev.rumor.state.map;
+
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.state.entry.KeyEntry;
+import dev.rumor.state.entry.Lifetime;
+import dev.rumor.state.entry.SystemKeys;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.NullMarked;
+
+/// Decides from the time and from the states of the writers whether a value is visible, hidden or deleted.
+@NullMarked
+public final class LifetimeRules {
+
+    private final TreeMap<Origin, WriterState> presences = new TreeMap<>();
+    private ExpiryTime time = ExpiryTime.confirmed(0);
+
+    /// The latest expiry that has deleted a value since the time last went back, or 0.
+    private long latestExpiry;
+
+    /// See [#keepValuesOf].
+    private Predicate<Origin> isOwn = origin -> false;
+
+    KeyEntry apply(KeyEntry entry) {
+        Lifetime lifetime = entry.lifetime();
+        if (entry.isTombstone()) {
+            return entry;
+        }
+        if (time.deletes(entry)) {
+            latestExpiry = Math.max(latestExpiry, lifetime.expiresMillis());
+            return entry.toTombstone();
+        }
+        if (!lifetime.isWhileUp() || time.hides(entry)) {
+            return entry.withHidden(time.hides(entry));
+        }
+        if (isKept(entry)) {
+            return entry.withHidden(false);
+        }
+        Origin writer = entry.version().id().origin();
+        return switch (presences.getOrDefault(writer, WriterState.REACHABLE)) {
+            case REACHABLE -> entry.withHidden(false);
+            case UNREACHABLE -> entry.withHidden(!SystemKeys.isOwned(entry.key()));
+            case REMOVED, COMPLETE -> entry.toTombstone();
+        };
+    }
+
+    // --- time
+
+    public ExpiryTime time() {
+        return time;
+    }
+
+    /// Returns whether the time has gone back before the expiry of a deleted value. A restart would then read the
+    /// value from the log, and show it again.
+    boolean setTime(ExpiryTime next) {
+        boolean isBack = latestExpiry > 0 && next.nowMillis() < latestExpiry;
+        latestExpiry = isBack ? 0 : latestExpiry;
+        time = next;
+        return isBack;
+    }
+
+    // --- writers
+
+    void setPresence(Origin origin, WriterState presence) {
+        presences.put(origin, presence);
+    }
+
+    void forget(List<Origin> origins) {
+        origins.forEach(presences::remove);
+    }
+
+    boolean isRemoved(Origin origin) {
+        WriterState presence = presences.get(origin);
+        return presence == WriterState.REMOVED || presence == WriterState.COMPLETE;
+    }
+
+    /// The origins whose presence is [WriterState#COMPLETE].
+    public List<Origin> completeOrigins() {
+        return presences.entrySet().stream()
+                .filter(each -> each.getValue() == WriterState.COMPLETE)
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /// No known writer can send a write before this timestamp any more.
+    ///
+    /// @param applied returns the timestamp of the last applied record of a writer
+    long completeTimestamp(ToLongFunction<Origin> applied) {
+        long complete = presences.isEmpty() ? 0 : Long.MAX_VALUE;
+        for (Map.Entry<Origin, WriterState> each : presences.entrySet()) {
+            if (each.getValue() != WriterState.COMPLETE) {
+                complete = Math.min(complete, applied.applyAsLong(each.getKey()));
+            }
+        }
+        return complete;
+    }
+
+    /// The values of these origins do not end when their writer is removed, see [ReturningValues].
+    public void keepValuesOf(Predicate<Origin> isOwnOrigin) {
+        isOwn = isOwnOrigin;
+    }
+
+    boolean isKept(KeyEntry entry) {
+        return entry.lifetime().isWhileUp() && isOwn.test(entry.version().id().origin());
+    }
+
+    /// Whether other members can have deleted this value of this node only because they have removed its origin.
+    boolean isReturning(KeyEntry entry) {
+        return isKept(entry) && presences.get(entry.version().id().origin()) != WriterState.REACHABLE;
+    }
+}

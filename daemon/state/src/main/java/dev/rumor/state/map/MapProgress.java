@@ -1,0 +1,66 @@
+package dev.rumor.state.map;
+
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.state.entry.OriginProgress;
+import dev.rumor.state.entry.StateRecordId;
+import dev.rumor.state.entry.WriteVersion;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// What a map has received from all origins.
+///
+/// @param removedTimestamp the highest timestamp of a tombstone that was removed, or 0
+public record MapProgress(
+        SortedMap<Origin, OriginProgress> origins,
+        long removedTimestamp,
+        ForgottenOrigins forgotten,
+        LostRecords lost) {
+
+    public boolean includes(WriteVersion write) {
+        return write.id().number() <= of(write.id().origin()).number() || forgotten.covers(write);
+    }
+
+    /// Whether the map can have applied this write, and then have removed the tombstone of its key.
+    public boolean mayHaveRemoved(WriteVersion write) {
+        return includes(write) && write.timestamp() <= removedTimestamp && !lost.contains(write.id());
+    }
+
+    public MapProgress with(LostRecords newLost) {
+        return new MapProgress(origins, removedTimestamp, forgotten, newLost);
+    }
+
+    public OriginProgress of(Origin origin) {
+        return origins.getOrDefault(origin, OriginProgress.NONE);
+    }
+
+    /// Adds the tombstones that the same map has removed until a later time, as far as this progress covers them.
+    public MapProgress withRemovalsOf(MapProgress later) {
+        TreeMap<Origin, OriginProgress> merged = new TreeMap<>(origins);
+        merged.replaceAll((origin, each) -> each.merge(new OriginProgress(
+                0, 0, Math.min(each.number(), later.of(origin).removed()))));
+        return new MapProgress(merged, Math.max(removedTimestamp, later.removedTimestamp), forgotten, lost);
+    }
+
+    /// Whether this map has applied all deletions whose tombstones the other map has removed.
+    public boolean includesDeletionsOf(MapProgress other) {
+        return other.forgotten.timestamp() <= forgotten.timestamp()
+                && other.origins.entrySet().stream()
+                        .allMatch(each ->
+                                of(each.getKey()).number() >= each.getValue().removed()
+                                        || hasForgotten(each.getKey(), each.getValue()));
+    }
+
+    /// The part of this progress that the other map has reached too, and has forgotten since.
+    public SortedMap<Origin, OriginProgress> forgottenBy(MapProgress other) {
+        TreeMap<Origin, OriginProgress> part = new TreeMap<>(origins);
+        part.entrySet().removeIf(each -> !other.hasForgotten(each.getKey(), each.getValue()));
+        return part;
+    }
+
+    private boolean hasForgotten(Origin origin, OriginProgress progress) {
+        return progress.timestamp() > 0
+                && !origins.containsKey(origin)
+                && forgotten.covers(
+                        new WriteVersion(progress.timestamp(), new StateRecordId(origin, progress.number())));
+    }
+}

@@ -1,0 +1,348 @@
+package dev.rumor.state.map;
+
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.state.entry.Attributes;
+import dev.rumor.state.entry.Decoder;
+import dev.rumor.state.entry.Encoder;
+import dev.rumor.state.entry.Entries;
+import dev.rumor.state.entry.Format;
+import dev.rumor.state.entry.InvalidStateException;
+import dev.rumor.state.entry.KeyEntry;
+import dev.rumor.state.entry.OriginProgress;
+import dev.rumor.state.entry.StateRecordId;
+import dev.rumor.state.entry.SystemKeys;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/// The content of a [StateMap] at one moment. Equal content has equal bytes.
+public final class Snapshot {
+
+    // The kinds of items in a chunk.
+    private static final int ORIGIN = 1;
+    private static final int ENTRY = 2;
+    private static final int END = 3;
+    private static final int FORGOTTEN = 4;
+
+    private final ProgressTable origins;
+    private final long removedTimestamp;
+    private final Entries entries;
+    private final UnloggedChanges unlogged;
+    private final RetiredOrigins retired;
+
+    /// Null if the snapshot was decoded.
+    private final ViewSummary view;
+
+    /// The last applied record that has changed a key, or null. It often saves a search of all entries.
+    private final StateRecordId lastChange;
+
+    Snapshot(
+            ProgressTable origins,
+            long removedTimestamp,
+            Entries entries,
+            UnloggedChanges unlogged,
+            ViewSummary view,
+            StateRecordId lastChange,
+            RetiredOrigins retired) {
+        this.retired = retired;
+        this.origins = origins;
+        this.removedTimestamp = removedTimestamp;
+        this.entries = entries;
+        this.unlogged = unlogged;
+        this.view = view;
+        this.lastChange = lastChange;
+    }
+
+    UnloggedChanges unlogged() {
+        return unlogged;
+    }
+
+    private ViewSummary view() {
+        return view == null ? new StateMap(this).snapshot().view : view;
+    }
+
+    MapProgress progress() {
+        return new MapProgress(origins.toMap(), removedTimestamp, origins.forgotten(), unlogged.lost());
+    }
+
+    public long removedTimestamp() {
+        return removedTimestamp;
+    }
+
+    public Entries entries() {
+        return entries;
+    }
+
+    // --- reading, on any thread
+
+    /// See [StateMap#get].
+    public KeyEntry get(String key) {
+        KeyEntry entry = entries.get(key);
+        return entry != null && entry.isForClients() ? entry : null;
+    }
+
+    /// Equal for two snapshots in which clients see the same writes.
+    public long visibleHash() {
+        ViewSummary summary = view();
+        return summary.permanentHash() + summary.temporaryHash();
+    }
+
+    /// See [StateMap#stream].
+    public Stream<KeyEntry> stream(String prefix) {
+        return entries.stream(prefix).filter(KeyEntry::isForClients);
+    }
+
+    /// Like [#stream(String)], but skips the keys before `from` without visiting them.
+    public Stream<KeyEntry> stream(String prefix, String from) {
+        return entries.stream(prefix, from).filter(KeyEntry::isForClients);
+    }
+
+    /// The last applied record of each origin.
+    public SortedMap<Origin, Long> versionVector() {
+        return new TreeMap<>(origins.numbers());
+    }
+
+    /// The position of a watcher that has received all values of this snapshot.
+    public Map<Origin, Long> cursor() {
+        return position(Collections.emptySet()).cursor();
+    }
+
+    /// @param staged see [StagedMarks]
+    WatchPosition position(Set<Long> staged) {
+        return new WatchPosition(origins, retired, unlogged, view(), staged);
+    }
+
+    /// Empty if the map lacks a list of removed origins that the cursor names.
+    private Optional<Cursor> decode(Map<Origin, Long> cursor) {
+        return retired.expand(cursor).map(Cursor::decode);
+    }
+
+    /// The records that a map must apply to contain all changes of this cursor, as far as this map knows them.
+    /// After that, it can know more of them.
+    public Map<Origin, Long> recordsOf(Map<Origin, Long> cursor) {
+        return decode(cursor).map(this::recordsOf).orElse(cursor);
+    }
+
+    private Map<Origin, Long> recordsOf(Cursor cursor) {
+        return cursor.view() != null && cursor.view().hasSameValues(view()) ? cursor.vector() : cursor.reach();
+    }
+
+    /// Whether the map had all changes up to this cursor or version vector.
+    public boolean contains(Map<Origin, Long> cursor) {
+        return decode(cursor).filter(this::contains).isPresent();
+    }
+
+    private boolean contains(Cursor cursor) {
+        return recordsOf(cursor).entrySet().stream()
+                .allMatch(each -> origins.of(each.getKey()).number() >= each.getValue());
+    }
+
+    /// Whether a watcher at this cursor has exactly the values of this snapshot after [#changesSince]. Otherwise it
+    /// needs a reset and [#stream].
+    public boolean canResume(Map<Origin, Long> cursor) {
+        return decode(cursor).filter(this::canResume).isPresent();
+    }
+
+    private boolean canResume(Cursor cursor) {
+        return contains(cursor)
+                && hasForgottenTheSame(cursor)
+                && origins.toMap().entrySet().stream()
+                        .allMatch(each ->
+                                cursor.number(each.getKey()) >= each.getValue().removed())
+                && unlogged.areKnownSince(cursor, view())
+                && !unlogged.mayHaveCrossedFork(cursor, origins)
+                && !precedesRepair(cursor)
+                && !differsWithoutChange(cursor);
+    }
+
+    private boolean precedesRepair(Cursor cursor) {
+        KeyEntry notice = entries.get(RepairNotice.KEY);
+        return notice != null
+                && !includes(cursor, notice)
+                && (cursor.view() == null || !cursor.view().hasSameValues(view()));
+    }
+
+    /// Otherwise, one side can lack deletions of an origin that the other side does not name any more.
+    private boolean hasForgottenTheSame(Cursor cursor) {
+        return cursor.forgotten() == origins.forgotten().hash();
+    }
+
+    private boolean includes(Cursor cursor, KeyEntry entry) {
+        return cursor.includes(entry.version().id())
+                || hasForgottenTheSame(cursor) && origins.forgotten().covers(entry.version());
+    }
+
+    /// Two maps with the same records differ if one of them has given up lost records, until a comparison repairs
+    /// it.
+    private boolean differsWithoutChange(Cursor cursor) {
+        return cursor.view() != null
+                && cursor.view().permanentHash() != view().permanentHash()
+                && (lastChange == null || cursor.includes(lastChange))
+                && entries.stream("").allMatch(entry -> includes(cursor, entry));
+    }
+
+    /// The entries that may have changed after this cursor: those that were written later or repaired, and all with
+    /// a lifetime, which can have ended. An entry that is not visible is a deleted key.
+    public List<KeyEntry> changesSince(Map<Origin, Long> cursor, String prefix) {
+        Cursor decoded = decode(cursor).orElseGet(() -> Cursor.decode(cursor));
+        return entries.stream(prefix)
+                .filter(entry -> !SystemKeys.contains(entry.key()))
+                .filter(entry -> !includes(decoded, entry)
+                        || decoded.isAffectedByLifetime(entry)
+                        || unlogged.isRepaired(entry.key()))
+                .toList();
+    }
+
+    // --- encoding
+
+    /// Encodes the content as chunks. Only a chunk with a single large item can have more than `maxBytes`.
+    public Iterator<byte[]> encode(int maxBytes) {
+        return new Chunks(maxBytes);
+    }
+
+    private final class Chunks implements Iterator<byte[]> {
+
+        private final int maxBytes;
+        private final MapProgress progress = progress();
+        private final Iterator<Origin> origins = progress.origins().keySet().iterator();
+        private final List<KeyEntry> all = entries.list("");
+        private final Attributes endFields = Attributes.NONE.withUnloggedChanges(unlogged.encode(progress));
+        private final Format format = endFields.isEmpty() ? Format.neededFor(all) : Format.TAGGED;
+        private final Iterator<KeyEntry> rest = all.iterator();
+        private byte[] next = progress.forgotten().isEmpty()
+                ? nextItem()
+                : progress.forgotten()
+                        .encode(new Encoder(format).number(FORGOTTEN))
+                        .toBytes();
+
+        Chunks(int maxBytes) {
+            this.maxBytes = maxBytes;
+        }
+
+        @Override
+        public boolean hasNext() {
+            return next != null;
+        }
+
+        @Override
+        public byte[] next() {
+            if (next == null) {
+                throw new NoSuchElementException();
+            }
+            Encoder chunk = Encoder.begin(format);
+            do {
+                chunk.raw(next);
+                boolean isEnd = next[0] == END;
+                next = isEnd ? null : nextItem();
+            } while (next != null && chunk.size() + next.length <= maxBytes);
+            return chunk.toBytes();
+        }
+
+        private byte[] nextItem() {
+            if (origins.hasNext()) {
+                Origin origin = origins.next();
+                return new Encoder(format)
+                        .number(ORIGIN)
+                        .origin(origin)
+                        .progress(progress.origins().get(origin))
+                        .attributes(Attributes.NONE)
+                        .toBytes();
+            }
+            return rest.hasNext()
+                    ? new Encoder(format).number(ENTRY).entry(rest.next()).toBytes()
+                    : new Encoder(format)
+                            .number(END)
+                            .number(progress.removedTimestamp())
+                            .attributes(endFields)
+                            .toBytes();
+        }
+    }
+
+    // --- decoding
+
+    /// Decodes the chunks of a snapshot in order.
+    public static final class Reader {
+
+        private final TreeMap<Origin, OriginProgress> progress = new TreeMap<>();
+        private final List<KeyEntry> entries = new ArrayList<>();
+        private final long maxMemory;
+        private ForgottenOrigins forgotten = ForgottenOrigins.NONE;
+        private long memory;
+        private boolean isComplete;
+
+        public Reader() {
+            this(Long.MAX_VALUE);
+        }
+
+        /// @param maxMemory if the entries need more, the reader only counts them, and never returns a snapshot
+        public Reader(long maxMemory) {
+            this.maxMemory = maxMemory;
+        }
+
+        /// The heap that the entries need, including those that were only counted.
+        public long memory() {
+            return memory;
+        }
+
+        public boolean isComplete() {
+            return isComplete;
+        }
+
+        /// Returns the snapshot after its last chunk, and null before that.
+        public Snapshot read(byte[] chunk) throws InvalidStateException {
+            Decoder decoder = Decoder.begin(chunk);
+            Snapshot snapshot = null;
+            while (decoder.hasMore()) {
+                if (isComplete) {
+                    throw new InvalidStateException("there is more data after the end of the snapshot");
+                }
+                long kind = decoder.number();
+                if (kind == ORIGIN) {
+                    progress.put(decoder.origin(), decoder.progress());
+                    decoder.attributes();
+                } else if (kind == ENTRY) {
+                    add(decoder.entry());
+                } else if (kind == FORGOTTEN) {
+                    forgotten = ForgottenOrigins.decode(decoder);
+                } else if (kind == END) {
+                    isComplete = true;
+                    MapProgress all = new MapProgress(progress, decoder.timestamp(), forgotten, LostRecords.NONE);
+                    UnloggedChanges unlogged =
+                            UnloggedChanges.decode(decoder.attributes().unloggedChanges(), all);
+                    Entries sorted = Entries.of(entries);
+                    snapshot = new Snapshot(
+                            new ProgressTable(progress, forgotten),
+                            all.removedTimestamp(),
+                            sorted,
+                            unlogged,
+                            null,
+                            null,
+                            RetiredOrigins.NONE.in(sorted));
+                } else {
+                    throw new InvalidStateException("an item has the unknown kind " + kind);
+                }
+            }
+            return memory > maxMemory ? null : snapshot;
+        }
+
+        private void add(KeyEntry entry) throws InvalidStateException {
+            memory += entry.memory();
+            if (memory > maxMemory) {
+                entries.clear();
+                return;
+            }
+            if (!entries.isEmpty() && entry.key().compareTo(entries.getLast().key()) <= 0) {
+                throw new InvalidStateException("the keys are not sorted");
+            }
+            entries.add(entry);
+        }
+    }
+}

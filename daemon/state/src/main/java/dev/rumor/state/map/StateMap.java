@@ -1,0 +1,720 @@
+package dev.rumor.state.map;
+
+import dev.rumor.protocol.cluster.Branch;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.log.Run;
+import dev.rumor.protocol.version.ClusterVersion;
+import dev.rumor.state.entry.Change;
+import dev.rumor.state.entry.Entries;
+import dev.rumor.state.entry.KeyEntry;
+import dev.rumor.state.entry.OriginProgress;
+import dev.rumor.state.entry.StateEvent;
+import dev.rumor.state.entry.StateRecord;
+import dev.rumor.state.entry.StateRecordId;
+import dev.rumor.state.entry.SystemKeys;
+import dev.rumor.state.entry.WriteVersion;
+import dev.rumor.state.entry.Writes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The replicated map. Nodes that have applied the same records have the same values, in whatever order the
+/// records of different origins have arrived.
+///
+/// All methods belong to one thread, except for [#get], [#find], [#list], [#stream] and [#hash], which any thread
+/// can call at the same time. Each of these calls sees all changes of a record or none of them.
+public final class StateMap {
+
+    private final AtomicReference<Entries> entries = new AtomicReference<>(Entries.EMPTY);
+    private EntryIndex index = new EntryIndex();
+    private final ProgressTable progress = new ProgressTable();
+    private final LifetimeRules lifetimes = new LifetimeRules();
+    private final Conflicts conflicts = new Conflicts(lifetimes);
+
+    private final UnloggedChanges unlogged;
+
+    private RetiredOrigins retired = RetiredOrigins.NONE;
+
+    /// The last applied record that has changed a key, or null.
+    private StateRecordId lastChange;
+
+    /// The highest timestamp of all applied records and copied entries.
+    private long latestTimestamp;
+
+    /// The highest timestamp of a tombstone that was removed, or 0.
+    private long removedTimestamp;
+
+    /// See [#tombstoneReported].
+    private long reportedTimestamp;
+
+    /// Whether a comparison has deleted a value since the last [#advance(MapProgress)]. Its tombstone has the id of
+    /// the value, and not that of the deletion.
+    private boolean hasCopiedDeletion;
+
+    private long repairs;
+
+    /// See [#takeMissedValue].
+    private boolean hasMissedValue;
+
+    public StateMap() {
+        unlogged = new UnloggedChanges();
+    }
+
+    /// @param saved the state before a restart
+    public StateMap(Snapshot saved) {
+        entries.set(saved.entries());
+        unlogged = saved.unlogged().copy();
+        MapProgress applied = saved.progress();
+        for (KeyEntry entry : saved.entries().list("")) {
+            index.replace(null, entry);
+            if (entry.isHidden() && !entry.lifetime().isWhileUp()) { // by the time of the previous process
+                index.replace(entry, entry.withHidden(false));
+                entries.set(entries.get().with(entry.withHidden(false)));
+            }
+            if (!applied.includes(entry.version())) {
+                unlogged.copiedAhead(entry.version().id());
+            }
+            latestTimestamp = Math.max(latestTimestamp, entry.version().timestamp());
+        }
+        applied.origins().forEach(this::advance);
+        progress.merge(applied.forgotten());
+        removedTimestamp = applied.removedTimestamp();
+    }
+
+    // --- for all threads
+
+    /// Returns null if the key does not exist.
+    public KeyEntry get(String key) {
+        KeyEntry entry = find(key);
+        return entry != null && entry.isForClients() ? entry : null;
+    }
+
+    /// Like [#get], but also returns hidden values, [SystemKeys], and tombstones that still exist.
+    public KeyEntry find(String key) {
+        return entries.get().get(key);
+    }
+
+    /// All values whose keys have this prefix, sorted by key.
+    public List<KeyEntry> list(String prefix) {
+        return entries.get().list(prefix).stream()
+                .filter(KeyEntry::isForClients)
+                .toList();
+    }
+
+    /// Like [#list], for the names of [SystemKeys].
+    public List<KeyEntry> listSystem(String prefix) {
+        return entries.get().list(SystemKeys.of(prefix)).stream()
+                .filter(KeyEntry::isVisible)
+                .toList();
+    }
+
+    /// Like [#list], but without the memory for a list. The stream contains the values of this moment, however
+    /// slowly it is read.
+    public Stream<KeyEntry> stream(String prefix) {
+        return entries.get().stream(prefix).filter(KeyEntry::isForClients);
+    }
+
+    /// The number of keys, including hidden ones, and deleted ones that still have a tombstone.
+    public int size() {
+        return entries.get().size();
+    }
+
+    /// The approximate size of the map in memory, in bytes.
+    public long cost() {
+        return entries.get().cost();
+    }
+
+    /// Two maps with the same writes have the same hash.
+    public long hash() {
+        return entries.get().hash();
+    }
+
+    // --- records
+
+    /// Applies a record. A record that was applied before has no effect.
+    ///
+    /// The records of an origin must arrive in order and without gaps.
+    ///
+    /// @param clock the clock of the record, see [Run#clock]
+    public List<StateEvent> apply(StateRecordId id, long clock, StateRecord record) {
+        OriginProgress known = progressOf(id.origin());
+        if (id.number() <= known.number()) {
+            return List.of();
+        }
+        Update update = new Update();
+        if (isForgotten(new WriteVersion(record.timestamp(), id))) {
+            missingPart(id, record).changes().forEach(change -> update.copy(entry(id, clock, record, change)));
+        } else {
+            for (Change change : record.changes()) {
+                update.write(entry(id, clock, record, change));
+            }
+        }
+        lastChange = record.changes().isEmpty() ? lastChange : id;
+        advance(id.origin(), new OriginProgress(id.number(), record.timestamp(), 0));
+        return update.publish();
+    }
+
+    private static KeyEntry entry(StateRecordId id, long clock, StateRecord record, Change change) {
+        WriteVersion version = new WriteVersion(record.timestamp(), id);
+        return new KeyEntry(
+                change.key(),
+                version,
+                clock >>> Run.CLOCK_COUNTER_BITS,
+                change.value(),
+                change.lifetime(),
+                false,
+                change.seen().with(version),
+                record.attributes().with(change.attributes()));
+    }
+
+    /// The changes that the map lacks, although their record counts as applied.
+    public StateRecord missingPart(StateRecordId id, StateRecord record) {
+        List<Change> missing = record.changes().stream()
+                .filter(change -> lacks(entry(id, 0, record, change)))
+                .toList();
+        return new StateRecord(record.timestamp(), missing, record.attributes());
+    }
+
+    private boolean lacks(KeyEntry written) {
+        WriteVersion write = written.version();
+        KeyEntry known = find(written.key());
+        if (isAtMostOlderTombstone(known, written)) {
+            return !mayHaveRemoved(written) || lifetimes.isReturning(written);
+        }
+        if (known.version().isSameWrite(write)) {
+            return known.isTombstone() && lifetimes.isReturning(written);
+        }
+        return written.compareOrder(known) > 0 || known.writes().lacks(write);
+    }
+
+    /// A comparison deletes a value under its own version. Such a tombstone does not show that a newer write is
+    /// missing, because the real deletion can follow both.
+    private static boolean isAtMostOlderTombstone(KeyEntry known, KeyEntry other) {
+        return known == null
+                || known.isTombstone()
+                        && known.version().timestamp() < other.version().timestamp();
+    }
+
+    /// Whether a deletion can be the reason why the map lacks this entry of an applied record.
+    private boolean mayHaveRemoved(KeyEntry entry) {
+        WriteVersion write = entry.version();
+        return write.timestamp() <= removedTimestamp
+                && (entry.isTombstone() || !unlogged.lost().contains(write.id()));
+    }
+
+    /// Whether the write becomes the value of its key, although the map may have forgotten a newer deletion.
+    private boolean isLate(KeyEntry known, KeyEntry written) {
+        return !written.isTombstone()
+                && written.version().timestamp() <= removedTimestamp
+                && (known == null
+                        || known.version().timestamp() < written.version().timestamp()
+                                && (known.isTombstone() || unlogged.late().contains(known)));
+    }
+
+    /// A late write has found its key absent, although the map had applied this newer write. Both are deleted.
+    private boolean isDeletedBeforeLateWrite(KeyEntry known, KeyEntry newer) {
+        return known != null
+                && unlogged.late().contains(known)
+                && isLate(known, newer)
+                && progress.includes(newer.version())
+                && mayHaveRemoved(newer)
+                && !lifetimes.isReturning(newer);
+    }
+
+    /// Applies the result of [#missingPart].
+    public List<StateEvent> repair(StateRecordId id, long clock, StateRecord missing) {
+        // A copy often covers the last records of a busy log before the map has read them. This needs no notice.
+        // In a divided log, however, the copied number can belong to the other continuation.
+        boolean hadMissedValue = hasMissedValue;
+        List<StateEvent> events = write(missing.changes().stream()
+                .map(change -> entry(id, clock, missing, change))
+                .toList());
+        hasMissedValue = hadMissedValue || hasMissedValue && hasBranch(id.origin());
+        return events;
+    }
+
+    /// The conflicts that a copy has hidden. Call this for each record of the log, after [#apply] or [#repair].
+    public List<StateEvent> findHiddenConflicts(StateRecordId id, long clock, StateRecord record) {
+        List<StateEvent> events = new ArrayList<>();
+        for (Change change : record.changes()) {
+            if (conflicts.awaitsRecords(change.key())) {
+                conflicts.read(entry(id, clock, record, change), find(change.key()), events);
+            }
+        }
+        return events;
+    }
+
+    /// Whether this node has to write a [RepairNotice].
+    public boolean takeMissedValue() {
+        boolean taken = hasMissedValue;
+        hasMissedValue = false;
+        return taken && unlogged.isSaved();
+    }
+
+    /// Increases with each change that the records of the log would not repeat after a restart.
+    public long repairs() {
+        return repairs;
+    }
+
+    /// The records of this origin up to this number contain no changes of the map.
+    public void skip(Origin origin, long upTo) {
+        advance(origin, new OriginProgress(upTo, 0, 0));
+    }
+
+    /// No member has the next records of this origin up to this number any more.
+    public void giveUp(Origin origin, long upTo) {
+        unlogged.setLost(unlogged.lost().with(origin, applied(origin), upTo));
+        skip(origin, upTo);
+        recordsMayBeLost();
+    }
+
+    /// The map has passed records that the log lacks. The member from which it has copied may have given them up.
+    public void recordsMayBeLost() {
+        long now = Math.clamp(lifetimes.time().nowMillis(), 0, StateRecord.MAX_TIMESTAMP >> Run.CLOCK_COUNTER_BITS)
+                << Run.CLOCK_COUNTER_BITS;
+        unlogged.recordsLost(Math.max(latestTimestamp(), now));
+    }
+
+    public void advance(Origin origin, OriginProgress applied) {
+        unlogged.applied(origin, progress.merge(origin, applied).number());
+        latestTimestamp = Math.max(latestTimestamp, applied.timestamp());
+    }
+
+    private OriginProgress progressOf(Origin origin) {
+        return progress.of(origin);
+    }
+
+    /// The number of the last applied record of this origin, or 0.
+    public long applied(Origin origin) {
+        return progressOf(origin).number();
+    }
+
+    /// The highest timestamp of the applied records of this origin, or 0.
+    public long timestamp(Origin origin) {
+        return progressOf(origin).timestamp();
+    }
+
+    /// The last applied record of each origin.
+    public SortedMap<Origin, Long> versionVector() {
+        return new TreeMap<>(progress.numbers());
+    }
+
+    /// The map does not know all deletions up to this timestamp any more.
+    public long removedTimestamp() {
+        return removedTimestamp;
+    }
+
+    /// A new record needs a higher timestamp than this one.
+    public long latestTimestamp() {
+        return Math.max(
+                Math.max(latestTimestamp, removedTimestamp),
+                progress.forgotten().timestamp());
+    }
+
+    public Entries entries() {
+        return entries.get();
+    }
+
+    /// Collects the changes of several entries, and makes them visible at the same time.
+    private final class Update {
+
+        private final List<StateEvent> events = new ArrayList<>();
+        private Entries changed = entries.get();
+
+        /// Applies another write of this key.
+        void write(KeyEntry written) {
+            if (SystemKeys.hasWrongWriter(written)) {
+                return;
+            }
+            latestTimestamp = Math.max(latestTimestamp, written.version().timestamp());
+            KeyEntry known = changed.get(written.key());
+            if (isLate(known, written)) {
+                unlogged.setLate(unlogged.late().with(written));
+            }
+            if (known == null) {
+                replace(null, written);
+                return;
+            }
+            if ((lifetimes.isKept(known) || lifetimes.isKept(written))
+                    && known.version().isSameWrite(written.version())) {
+                replace(known, known.mergeKeepingValue(written));
+                return;
+            }
+            conflicts.merging(known, written, events);
+            replace(known, known.merge(written));
+        }
+
+        /// Applies an entry of another map.
+        void copy(KeyEntry copied) {
+            if (SystemKeys.hasWrongWriter(copied)) {
+                return;
+            }
+            KeyEntry before = changed.get(copied.key());
+            if (!hasApplied(copied.writes())) {
+                conflicts.copyingAhead(before, copied);
+            }
+            write(isDeletedBeforeLateWrite(before, copied) ? copied.toTombstone() : copied);
+            KeyEntry after = changed.get(copied.key());
+            StateRecordId id = after.version().id();
+            boolean isNew = (before == null || before.isTombstone()) && !after.isTombstone()
+                    || before != null && !before.version().equals(after.version());
+            if (!progress.includes(after.version())) {
+                unlogged.copiedAhead(id);
+            } else if (isNew) {
+                repairs++;
+                unlogged.repaired(after, latestTimestamp());
+                hasMissedValue |= after.isForClients() && after.lifetime().isPermanent();
+            }
+            noteEnd(before, after);
+        }
+
+        /// Another map has ended this value. The clock of this node may not end it again after a restart.
+        void noteEnd(KeyEntry before, KeyEntry after) {
+            if (before != null
+                    && before.isVisible()
+                    && after.isTombstone()
+                    && before.version().equals(after.version())) {
+                repairs++;
+            }
+        }
+
+        /// Replaces an entry, unless its lifetime has ended.
+        void replace(KeyEntry before, KeyEntry after) {
+            KeyEntry valid = lifetimes.apply(after);
+            boolean wasVisible = before != null && before.isVisible();
+            boolean isSame = wasVisible == valid.isVisible()
+                    && (!wasVisible || before.version().equals(valid.version()));
+            if (!isSame) {
+                events.add(new StateEvent.Changed(before, valid));
+                if (valid.key().equals(RepairNotice.KEY)) {
+                    events.add(new StateEvent.Reset());
+                }
+            }
+            if (before != null && !before.version().equals(valid.version())) {
+                unlogged.replaced(valid.key());
+            } else if (wasVisible && valid.isTombstone() && before.lifetime().isPermanent()) {
+                hasCopiedDeletion = true;
+                repairs++;
+                unlogged.repaired(valid, latestTimestamp());
+            }
+            index.replace(before, valid);
+            changed = changed.with(valid);
+        }
+
+        void remove(KeyEntry entry) {
+            if (entry.isVisible()) {
+                events.add(new StateEvent.Changed(entry, entry.toTombstone()));
+            }
+            index.replace(entry, null);
+            changed = changed.without(entry.key());
+        }
+
+        List<StateEvent> publish() {
+            entries.set(changed);
+            return events;
+        }
+    }
+
+    // --- lifetimes
+
+    public LifetimeRules lifetimes() {
+        return lifetimes;
+    }
+
+    /// The values that exist only while this writer is a member.
+    public List<KeyEntry> whileUpValues(Origin writer) {
+        return index.whileUp(writer).stream().map(this::find).toList();
+    }
+
+    private List<StateEvent> applyLifetimes(List<String> keys) {
+        Update update = new Update();
+        for (String key : keys) {
+            KeyEntry entry = update.changed.get(key);
+            update.replace(entry, entry);
+        }
+        return update.publish();
+    }
+
+    /// Deletes all values that have expired. Call this at [#nextExpiry].
+    ///
+    /// @param nowMillis milliseconds since 1970
+    public List<StateEvent> expire(long nowMillis) {
+        return expire(ExpiryTime.confirmed(nowMillis));
+    }
+
+    public List<StateEvent> expire(ExpiryTime next) {
+        List<String> keys = index.affectedBy(lifetimes.time(), next);
+        if (lifetimes.setTime(next)) {
+            repairs++;
+        }
+        return applyLifetimes(keys);
+    }
+
+    /// When the next value expires, in milliseconds since 1970, or [Lifetime#NEVER].
+    public long nextExpiry() {
+        return index.nextExpiryAfter(lifetimes.time().nowMillis());
+    }
+
+    /// Call this for each member, including this node, and for each removed member: after the start, and when
+    /// something has changed.
+    public List<StateEvent> setPresence(Origin origin, WriterState presence) {
+        lifetimes.setPresence(origin, presence);
+        if (!lifetimes.isRemoved(origin)) {
+            unlogged.memberSeen(origin);
+        }
+        return applyLifetimes(index.whileUp(origin));
+    }
+
+    /// Only the ids in entries remain of these removed origins, see [ForgottenOrigins].
+    public void forget(List<Origin> origins) {
+        progress.forget(origins);
+        lifetimes.forget(origins);
+        unlogged.forget(origins);
+    }
+
+    public boolean isForgotten(WriteVersion write) {
+        return progress.forgotten().covers(write);
+    }
+
+    public RetiredOrigins retiredOrigins() {
+        retired = retired.in(entries.get());
+        return retired;
+    }
+
+    public void setClusterVersion(ClusterVersion version) {
+        unlogged.setClusterVersion(version);
+    }
+
+    // --- tombstones
+
+    /// Whether other members wait for a later timestamp of this node before they remove a tombstone. They can
+    /// still have tombstones that do not exist here any more.
+    public boolean needsAnnouncement(Origin own) {
+        long newest = Math.max(index.newestTombstone(), Math.max(removedTimestamp, reportedTimestamp));
+        return newest > 0 && newest >= progressOf(own).timestamp();
+    }
+
+    /// Another member has a tombstone that this map lacks. The member may lie, so a report causes at most one
+    /// announcement.
+    public void tombstoneReported(long timestamp) {
+        reportedTimestamp = Math.max(reportedTimestamp, Math.min(timestamp, Math.max(1, latestTimestamp)));
+    }
+
+    /// Removes the tombstones that are not needed any more, because no older write can arrive.
+    ///
+    /// A member that has sent a later timestamp has sent all its older writes before. The same applies to
+    /// removed members, until all members have received the same records of them.
+    public void removeTombstones() {
+        removeTombstones(0, 0, 0, any -> true);
+    }
+
+    /// @param nanos monotonic time
+    /// @param keepNanos how long a tombstone remains after a call has found that it is not needed
+    /// @param keepCount how many of the newest tombstones remain even after that time
+    /// @param isRemovable a further condition
+    public void removeTombstones(long nanos, long keepNanos, int keepCount, Predicate<KeyEntry> isRemovable) {
+        long complete = lifetimes.completeTimestamp(this::timestamp);
+        // If another member has removed newer tombstones, the older ones would make each comparison differ.
+        long before = Math.min(complete, Math.max(index.beforeNewestTombstones(keepCount), removedTimestamp) + 1);
+        Update update = new Update();
+        for (String key : index.removableTombstones(before, nanos, keepNanos)) {
+            KeyEntry tombstone = update.changed.get(key);
+            StateRecordId id = tombstone.version().id();
+            if (!isRemovable.test(tombstone)) {
+                continue;
+            }
+            if (!isForgotten(tombstone.version())) {
+                progress.merge(id.origin(), new OriginProgress(0, 0, id.number()));
+            }
+            removedTimestamp = Math.max(removedTimestamp, tombstone.version().timestamp());
+            unlogged.tombstoneRemoved(tombstone, lifetimes.time().nowMillis(), lifetimes.isRemoved(id.origin()));
+            update.remove(tombstone);
+        }
+        update.publish();
+    }
+
+    /// The writes of a key that this node has received. When it removed a tombstone, it had received all older
+    /// writes of all keys.
+    ///
+    /// @param entry the stored entry of the key, or null if the key has no entry
+    public Writes received(KeyEntry entry) {
+        Writes removed = new Writes(removedTimestamp, List.of());
+        return entry == null ? removed : entry.writes().merge(removed);
+    }
+
+    // --- copies
+
+    /// The current state. It does not change when the map changes, so another thread can encode it.
+    public Snapshot snapshot() {
+        return new Snapshot(
+                progress.copy(),
+                removedTimestamp,
+                entries.get(),
+                unlogged.copy(),
+                index.summary(latestTimestamp()),
+                lastChange,
+                retiredOrigins());
+    }
+
+    public MapProgress progress() {
+        return new MapProgress(progress.toMap(), removedTimestamp, progress.forgotten(), unlogged.lost());
+    }
+
+    /// Merges a range of another map, see [MapSync].
+    ///
+    /// An entry that exists in only one map was either deleted in the other one, or has not arrived there yet.
+    /// The progress shows which. Without this rule, deleted keys would return. A map that has given up missing
+    /// records also lacks their entries, so a key counts as deleted only if the map has removed a tombstone that is
+    /// not older.
+    ///
+    /// @param other what the other map had applied before it sent this range
+    public List<StateEvent> merge(String from, String to, List<KeyEntry> content, MapProgress other) {
+        TreeMap<String, KeyEntry> theirs = new TreeMap<>();
+        content.forEach(entry -> theirs.put(entry.key(), entry));
+        Update update = new Update();
+        for (KeyEntry own : update.changed.list(from, to)) {
+            if (!theirs.containsKey(own.key()) && !lifetimes.isReturning(own) && other.mayHaveRemoved(own.version())) {
+                KeyEntry deleted = own.toCopiedDeletion();
+                update.replace(own, deleted);
+                update.noteEnd(own, deleted);
+            }
+        }
+        for (KeyEntry entry : content) {
+            // A tombstone whose record is lost would otherwise return to each map that has removed it.
+            KeyEntry own = update.changed.get(entry.key());
+            if (!isAtMostOlderTombstone(own, entry)
+                    || !progress.includes(entry.version()) && (!entry.isTombstone() || other.includes(entry.version()))
+                    || !mayHaveRemoved(entry)) {
+                update.copy(entry);
+            } else if (entry.isTombstone()) {
+                // This map has removed the tombstone, and the other one still waits for a later timestamp.
+                removedTimestamp = Math.max(removedTimestamp, entry.version().timestamp());
+            }
+        }
+        return update.publish();
+    }
+
+    public void comparisonStarted() {
+        unlogged.setLate(unlogged.late().afterComparison());
+        conflicts.keepEarlierEntries();
+    }
+
+    /// Applies the entries that a [MapAgreement] has accepted.
+    public List<StateEvent> write(List<KeyEntry> accepted) {
+        Update update = new Update();
+        accepted.forEach(update::copy);
+        return update.publish();
+    }
+
+    /// This map contains everything that another one had applied.
+    ///
+    /// If this map has applied a deletion itself, watchers can resume until it removes its own tombstone.
+    public void advance(MapProgress other) {
+        // At the cluster version 0.2, the other map may not know its lost records.
+        LostRecords lost = unlogged.isSaved() ? unlogged.lost().withoutApplied(other) : unlogged.lost();
+        unlogged.setLost(lost.with(other.lost(), this::applied));
+        List<Origin> missed = other.origins().keySet().stream()
+                .filter(origin -> other.of(origin).removed() > applied(origin))
+                .toList();
+        unlogged.tombstonesMissed(
+                missed,
+                missed.stream()
+                        .mapToLong(origin -> other.of(origin).timestamp())
+                        .max()
+                        .orElse(0));
+        other.origins().forEach((origin, each) -> {
+            boolean lacksTombstones = hasCopiedDeletion || each.removed() > applied(origin);
+            advance(origin, lacksTombstones ? each : new OriginProgress(each.number(), each.timestamp(), 0));
+        });
+        if (!other.forgotten().isEmpty()) {
+            progress.merge(other.forgotten());
+            unlogged.findAhead(entries.get(), progress);
+        }
+        hasCopiedDeletion = false;
+        removedTimestamp = Math.max(removedTimestamp, other.removedTimestamp());
+    }
+
+    /// The log of an origin has two continuations. A watcher that has come from another node can have the values of
+    /// the other one.
+    public List<StateEvent> branchFound(Branch branch) {
+        boolean isAffected = unlogged.add(branch)
+                && applied(branch.origin()) >= branch.first().number();
+        return isAffected ? List.of(new StateEvent.Reset()) : List.of();
+    }
+
+    public boolean hasBranch(Origin origin) {
+        return unlogged.branches().stream().anyMatch(each -> each.origin().equals(origin));
+    }
+
+    /// The origins of both continuations of each divided log.
+    public Set<Origin> dividedOrigins() {
+        return unlogged.branches().stream()
+                .flatMap(each -> Stream.of(each.origin(), each.target()))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /// Whether the origin is a branch that begins later. The earlier records remain in the log that was divided.
+    public boolean precedesBranch(StateRecordId id) {
+        return unlogged.branches().stream()
+                .anyMatch(each -> each.target().equals(id.origin())
+                        && id.number() < each.first().number());
+    }
+
+    public boolean hasApplied(WriteVersion write) {
+        return progress.includes(write);
+    }
+
+    public boolean hasApplied(Writes writes) {
+        return writes.newest().stream().allMatch(progress::includes);
+    }
+
+    public boolean hasLostRecords() {
+        return !unlogged.lost().isEmpty();
+    }
+
+    /// Forgets all entries and all applied records, so that another map can be copied into the free memory. The
+    /// timestamps remain, because later writes need higher ones.
+    public void clear() {
+        entries.set(Entries.EMPTY);
+        index = new EntryIndex();
+        progress.clear();
+        conflicts.reset();
+        lastChange = null;
+        unlogged.cleared(latestTimestamp());
+    }
+
+    /// The log of an origin had two continuations, and one of them now belongs to another origin.
+    ///
+    /// @param after number of the last record that was not moved
+    public List<StateEvent> moveRecords(Origin from, long after, Origin to) {
+        OriginProgress moved = progressOf(from);
+        if (moved.number() <= after) {
+            return List.of();
+        }
+        progress.put(to, moved);
+        progress.put(from, new OriginProgress(after, 0, Math.min(after, moved.removed())));
+        lastChange = null;
+        unlogged.recordsMoved(latestTimestamp());
+        conflicts.reset();
+        Update update = new Update();
+        for (KeyEntry entry : update.changed.list("")) {
+            KeyEntry renamed = entry.rename(
+                    id -> id.origin().equals(from) && id.number() > after ? new StateRecordId(to, id.number()) : id);
+            index.replace(entry, renamed);
+            update.changed = update.changed.with(renamed);
+            StateRecordId id = renamed.version().id();
+            if (!progress.includes(renamed.version())) {
+                unlogged.copiedAhead(id);
+            }
+        }
+        update.publish();
+        return List.of(new StateEvent.Reset());
+    }
+}

@@ -1,0 +1,331 @@
+package dev.rumor.state.rollout;
+
+import dev.rumor.protocol.Status;
+import dev.rumor.protocol.Status.MemberStatus;
+import dev.rumor.protocol.Status.Reachability;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.state.entry.Attributes;
+import dev.rumor.state.entry.Decoder;
+import dev.rumor.state.entry.Draft;
+import dev.rumor.state.entry.InvalidStateException;
+import dev.rumor.state.entry.KeyEntry;
+import dev.rumor.state.entry.Lifetime;
+import dev.rumor.state.entry.Rank;
+import dev.rumor.state.entry.RolloutEnd;
+import dev.rumor.state.entry.RolloutKeys;
+import dev.rumor.state.entry.StateEvent;
+import dev.rumor.state.entry.WriteVersion;
+import dev.rumor.state.map.StateMap;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// Reads one rollout from the map. Its entries come from different members, so they can arrive in any order.
+@NullMarked
+final class Rollout {
+
+    /// How the stable entry of a key relates to the one that the rollout replaces.
+    enum Base {
+        SAME,
+        /// The base has not arrived yet.
+        OLDER,
+        /// The entry is newer, but the map lacks records that can complete the rollout.
+        UNDECIDED,
+        REPLACED
+    }
+
+    final String id;
+    final KeyEntry entry;
+    final RolloutDefinition definition;
+    final List<String> keys;
+
+    /// The entries that selected members show, in the order of the items. They have the id of the definition.
+    final List<KeyEntry> staged;
+
+    private final StateMap map;
+    private int stage;
+    private long stageNanos;
+    private RolloutEnd.@Nullable Cause cause;
+
+    /// The id of a later rollout of one of the keys, or an empty string.
+    private String rival = "";
+
+    Rollout(KeyEntry entry, StateMap map, long nanos) throws InvalidStateException {
+        this.id = RolloutKeys.idOf(entry.key());
+        if (!isId(id)) {
+            throw new InvalidStateException("its id is invalid");
+        }
+        this.entry = entry;
+        this.map = map;
+        this.stageNanos = nanos;
+        this.definition = RolloutDefinition.decode(entry.value());
+        this.keys = definition.items().stream().map(RolloutDefinition.Item::key).toList();
+        this.staged = definition.items().stream().map(this::stagedEntry).toList();
+    }
+
+    static boolean isId(String text) {
+        return text.matches("[A-Za-z0-9_-]{1,40}");
+    }
+
+    static Set<Origin> presentMembers(Status status) {
+        Set<Origin> present = new TreeSet<>();
+        for (MemberStatus each : status.members()) {
+            if (each.reachability() != Reachability.ABSENT) {
+                present.add(each.member().origin());
+            }
+        }
+        return present;
+    }
+
+    private KeyEntry stagedEntry(RolloutDefinition.Item item) {
+        return new KeyEntry(
+                item.key(),
+                entry.version(),
+                entry.wallMillis(),
+                item.value(),
+                Lifetime.PERMANENT,
+                false,
+                entry.writes(),
+                entry.attributes().with(item.attributes()).withRank(finalRank(item)));
+    }
+
+    Rank finalRank(RolloutDefinition.Item item) {
+        return Rank.of(item.base()).finalWrite(id);
+    }
+
+    /// Call this after an entry of any rollout has changed.
+    void update(Collection<Rollout> all, long nanos) {
+        for (int k = definition.stages().size() - 1; k > stage; k--) {
+            if (visible(RolloutKeys.stage(id, k)) != null) {
+                stage = k;
+                stageNanos = nanos;
+            }
+        }
+        cause = Stream.of(RolloutEnd.Cause.values())
+                .filter(each -> visible(RolloutKeys.end(id, each)) != null)
+                .findFirst()
+                .orElse(cause);
+        if (cause == null && rival.isEmpty()) {
+            all.stream().filter(this::yieldsTo).findFirst().ifPresent(later -> rival = later.id);
+        }
+    }
+
+    private boolean yieldsTo(Rollout other) {
+        if (other.entry.version().compareTo(entry.version()) <= 0) {
+            return false;
+        }
+        Set<String> own = new TreeSet<>(keys);
+        return other.definition.items().stream()
+                .anyMatch(each ->
+                        own.contains(each.key()) && !Rank.of(each.base()).isFinalWriteOf(id));
+    }
+
+    private @Nullable KeyEntry visible(String key) {
+        KeyEntry found = map.find(key);
+        return found != null && found.isVisible() ? found : null;
+    }
+
+    // --- progress
+
+    int stage() {
+        return stage;
+    }
+
+    /// When this process has learned of the current stage.
+    long stageNanos() {
+        return stageNanos;
+    }
+
+    /// The position of the member among those of the stages that have begun, or -1.
+    int position(Origin member) {
+        List<RolloutDefinition.Target> targets = definition.targets();
+        for (int k = 0; k < targets.size() && targets.get(k).stage() <= stage; k++) {
+            if (targets.get(k).origin().equals(member)) {
+                return k;
+            }
+        }
+        return -1;
+    }
+
+    String advancer() {
+        KeyEntry takeover = visible(RolloutKeys.takeover(id));
+        return takeover == null
+                ? definition.starter()
+                : takeover.version().id().origin().name();
+    }
+
+    int tolerated() {
+        KeyEntry takeover = visible(RolloutKeys.takeover(id));
+        try {
+            return takeover == null
+                    ? definition.tolerated()
+                    : (int) new Decoder(takeover.value()).number("tolerance", Integer.MAX_VALUE);
+        } catch (InvalidStateException invalid) {
+            return 0;
+        }
+    }
+
+    /// An invalid report counts as silence.
+    @Nullable
+    RolloutNote report(Origin member) {
+        KeyEntry reports = visible(RolloutKeys.reports(member.name()));
+        try {
+            return reports == null ? null : RolloutNote.decode(reports.value()).get(id);
+        } catch (InvalidStateException invalid) {
+            return null;
+        }
+    }
+
+    /// The reports are stored by name, and a member list can contain two directories with one name.
+    boolean isReporter(Origin member) {
+        KeyEntry reports = visible(RolloutKeys.reports(member.name()));
+        return reports != null && reports.version().id().origin().equals(member);
+    }
+
+    // --- the end
+
+    /// Null until a member has written an end.
+    RolloutEnd.@Nullable Cause cause() {
+        return cause;
+    }
+
+    @Nullable
+    KeyEntry endEntry() {
+        return cause == null ? null : visible(RolloutKeys.end(id, cause));
+    }
+
+    boolean isRunning() {
+        return cause == null && whySuperseded().isEmpty();
+    }
+
+    /// Whether a copy of another map has brought the end, and can still bring the final values.
+    boolean isCompleting() {
+        KeyEntry end = endEntry();
+        return cause == RolloutEnd.Cause.COMPLETED && end != null && !map.hasApplied(end.version());
+    }
+
+    /// Returns an empty string if nothing else has changed the keys.
+    String whySuperseded() {
+        for (RolloutDefinition.Item item : definition.items()) {
+            if (base(item) == Base.REPLACED) {
+                return "another write has changed '" + item.key() + "'";
+            }
+        }
+        return rival.isEmpty() ? "" : "the later rollout " + rival + " changes the same key";
+    }
+
+    /// Whether another write has replaced a key, before or after a final write that has not arrived. The write can be
+    /// an emergency fix, so a member must not show the other staged values with it.
+    boolean isOvertaken() {
+        return definition.items().stream().anyMatch(each -> {
+            KeyEntry current = map.find(each.key());
+            Base base = base(each);
+            return base == Base.REPLACED
+                    || base == Base.UNDECIDED && !Rank.of(current).isFinalWriteOf(id);
+        });
+    }
+
+    boolean hasAllBases() {
+        return definition.items().stream().allMatch(each -> base(each) == Base.SAME);
+    }
+
+    Base base(RolloutDefinition.Item item) {
+        KeyEntry base = item.base();
+        KeyEntry current = map.find(item.key());
+        if (current == null) {
+            return base.isTombstone() ? Base.SAME : map.hasApplied(base.version()) ? Base.REPLACED : Base.OLDER;
+        }
+        if (base.isTombstone() && current.isTombstone() && Rank.of(current).compare(Rank.of(base)) <= 0) {
+            return Base.SAME;
+        }
+        if (current.version().isSameWrite(base.version())) {
+            return current.isTombstone() ? Base.REPLACED : Base.SAME;
+        }
+        if (current.compareOrder(base) < 0) {
+            return Base.OLDER;
+        }
+        boolean mayFollowFinalWrite = current.writes().newest().stream()
+                .anyMatch(each -> each.timestamp() > entry.version().timestamp()
+                        && !each.equals(current.version())
+                        && !map.hasApplied(each));
+        return Rank.of(current).isFinalWriteOf(id) || mayFollowFinalWrite ? Base.UNDECIDED : Base.REPLACED;
+    }
+
+    /// Whether an earlier write or a rival has won against the final write. A copy of a map reports no conflict.
+    boolean hasLostToEarlierWrite() {
+        KeyEntry end = endEntry();
+        return end != null && staged.stream().anyMatch(each -> hasLost(each, end.version()));
+    }
+
+    /// Whether a plain write that has not seen the final write has won against a write that followed it. The final
+    /// write was replaced before, so no conflict names it.
+    boolean hasLostWithSuccessor(StateEvent.Conflict conflict) {
+        KeyEntry end = cause == RolloutEnd.Cause.COMPLETED ? endEntry() : null;
+        KeyEntry winner = conflict.winner();
+        return end != null
+                && winner.attributes().rollout().isEmpty()
+                && winner.writes().lacks(end.version())
+                && conflict.lost().writes().covers(end.version())
+                && staged.stream()
+                        .anyMatch(each ->
+                                each.key().equals(winner.key()) && !Arrays.equals(each.value(), winner.value()));
+    }
+
+    /// The rank names the last plain write, even if later rollouts have replaced it.
+    private boolean hasLost(KeyEntry value, WriteVersion finalWrite) {
+        KeyEntry current = map.find(value.key());
+        if (current == null) {
+            return false;
+        }
+        Rank own = Rank.of(value);
+        Rank other = Rank.of(current);
+        boolean isRival = !other.rollout().equals(id) && other.compare(own) >= 0 && other.compare(own.undo()) <= 0;
+        if (Arrays.equals(current.value(), value.value())) {
+            return isRival && other.isUndo(); // that rival has wanted another value, so both rollouts have raced
+        }
+        return isRival || other.timestamp() > own.timestamp() && other.timestamp() <= finalWrite.timestamp();
+    }
+
+    /// The writes that restore the keys which still have the final values.
+    List<Draft> undo(RolloutIndex index) {
+        List<Draft> drafts = new ArrayList<>();
+        for (RolloutDefinition.Item item : definition.items()) {
+            KeyEntry current = map.find(item.key());
+            // A comparison of maps deletes a value under its own version.
+            if (current != null
+                    && source(current, index).isFinalWriteOf(id)
+                    && current.isTombstone() == (item.value() == null)) {
+                Attributes attributes = Attributes.NONE
+                        .withFlags(item.base().attributes().flags())
+                        .withMessage("undo of the rollout " + id)
+                        .withRank(undoRank(Rank.of(current)));
+                drafts.add(new Draft(item.key(), item.base().value(), Lifetime.PERMANENT, null, attributes));
+            }
+        }
+        return drafts;
+    }
+
+    /// An undo that replaces another one keeps its step, and wins as the later write.
+    private Rank undoRank(Rank current) {
+        return current.isUndo() ? new Rank(current.timestamp(), current.step(), id) : current.undo();
+    }
+
+    /// The rank of the write that has introduced a value. The undo of a rollout can restore the final value of an
+    /// earlier one, which may need an undo too.
+    private static Rank source(KeyEntry entry, RolloutIndex index) {
+        Rank rank = Rank.of(entry);
+        Rollout undone = rank.isUndo() ? index.find(rank.rollout()) : null;
+        if (undone == null || !undone.keys.contains(entry.key())) {
+            return rank;
+        }
+        int item = undone.keys.indexOf(entry.key());
+        KeyEntry base = undone.definition.items().get(item).base();
+        return Rank.of(base).compare(rank) < 0 ? source(base, index) : rank;
+    }
+}

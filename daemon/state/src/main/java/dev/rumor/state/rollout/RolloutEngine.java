@@ -1,0 +1,374 @@
+package dev.rumor.state.rollout;
+
+import dev.rumor.protocol.Status;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.state.Replica;
+import dev.rumor.state.cluster.ClusterClock;
+import dev.rumor.state.entry.Attributes;
+import dev.rumor.state.entry.Draft;
+import dev.rumor.state.entry.Encoder;
+import dev.rumor.state.entry.KeyEntry;
+import dev.rumor.state.entry.Preparation;
+import dev.rumor.state.entry.Preparation.Rejected.Kind;
+import dev.rumor.state.entry.Rank;
+import dev.rumor.state.entry.RolloutEnd;
+import dev.rumor.state.entry.RolloutKeys;
+import dev.rumor.state.entry.StateEvent;
+import dev.rumor.state.entry.StateRecord;
+import dev.rumor.state.entry.SystemKeys;
+import dev.rumor.state.map.StagedValues;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// The rollouts of a [Replica]. A rollout shows new values on more and more members, and changes the stable values
+/// only at its end.
+///
+/// All methods belong to the thread of the replica, and can change [Replica#alarm]. The host treats the result of a
+/// request like that of [Replica#prepare].
+@NullMarked
+public final class RolloutEngine {
+
+    static final int MAX_RUNNING = 16;
+
+    private static final long POLL_NANOS = Duration.ofSeconds(1).toNanos();
+
+    /// A count of the reports takes time for each member, so the advancer collects them first.
+    private static final long COLLECT_NANOS_PER_MEMBER = 200_000;
+
+    private final Replica.Host host;
+    private final RolloutHost local;
+    private final Replica replica;
+    private final RolloutIndex index;
+    private final RolloutParticipant participant;
+    private final RolloutWriter writer;
+
+    /// The keys of the rollouts whose definitions this member is writing.
+    private final SortedMap<String, List<String>> starting = new TreeMap<>();
+
+    /// Null while the map is not ready.
+    private @Nullable Origin own;
+
+    private StagedValues staged = StagedValues.NONE;
+    private StagedValues announced = StagedValues.NONE;
+    private long alarm = Long.MAX_VALUE;
+
+    /// 0 unless this member advances a rollout.
+    private long collectNanos;
+
+    public RolloutEngine(Replica.Host host, Replica replica, ClusterClock clock) {
+        this.host = host;
+        this.local = host.rollouts();
+        this.replica = replica;
+        this.index = new RolloutIndex(host, replica.map());
+        this.participant = new RolloutParticipant(host, local, clock, () -> wakeAfter(0));
+        this.writer = new RolloutWriter(host, replica, index, participant);
+    }
+
+    // --- questions
+
+    /// Whether a system key holds a part of a rollout, or reports.
+    public static boolean isOwnKey(String key) {
+        return SystemKeys.contains(key) && (RolloutKeys.contains(key) || RolloutKeys.isReports(key));
+    }
+
+    /// Already matches the map during [Replica.Host#changed].
+    public StagedValues staged() {
+        return staged;
+    }
+
+    public Optional<RolloutProgress> status(String id) {
+        return Optional.ofNullable(index.find(id)).map(writer::tally).map(RolloutTally::progress);
+    }
+
+    /// The newest rollout comes first.
+    public List<RolloutProgress> list() {
+        return index.all().stream()
+                .sorted(Comparator.comparing((Rollout each) -> each.entry.version())
+                        .reversed())
+                .map(each -> writer.tally(each).progress())
+                .toList();
+    }
+
+    /// The id of the running or paused rollout of this key.
+    public Optional<String> runningFor(String key) {
+        return index.hasKey(key)
+                ? index.running().stream()
+                        .filter(each -> each.keys.contains(key))
+                        .map(each -> each.id)
+                        .findFirst()
+                : Optional.empty();
+    }
+
+    /// Returns a sentence if a condition names a staged value, or an empty string.
+    public String findProblem(List<Draft> drafts) {
+        for (Draft draft : drafts) {
+            if (draft.expected() != null && index.hasKey(draft.key())) {
+                for (Rollout each : index.all()) {
+                    if (each.entry.version().id().toString().equals(draft.expected())) {
+                        return "this value of '" + draft.key() + "' is staged by the rollout " + each.id
+                                + "; wait for its end, or write without a condition to end it";
+                    }
+                }
+            }
+        }
+        return "";
+    }
+
+    // --- requests
+
+    /// @param id new in the cluster: 1 to 40 letters, digits, `-` and `_`
+    public Preparation start(String id, RolloutRequest request) {
+        Status status = host.status();
+        if (!replica.isReady() || status.origin() == null) {
+            return invalid("this node does not have the keys of its cluster yet");
+        }
+        List<String> keys = request.changes().stream().map(Draft::key).toList();
+        Preparation refusal = findObstacle(id, keys);
+        if (refusal != null) {
+            return refusal;
+        }
+        byte[] encoded;
+        try {
+            encoded = RolloutPlanner.plan(request, replica.map(), status, local).encode();
+        } catch (IllegalArgumentException e) {
+            return invalid(String.valueOf(e.getMessage()));
+        }
+        if (encoded.length > RolloutDefinition.MAX_BYTES) {
+            return new Preparation.Rejected(
+                    Kind.TOO_LARGE,
+                    "the new and the current values of the rollout need " + encoded.length + " bytes, the limit is "
+                            + RolloutDefinition.MAX_BYTES);
+        }
+        // The conditions and limits of a plain write apply now, with room for the largest rank.
+        Rank largest = new Rank(StateRecord.MAX_TIMESTAMP, Integer.MAX_VALUE, id);
+        Preparation trial =
+                replica.prepare(request.changes(), request.attributes().withRank(largest));
+        if (!(trial instanceof Preparation.Ready(StateRecord unused))) {
+            return trial;
+        }
+        replica.rejected(unused);
+        List<Draft> definition = List.of(Draft.put(RolloutKeys.definition(id), encoded));
+        String problem = replica.findProblemOfCapacity(definition);
+        if (!problem.isEmpty()) {
+            return new Preparation.Rejected(Kind.FULL, problem);
+        }
+        starting.put(id, keys);
+        return replica.prepare(definition, request.attributes());
+    }
+
+    private @Nullable Preparation findObstacle(String id, List<String> keys) {
+        starting.keySet().removeIf(each -> !replica.isWriting(RolloutKeys.definition(each)));
+        SortedMap<String, List<String>> running = new TreeMap<>(starting);
+        index.running().forEach(each -> running.put(each.id, each.keys));
+        if (!Rollout.isId(id) || running.containsKey(id) || replica.map().find(RolloutKeys.definition(id)) != null) {
+            return invalid("'" + id + "' cannot be the id of a new rollout");
+        }
+        Set<String> wanted = new TreeSet<>(keys);
+        for (Map.Entry<String, List<String>> other : running.entrySet()) {
+            for (String key : other.getValue()) {
+                if (wanted.contains(key)) {
+                    return invalid("the rollout " + other.getKey() + " is already changing '" + key
+                            + "'; wait for its end, or abort it");
+                }
+            }
+        }
+        return running.size() < MAX_RUNNING
+                ? null
+                : new Preparation.Rejected(
+                        Kind.FULL, "the limit of " + MAX_RUNNING + " running rollouts is reached; abort one, or wait");
+    }
+
+    /// @param by the author and the message of the request
+    public Preparation abort(String id, Attributes by) {
+        return ifRunning(id, rollout -> {
+            Draft end = writer.tally(rollout).end(RolloutEnd.Cause.ABORTED, describe("aborted", by));
+            return replica.prepare(List.of(end), by);
+        });
+    }
+
+    /// This member advances the rollout from now on.
+    ///
+    /// @param tolerated how many members may be silent; negative to keep the number
+    public Preparation resume(String id, int tolerated) {
+        return ifRunning(id, rollout -> {
+            Encoder value = new Encoder().number(tolerated < 0 ? rollout.tolerated() : tolerated);
+            return replica.prepare(List.of(Draft.put(RolloutKeys.takeover(id), value.toBytes())));
+        });
+    }
+
+    /// Skips the remaining stages. The stable values get the author and the message of the start.
+    public Preparation promote(String id, Attributes by) {
+        return ifRunning(id, rollout -> {
+            RolloutTally tally = writer.tally(rollout);
+            if (!tally.failure().isEmpty()) {
+                return invalid("the rollout " + id + " has failed on " + tally.failure());
+            } else if (writer.isEnding(rollout) || !rollout.hasAllBases()) {
+                return invalid("this node has not applied all changes of the rollout " + id + " yet; try again");
+            }
+            return replica.prepare(tally.finalWrite(describe("promoted", by)), rollout.entry.attributes());
+        });
+    }
+
+    private Preparation ifRunning(String id, Function<Rollout, Preparation> request) {
+        Rollout rollout = index.find(id);
+        if (rollout == null) {
+            return invalid("this node does not know the rollout " + id);
+        }
+        return rollout.isRunning() ? request.apply(rollout) : invalid("the rollout " + id + " has already ended");
+    }
+
+    private static String describe(String action, Attributes by) {
+        return action
+                + by.author()
+                        .map(author -> " by " + author.name() + (author.isVerified() ? "" : " (unverified)"))
+                        .orElse("")
+                + (by.message().isEmpty() ? "" : ": " + by.message());
+    }
+
+    private static Preparation invalid(String reason) {
+        return new Preparation.Rejected(Kind.INVALID, reason);
+    }
+
+    // --- events
+
+    /// Call this when a gate has a new result. If it fails, the member leaves the staged values during the call.
+    public void gatesChanged() {
+        if (!staged.isEmpty()) {
+            index.running().forEach(participant::checkGates);
+            wakeAfter(0);
+            refresh();
+            announce();
+        }
+    }
+
+    public void contactChanged() {
+        if (!staged.isEmpty()) {
+            wakeAfter(0);
+        }
+    }
+
+    /// @param origin that of this node; null while its map is not ready
+    public void setReady(@Nullable Origin origin) {
+        if (Objects.equals(origin, own)) {
+            return;
+        }
+        own = origin;
+        if (origin == null) {
+            alarm = Long.MAX_VALUE;
+            index.all().stream()
+                    .filter(participant::isShowing)
+                    .forEach(each -> participant.withdraw(each, "the member does not have all keys of the cluster"));
+        } else {
+            reload();
+            participant.recover(index.all(), origin);
+            wakeAfter(0);
+        }
+        refresh();
+        announce();
+    }
+
+    /// Call [#announce] after the host has received these events.
+    public void changed(List<StateEvent> events) {
+        boolean needsReload = false;
+        boolean isAffected = false;
+        for (StateEvent event : events) {
+            if (event instanceof StateEvent.Changed(KeyEntry _, KeyEntry after)) {
+                needsReload |= RolloutKeys.contains(after.key());
+                isAffected |= index.hasKey(after.key());
+                if (collectNanos > 0 && RolloutKeys.isReports(after.key())) {
+                    wakeAfter(collectNanos);
+                }
+            } else if (event instanceof StateEvent.Conflict conflict) {
+                writer.conflicted(conflict);
+                isAffected |= conflict.lost().attributes().rank() != null;
+            } else {
+                needsReload = true;
+            }
+        }
+        if (own != null && (needsReload || isAffected)) {
+            if (needsReload) {
+                reload();
+            }
+            refresh();
+            wakeAfter(0);
+        }
+    }
+
+    private void reload() {
+        index.reload().stream().filter(participant::isShowing).forEach(each -> participant.leave(each.id));
+    }
+
+    private void refresh() {
+        SortedMap<String, KeyEntry> values = own == null ? new TreeMap<>() : participant.refresh(index.all(), own);
+        if (!values.equals(staged.byKey())) {
+            staged = values.isEmpty() ? StagedValues.NONE : new StagedValues(values);
+        }
+    }
+
+    public void announce() {
+        if (announced != staged) {
+            StagedValues before = announced;
+            announced = staged;
+            local.stagedChanged(before, staged);
+        }
+    }
+
+    // --- time
+
+    /// Call this every few seconds.
+    public void update(Status status) {
+        if (own != null && !index.isEmpty()) {
+            participant.update(status, index.ids());
+            wakeAfter(0);
+        }
+    }
+
+    private void wakeAfter(long nanos) {
+        if (own != null && !index.isEmpty()) {
+            alarm = Math.min(alarm, host.nanos() + nanos);
+        }
+    }
+
+    public long alarm() {
+        return alarm;
+    }
+
+    /// Does nothing if the alarm is not due.
+    public void wake() {
+        Origin origin = own;
+        long now = host.nanos();
+        if (origin == null || now < alarm) {
+            return;
+        }
+        List<Rollout> running = index.running();
+        collectNanos = 0;
+        for (Rollout each : running) {
+            if (replica.isReady()) { // a soak proves nothing while clients cannot read
+                participant.proceed(each, index.all(), origin);
+            }
+            if (each.advancer().equals(origin.name())) {
+                collectNanos = Math.max(collectNanos, each.definition.targets().size() * COLLECT_NANOS_PER_MEMBER);
+            }
+        }
+        alarm = participant.alarm(now);
+        refresh();
+        announce();
+        if (replica.acceptsWrites()) {
+            writer.proceed(origin);
+        }
+        if (!running.isEmpty() || writer.isWaiting()) {
+            wakeAfter(POLL_NANOS);
+        }
+    }
+}

@@ -1,0 +1,126 @@
+package dev.rumor.state.rollout;
+
+import dev.rumor.state.Replica;
+import dev.rumor.state.entry.Draft;
+import dev.rumor.state.entry.InvalidStateException;
+import dev.rumor.state.entry.KeyEntry;
+import dev.rumor.state.entry.RolloutKeys;
+import dev.rumor.state.entry.WriteVersion;
+import dev.rumor.state.map.StateMap;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// The decoded rollouts of a map, and the entries that it does not need any more.
+@NullMarked
+final class RolloutIndex {
+
+    static final int MAX_ENDED = 32;
+
+    private final Replica.Host host;
+    private final StateMap map;
+    private SortedMap<String, Rollout> byId = new TreeMap<>();
+    private List<KeyEntry> entries = List.of();
+
+    /// The keys of the rollouts that a member can still show.
+    private final Set<String> keys = new TreeSet<>();
+
+    RolloutIndex(Replica.Host host, StateMap map) {
+        this.host = host;
+        this.map = map;
+    }
+
+    /// Returns the rollouts that the map does not contain any more.
+    Collection<Rollout> reload() {
+        SortedMap<String, Rollout> before = new TreeMap<>(byId);
+        byId = new TreeMap<>();
+        entries = map.listSystem(RolloutKeys.NAME);
+        for (KeyEntry entry : entries) {
+            String id = RolloutKeys.idOf(entry.key());
+            if (entry.key().equals(RolloutKeys.definition(id))) {
+                Rollout known = before.remove(id);
+                try {
+                    if (known == null || !known.entry.version().equals(entry.version())) {
+                        known = new Rollout(entry, map, host.nanos());
+                    }
+                    byId.put(id, known);
+                } catch (InvalidStateException e) {
+                    host.warn("cannot decode the rollout " + id + ": " + e.getMessage());
+                }
+            }
+        }
+        keys.clear();
+        for (Rollout each : all()) {
+            each.update(all(), host.nanos());
+            if (each.cause() == null || each.isCompleting()) {
+                keys.addAll(each.keys);
+            }
+        }
+        return before.values();
+    }
+
+    boolean isEmpty() {
+        return entries.isEmpty();
+    }
+
+    boolean hasKey(String key) {
+        return keys.contains(key);
+    }
+
+    @Nullable
+    Rollout find(String id) {
+        return byId.get(id);
+    }
+
+    Set<String> ids() {
+        return byId.keySet();
+    }
+
+    Collection<Rollout> all() {
+        return byId.values();
+    }
+
+    List<Rollout> running() {
+        return keys.isEmpty()
+                ? List.of()
+                : all().stream().filter(Rollout::isRunning).toList();
+    }
+
+    /// Deletes the rollouts that have ended first. One record deletes a definition and its end, so the rollout
+    /// cannot run again.
+    List<Draft> cleanup() {
+        List<Rollout> ended = all().stream()
+                .filter(each -> each.cause() != null)
+                .sorted(Comparator.comparing(RolloutIndex::endVersion).reversed())
+                .toList();
+        Set<String> old = new TreeSet<>();
+        long bytes = 0;
+        for (int k = 1; k < ended.size(); k++) {
+            bytes += ended.get(k).entry.cost();
+            if (k >= MAX_ENDED || bytes > RolloutDefinition.MAX_BYTES) {
+                old.add(ended.get(k).id);
+            }
+        }
+        return entries.stream()
+                .filter(each -> old.contains(RolloutKeys.idOf(each.key())) || isOrphan(each))
+                .map(each -> Draft.delete(each.key()))
+                .toList();
+    }
+
+    private static WriteVersion endVersion(Rollout rollout) {
+        KeyEntry end = rollout.endEntry();
+        return (end == null ? rollout.entry : end).version();
+    }
+
+    /// An entry can also arrive before its definition. All writes before a removed tombstone have arrived.
+    private boolean isOrphan(KeyEntry entry) {
+        KeyEntry definition = map.find(RolloutKeys.definition(RolloutKeys.idOf(entry.key())));
+        return definition == null ? entry.version().timestamp() <= map.removedTimestamp() : definition.isTombstone();
+    }
+}

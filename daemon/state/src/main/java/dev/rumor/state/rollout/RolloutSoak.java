@@ -1,0 +1,77 @@
+package dev.rumor.state.rollout;
+
+import dev.rumor.protocol.Status;
+import dev.rumor.state.cluster.ClusterClock;
+import java.time.Duration;
+import org.jspecify.annotations.NullMarked;
+
+/// The soak time of this member, and its contact with the cluster during that time.
+///
+/// A connection looks intact for some seconds after the network has failed. The soak therefore ends only when other
+/// members have answered a request that this member has sent after the soak time.
+@NullMarked
+final class RolloutSoak {
+
+    private static final long PROBE_NANOS = Duration.ofSeconds(2).toNanos();
+    private static final long ANSWER_NANOS = Duration.ofSeconds(20).toNanos();
+
+    /// The members of a stage report one after the other, 500 in a second.
+    private static final long SPREAD_NANOS = Duration.ofMillis(2).toNanos();
+
+    /// A larger cluster can be a tree, in which the number of connections changes without a failure.
+    private static final int MAX_MESH = 64;
+
+    private final ClusterClock clock;
+    private final long beganNanos;
+    private final int presentBefore;
+    private int neededPeers;
+    private boolean hasLostMajority;
+    private long nextProbe;
+    private long firstProbe = Long.MAX_VALUE;
+
+    RolloutSoak(Rollout rollout, ClusterClock clock, Status status, long nanos) {
+        this.clock = clock;
+        this.beganNanos = nanos;
+        this.presentBefore = Rollout.presentMembers(status).size();
+        this.neededPeers = status.members().size() > MAX_MESH ? 1 : Math.ceilDiv(clock.linkedMembers(), 2);
+        this.nextProbe =
+                nanos + rollout.definition.soak().toNanos() + (rollout.position(status.origin()) + 1) * SPREAD_NANOS;
+    }
+
+    long beganNanos() {
+        return beganNanos;
+    }
+
+    long alarm() {
+        return nextProbe;
+    }
+
+    /// Members that have left the cluster are not missing. One must still answer, because a member that is cut off
+    /// can remove all others.
+    void membersChanged(Status status) {
+        int members = status.members().size();
+        neededPeers = Math.min(neededPeers, Math.max(1, members / 2));
+        hasLostMajority = 2 * Rollout.presentMembers(status).size() < Math.min(presentBefore, members);
+    }
+
+    boolean hasLostContact(long nanos) {
+        return hasLostMajority
+                || clock.linkedMembers() < neededPeers
+                || nanos - ANSWER_NANOS >= firstProbe && !isComplete();
+    }
+
+    /// @param areGatesPassing a command that is still applying the values can cut the member off later
+    void proceed(long nanos, boolean areGatesPassing) {
+        if (!areGatesPassing) {
+            firstProbe = Long.MAX_VALUE;
+        } else if (nanos >= nextProbe) {
+            firstProbe = Math.min(firstProbe, nanos);
+            nextProbe = nanos + PROBE_NANOS;
+            clock.probe();
+        }
+    }
+
+    boolean isComplete() {
+        return firstProbe != Long.MAX_VALUE && clock.answersSince(firstProbe) >= neededPeers;
+    }
+}

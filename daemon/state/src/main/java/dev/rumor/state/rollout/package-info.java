@@ -1,0 +1,2 @@
+/// Staged rollouts, as a client of the map.
+package dev.rumor.state.rollout;

@@ -1,0 +1,254 @@
+package dev.rumor.state.sync;
+
+import dev.rumor.state.Replica;
+import dev.rumor.state.entry.InvalidStateException;
+import dev.rumor.state.entry.KeyEntry;
+import dev.rumor.state.entry.KeyRange;
+import dev.rumor.state.entry.Limits;
+import dev.rumor.state.entry.StateEvent;
+import dev.rumor.state.map.StateMap;
+import dev.rumor.state.sync.SyncMessage.ProgressMode;
+import java.util.List;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/// Copies the map of one other member at a time, and lets other members copy this one.
+public final class Copier {
+
+    private static final long TIMEOUT_NANOS = 10_000_000_000L;
+
+    /// A copy that needs confirmation may take this time, plus the time for its data at 20 KB/s. A member therefore
+    /// cannot delay it forever with small answers.
+    private static final long REPORT_NANOS = 60_000_000_000L;
+
+    private static final long NANOS_PER_BYTE = 50_000;
+
+    /// The approximate memory for a range, without its keys.
+    private static final int RANGE_BYTES = 100;
+
+    private final Replica.Host host;
+    private final StateMap map;
+    private final CopyVerifier verifier;
+    private final long maxReportedBytes;
+    private final long maxMemory;
+
+    /// See [#takeExcess].
+    private long excess;
+
+    /// The members whose unconfirmed maps did not fit since [#restart], with the memory at that moment. One member
+    /// alone can lie.
+    private final TreeMap<String, Long> oversized = new TreeMap<>();
+
+    /// The name of the member at each link.
+    private final TreeMap<Long, String> links = new TreeMap<>();
+
+    /// The members that were asked since [#restart].
+    private final TreeSet<Long> asked = new TreeSet<>();
+
+    /// Null if no copy is in progress.
+    private MapSync sync;
+
+    /// Null unless the current copy needs confirmation.
+    private ReportedMap reported;
+
+    private long reportedBytes;
+    private long startedAt;
+    private long source;
+    private long deadline;
+    private long lastNumber;
+
+    public Copier(Replica.Host host, StateMap map, CopyVerifier verifier, Limits limits) {
+        this.verifier = verifier;
+        // Concurrent writes can exceed the limit of a map, and the ranges need memory too.
+        this.maxReportedBytes = 2 * limits.maxBytes();
+        this.maxMemory = limits.maxMemory();
+        this.host = host;
+        this.map = map;
+    }
+
+    public void linked(long link, String member) {
+        links.put(link, member);
+    }
+
+    public void unlinked(long link) {
+        links.remove(link);
+        asked.remove(link);
+        if (source == link) {
+            sync = null;
+        }
+    }
+
+    /// The name of the member at this link.
+    public String member(long link) {
+        return links.getOrDefault(link, "a former member");
+    }
+
+    public boolean hasLinks() {
+        return !links.isEmpty();
+    }
+
+    public long linkedMembers() {
+        return links.values().stream().distinct().count();
+    }
+
+    public boolean isCopying() {
+        return sync != null;
+    }
+
+    /// When [#expire] must be called.
+    public long deadline() {
+        return deadline;
+    }
+
+    /// Forgets which members were asked.
+    public void restart() {
+        asked.clear();
+        oversized.clear();
+    }
+
+    /// Like [#restart], but begins with another member if the last round has asked all of them. Only consecutive
+    /// maps are compared, so the same order would never compare the first one with the last one.
+    public void restartInAnotherOrder() {
+        if (host.verifiesCopies() && asked.size() > 2 && asked.size() == links.size()) {
+            source = Objects.requireNonNullElse(links.higherKey(source), links.firstKey());
+        }
+        restart();
+    }
+
+    /// Copies from the next member. Returns false if all members were asked.
+    public boolean start(ProgressMode mode) {
+        Long next = links.higherKey(source);
+        while (next != null && asked.contains(next)) {
+            next = links.higherKey(next);
+        }
+        if (next == null) {
+            next = links.keySet().stream()
+                    .filter(link -> !asked.contains(link))
+                    .findFirst()
+                    .orElse(null);
+        }
+        if (next == null) {
+            return false;
+        }
+        source = next;
+        asked.add(source);
+        boolean needsConfirmation =
+                host.verifiesCopies() && host.status().members().size() > 2;
+        reported = needsConfirmation ? new ReportedMap(links.get(source), map) : null;
+        if (reported != null && verifier.previous() != null) {
+            reported.shareWith(verifier.previous().entries());
+        }
+        reportedBytes = 0;
+        startedAt = host.nanos();
+        sync = needsConfirmation ? new MapSync(reported, ++lastNumber) : new MapSync(map, ++lastNumber);
+        send(sync.start(mode));
+        return true;
+    }
+
+    private void send(SyncMessage.Request request) {
+        deadline = host.nanos() + TIMEOUT_NANOS;
+        host.request(source, request.encode());
+    }
+
+    /// Ends the copy if the member does not answer.
+    public void expire() {
+        sync = host.nanos() >= deadline ? null : sync;
+    }
+
+    /// @return whether this map now contains everything that the other one had
+    public boolean received(long link, SyncMessage.Answer answer, List<StateEvent> events)
+            throws InvalidStateException {
+        if (!isCurrent(link, answer.number())) {
+            return false;
+        }
+        if (reported != null && !admit(answer)) {
+            sync = null;
+            reported = null;
+            return false;
+        }
+        long before = memory();
+        SyncMessage.Request next = sync.received(answer, events);
+        if (memory() > Math.max(before, maxMemory)) {
+            stopForMemory();
+            return false;
+        }
+        if (next != null) {
+            send(next);
+            return false;
+        }
+        sync = null;
+        if (reported == null) {
+            return true;
+        }
+        boolean isEqual = reported.differingKeys().isEmpty();
+        verifier.received(reported, events);
+        reported = null;
+        return isEqual && verifier.answers() == 1 && !verifier.needsProgress();
+    }
+
+    private void stopForMemory() {
+        if (reported != null) {
+            oversized.put(reported.member(), memory());
+            host.copyRefused("stopped copying the keys of " + reported.member() + ": this node has too little memory");
+        }
+        excess = reported == null || oversized.size() > 1 ? memory() : 0;
+        sync = null;
+        reported = null;
+    }
+
+    /// The memory at which an unconfirmed copy has stopped since [#restart], or 0.
+    public long unconfirmedExcess() {
+        return oversized.isEmpty() ? 0 : oversized.firstEntry().getValue();
+    }
+
+    /// The memory of this map, and of the maps that wait for confirmation.
+    private long memory() {
+        return map.entries().memory()
+                + (reported == null ? 0 : reported.memory())
+                + (verifier.previous() == null ? 0 : verifier.previous().memory());
+    }
+
+    /// Returns the memory at which a copy has stopped since the last call, or 0.
+    public long takeExcess() {
+        long taken = excess;
+        excess = 0;
+        return taken;
+    }
+
+    /// Ends the current copy, and releases its memory.
+    public void cancel() {
+        sync = null;
+        reported = null;
+        verifier.reset();
+        restart();
+    }
+
+    /// Counts the answer, and returns whether the copy is still within its limits.
+    private boolean admit(SyncMessage.Answer answer) {
+        for (SyncMessage.Content content : answer.contents()) {
+            reportedBytes +=
+                    content.entries().stream().mapToLong(KeyEntry::cost).sum();
+        }
+        for (KeyRange range : answer.differing()) {
+            reportedBytes += RANGE_BYTES + range.from().length() + range.to().length();
+        }
+        boolean isSlow = host.nanos() - startedAt > REPORT_NANOS + reportedBytes * NANOS_PER_BYTE;
+        if (isSlow || reportedBytes > maxReportedBytes) {
+            host.copyRefused("stopped copying the keys of " + reported.member() + ": "
+                    + (isSlow
+                            ? "it sends less than 20 KB/s"
+                            : "they need more than twice the size of --max-keys-bytes"));
+            return false;
+        }
+        return true;
+    }
+
+    public void received(long link, SyncMessage.NotReady refusal) {
+        sync = isCurrent(link, refusal.number()) ? null : sync;
+    }
+
+    private boolean isCurrent(long link, long number) {
+        return sync != null && source == link && sync.number() == number;
+    }
+}

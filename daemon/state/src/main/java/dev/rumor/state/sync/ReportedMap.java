@@ -1,0 +1,88 @@
+package dev.rumor.state.sync;
+
+import dev.rumor.state.entry.Entries;
+import dev.rumor.state.entry.KeyEntry;
+import dev.rumor.state.entry.StateEvent;
+import dev.rumor.state.map.MapProgress;
+import dev.rumor.state.map.StateMap;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/// The map of another member, as that member reports it. It shares all equal entries with the map of this node.
+final class ReportedMap implements MapSync.Target {
+
+    /// The memory of a key in the tree of entries and in the set of differing keys.
+    private static final int KEY_BYTES = 112;
+
+    private final String member;
+    private final SortedSet<String> differingKeys = new TreeSet<>();
+    private Entries entries;
+    private MapProgress progress;
+
+    /// The entries of the map with which this one will be compared.
+    private Entries previous = Entries.EMPTY;
+
+    private long memory;
+
+    ReportedMap(String member, StateMap own) {
+        this.member = member;
+        this.entries = own.entries();
+        this.progress = own.progress();
+    }
+
+    /// A new member has no entries of its own, and must not need memory for two copies.
+    void shareWith(Entries other) {
+        previous = other;
+    }
+
+    /// The heap that this map occupies in addition to the maps with which it shares entries.
+    long memory() {
+        return memory;
+    }
+
+    String member() {
+        return member;
+    }
+
+    MapProgress progress() {
+        return progress;
+    }
+
+    /// The keys in all ranges that differ from the map of this node.
+    SortedSet<String> differingKeys() {
+        return differingKeys;
+    }
+
+    @Override
+    public Entries entries() {
+        return entries;
+    }
+
+    @Override
+    public List<StateEvent> merge(SyncMessage.Content content, MapProgress other) {
+        Entries before = entries;
+        for (KeyEntry own : entries.list(content.from(), content.to())) {
+            entries = entries.without(own.key());
+            differingKeys.add(own.key());
+        }
+        for (KeyEntry received : content.entries()) {
+            KeyEntry entry = share(share(received, previous), before);
+            memory += KEY_BYTES + (entry == received ? entry.memory() : 0);
+            entries = entries.with(entry);
+            differingKeys.add(entry.key());
+        }
+        return List.of();
+    }
+
+    private static KeyEntry share(KeyEntry entry, Entries others) {
+        KeyEntry other = others.get(entry.key());
+        return other != null && other.hasSameContent(entry) ? other : entry;
+    }
+
+    @Override
+    public void advance(MapProgress other) {
+        progress = other;
+        previous = Entries.EMPTY;
+    }
+}

@@ -1,0 +1,186 @@
+package dev.rumor.state.sync;
+
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.state.entry.Attributes;
+import dev.rumor.state.entry.Decoder;
+import dev.rumor.state.entry.Encoder;
+import dev.rumor.state.entry.Format;
+import dev.rumor.state.entry.InvalidStateException;
+import dev.rumor.state.entry.KeyEntry;
+import dev.rumor.state.entry.KeyRange;
+import dev.rumor.state.entry.OriginProgress;
+import dev.rumor.state.map.ForgottenOrigins;
+import dev.rumor.state.map.LostRecords;
+import dev.rumor.state.map.MapProgress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// The messages of a [MapSync], and of the [ClusterClock].
+public sealed interface SyncMessage {
+
+    /// The sender asks for the differences in these ranges.
+    ///
+    /// @param number repeated in the answer
+    record Request(long number, ProgressMode mode, List<KeyRange> ranges) implements SyncMessage {}
+
+    /// Whether the answer contains what its sender has applied.
+    enum ProgressMode {
+        NEVER,
+        IF_DIFFERENT,
+        ALWAYS
+    }
+
+    /// @param progress see [ProgressMode]; null if it is not included
+    /// @param contents ranges that differ, with their entries
+    /// @param differing ranges that differ, without their entries. The receiver compares them with its own map,
+    ///     and requests those that differ there too
+    record Answer(long number, MapProgress progress, List<Content> contents, List<KeyRange> differing)
+            implements SyncMessage {
+
+        /// The part that release 0.2 can decode.
+        public Answer withoutLostRecords() {
+            return progress == null ? this : new Answer(number, progress.with(LostRecords.NONE), contents, differing);
+        }
+    }
+
+    /// The sender still copies the map of another member.
+    record NotReady(long number) implements SyncMessage {}
+
+    /// The clock of the sender. Release 0.2 does not know this message.
+    ///
+    /// @param number the monotonic clock of the member that asks, which the answer repeats
+    /// @param correctionMillis see [ClusterClock]
+    record Time(long number, boolean isAnswer, long wallMillis, long correctionMillis) implements SyncMessage {}
+
+    /// All entries between two keys, see [KeyRange].
+    record Content(String from, String to, List<KeyEntry> entries) {}
+
+    default byte[] encode() {
+        boolean isTagged = this instanceof Answer answer
+                && answer.contents().stream().anyMatch(each -> Format.neededFor(each.entries()) == Format.TAGGED);
+        Encoder encoder = Encoder.begin(isTagged ? Format.TAGGED : Format.POSITIONAL);
+        switch (this) {
+            case Request(long number, ProgressMode mode, List<KeyRange> ranges) -> {
+                encoder.number(1).number(number).number(mode.ordinal());
+                encode(encoder, ranges);
+            }
+            case Answer(long number, MapProgress progress, List<Content> contents, List<KeyRange> differing) -> {
+                encoder.number(2).number(number).number(progressKind(progress));
+                if (progress != null) {
+                    encode(encoder, progress);
+                }
+                encoder.number(contents.size());
+                for (Content content : contents) {
+                    encoder.text(content.from())
+                            .text(content.to())
+                            .number(content.entries().size());
+                    content.entries().forEach(encoder::entry);
+                }
+                encode(encoder, differing);
+            }
+            case NotReady(long number) -> encoder.number(3).number(number);
+            case Time(long number, boolean isAnswer, long wallMillis, long correctionMillis) ->
+                encoder.number(isAnswer ? 5 : 4)
+                        .number(number)
+                        .fixed(wallMillis)
+                        .fixed(correctionMillis);
+        }
+        return encoder.attributes(Attributes.NONE).toBytes();
+    }
+
+    private static void encode(Encoder encoder, List<KeyRange> ranges) {
+        encoder.number(ranges.size());
+        for (KeyRange range : ranges) {
+            encoder.text(range.from()).text(range.to()).fixed(range.hash());
+        }
+    }
+
+    /// The kinds 2 and 4 have forgotten origins, and 3 and 4 have lost records. Release 0.2 knows only 0 and 1.
+    /// A cluster that contains it forgets no origins.
+    private static int progressKind(MapProgress progress) {
+        if (progress == null) {
+            return 0;
+        }
+        return (progress.forgotten().isEmpty() ? 1 : 2) + (progress.lost().isEmpty() ? 0 : 2);
+    }
+
+    private static void encode(Encoder encoder, MapProgress progress) {
+        encoder.number(progress.removedTimestamp()).number(progress.origins().size());
+        progress.origins().forEach((origin, each) -> encoder.origin(origin).progress(each));
+        if (!progress.forgotten().isEmpty()) {
+            progress.forgotten().encode(encoder);
+        }
+        if (!progress.lost().isEmpty()) {
+            progress.lost().encode(encoder);
+        }
+    }
+
+    static SyncMessage decode(byte[] bytes) throws InvalidStateException {
+        Decoder decoder = Decoder.begin(bytes);
+        SyncMessage message = decode(decoder);
+        decoder.attributes();
+        return message;
+    }
+
+    private static SyncMessage decode(Decoder decoder) throws InvalidStateException {
+        long kind = decoder.number();
+        long number = decoder.number();
+        return switch ((int) kind) {
+            case 1 ->
+                new Request(
+                        number,
+                        ProgressMode.values()[(int) decoder.number("mode", ProgressMode.ALWAYS.ordinal())],
+                        decodeRanges(decoder));
+            case 2 -> new Answer(number, decodeProgress(decoder), decodeContents(decoder), decodeRanges(decoder));
+            case 3 -> new NotReady(number);
+            case 4, 5 -> new Time(number, kind == 5, decodeMillis(decoder), decodeMillis(decoder));
+            default -> throw new InvalidStateException("a message has the unknown kind " + kind);
+        };
+    }
+
+    /// The limit prevents an overflow in sums of times.
+    private static long decodeMillis(Decoder decoder) throws InvalidStateException {
+        return Math.clamp(decoder.fixed(), -(1L << 50), 1L << 50);
+    }
+
+    private static List<KeyRange> decodeRanges(Decoder decoder) throws InvalidStateException {
+        List<KeyRange> ranges = new ArrayList<>();
+        for (long count = decoder.number(); count > 0; count--) {
+            ranges.add(new KeyRange(decoder.text(), decoder.text(), decoder.fixed()));
+        }
+        return ranges;
+    }
+
+    private static MapProgress decodeProgress(Decoder decoder) throws InvalidStateException {
+        long kind = decoder.number("kind of progress", 4);
+        if (kind == 0) {
+            return null;
+        }
+        long removedTimestamp = decoder.timestamp();
+        SortedMap<Origin, OriginProgress> origins = new TreeMap<>();
+        for (long count = decoder.number(); count > 0; count--) {
+            origins.put(decoder.origin(), decoder.progress());
+        }
+        return new MapProgress(
+                origins,
+                removedTimestamp,
+                kind % 2 == 0 ? ForgottenOrigins.decode(decoder) : ForgottenOrigins.NONE,
+                kind > 2 ? LostRecords.decode(decoder) : LostRecords.NONE);
+    }
+
+    private static List<Content> decodeContents(Decoder decoder) throws InvalidStateException {
+        List<Content> contents = new ArrayList<>();
+        for (long count = decoder.number(); count > 0; count--) {
+            String from = decoder.text();
+            String to = decoder.text();
+            List<KeyEntry> entries = new ArrayList<>();
+            for (long entryCount = decoder.number(); entryCount > 0; entryCount--) {
+                entries.add(decoder.entry());
+            }
+            contents.add(new Content(from, to, entries));
+        }
+        return contents;
+    }
+}

@@ -1,0 +1,2 @@
+/// Compares the map with that of another member, and copies the differences.
+package dev.rumor.state.sync;

@@ -1,0 +1,71 @@
+package dev.rumor.state.apply;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rumor.protocol.Event;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.log.Position;
+import dev.rumor.state.IdleHost;
+import dev.rumor.state.TestNode;
+import dev.rumor.state.entry.Change;
+import dev.rumor.state.entry.KeyEntry;
+import dev.rumor.state.entry.Lifetime;
+import dev.rumor.state.entry.LoggedRecord;
+import dev.rumor.state.entry.StateRecord;
+import dev.rumor.state.entry.Writes;
+import dev.rumor.state.map.StateMap;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Where a restarted node continues to read a log.
+class LogFollowerTest {
+
+    private static final Origin WRITER = new Origin("writer", 1);
+
+    private final StateMap map = new StateMap();
+    private final LogFollower follower = new LogFollower(new Host(), map, TestNode.LIMITS);
+    private final List<LoggedRecord> log = new ArrayList<>();
+    private final List<Long> reads = new ArrayList<>();
+
+    private final class Host extends IdleHost {
+
+        @Override
+        public void read(long read, Origin origin, long after, long upTo) {
+            reads.add(after);
+            follower.received(
+                    read,
+                    upTo,
+                    log.stream().filter(each -> each.number() > after).toList(),
+                    events -> {});
+        }
+    }
+
+    private void start(long... numbers) {
+        for (long number : numbers) {
+            Change change = new Change("k" + number, new byte[1], Lifetime.PERMANENT, new Writes(0, List.of()));
+            log.add(new LoggedRecord(number, number, new StateRecord(number, List.of(change)).encode()));
+        }
+        List<Position> ends =
+                log.stream().map(each -> new Position(each.number(), 1)).toList();
+        follower.start(new Event.StoredLog(WRITER, Position.START, ends, List.of(), List.of()), true);
+    }
+
+    /// The saved map has this number from a copy, whose source had followed another continuation of the log.
+    @ParameterizedTest
+    @ValueSource(longs = {15, 25})
+    void a_number_that_the_log_lacks_hides_no_record(long copied) {
+        map.skip(WRITER, copied);
+        start(10, 20);
+        assertThat(map.list("")).extracting(KeyEntry::key).containsExactly("k10", "k20");
+    }
+
+    @Test
+    void applied_records_are_not_read_again() {
+        map.skip(WRITER, 10);
+        start(10, 20);
+        assertThat(reads).containsExactly(10L);
+    }
+}

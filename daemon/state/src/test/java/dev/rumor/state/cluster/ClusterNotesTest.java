@@ -1,0 +1,50 @@
+package dev.rumor.state.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.state.entry.InvalidStateException;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+/// Data directories contain these bytes, so they must never change.
+class ClusterNotesTest {
+
+    private static final String WITHOUT_TAIL = "0202e803000000000000feffffffffffffff01016207090101610500";
+    private static final String WITH_TAIL = WITHOUT_TAIL + "d007000000000000";
+
+    private static ClusterNotes notes(long reachedMillis) {
+        return new ClusterNotes(
+                ClusterNotes.Synchronised.YES,
+                1_000,
+                -2,
+                reachedMillis,
+                new TreeMap<>(Map.of(new Origin("b", 7), 9L)),
+                new TreeSet<>(Set.of(new Origin("a", 5))));
+    }
+
+    private static ClusterNotes decode(String hex) throws InvalidStateException {
+        return ClusterNotes.decode(HexFormat.of().parseHex(hex));
+    }
+
+    @Test
+    void the_reached_time_is_optional() throws InvalidStateException {
+        assertThat(decode(WITHOUT_TAIL)).isEqualTo(notes(0));
+    }
+
+    @Test
+    void the_reached_time_follows_all_other_fields() throws InvalidStateException {
+        assertThat(HexFormat.of().formatHex(notes(2_000).encode())).isEqualTo(WITH_TAIL);
+        assertThat(decode(WITH_TAIL)).isEqualTo(notes(2_000));
+    }
+
+    @Test
+    void an_incomplete_time_is_invalid() {
+        assertThatThrownBy(() -> decode(WITHOUT_TAIL + "d007")).isInstanceOf(InvalidStateException.class);
+    }
+}

@@ -1,0 +1,410 @@
+package dev.rumor.state.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rumor.protocol.Effect;
+import dev.rumor.protocol.Event;
+import dev.rumor.protocol.Status;
+import dev.rumor.protocol.Status.Reachability;
+import dev.rumor.protocol.cluster.Details;
+import dev.rumor.protocol.cluster.Member;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.message.Message;
+import dev.rumor.protocol.version.ClusterVersion;
+import dev.rumor.state.Replica;
+import dev.rumor.state.entry.Draft;
+import dev.rumor.state.entry.KeyEntry;
+import dev.rumor.state.entry.Limits;
+import dev.rumor.state.entry.LoggedRecord;
+import dev.rumor.state.entry.Preparation;
+import dev.rumor.state.entry.StateEvent;
+import dev.rumor.state.entry.StateRecord;
+import dev.rumor.state.map.Snapshot;
+import dev.rumor.state.map.StateMap;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Replicas with different capacities, in simulated time.
+class MemoryShortageTest {
+
+    private static final long SMALL = 20_000;
+    private static final long LARGE = 1_000_000;
+
+    private final List<Node> nodes = new ArrayList<>();
+    private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
+    private boolean isSecure;
+    private boolean isPartitioned;
+    private boolean hasOldVersion;
+    private int maxMemoryEighths = 16;
+    private long nanos;
+
+    private final class Node implements Replica.Host {
+        final Origin origin;
+        final long link = nodes.size() + 1;
+        final List<LoggedRecord> log = new ArrayList<>();
+        final List<String> warnings = new ArrayList<>();
+        Replica replica;
+        Details details = Details.NONE;
+        boolean isAbsent;
+        String software = "0.3.0";
+        long unloadedMemory;
+        long maxMemory;
+
+        /// All members have removed the records of this node up to this number.
+        int trimmed;
+
+        Node(String name, long capacity, String... ignored) {
+            origin = new Origin(name, 1);
+            nodes.add(this);
+            start(new StateMap(), capacity, ignored);
+        }
+
+        void start(StateMap map, long capacity, String... ignored) {
+            long memory = capacity * maxMemoryEighths / 8;
+            Limits limits = new Limits(100_000, 1 << 30, 10_000, capacity, memory, List.of(ignored));
+            details = Details.NONE;
+            replica = new Replica(this, map, limits, Duration.ofSeconds(30));
+            nodes.forEach(each -> replica.effectPerformed(new Effect.Deliver(each.origin, 0, each.log.size())));
+            replica.effectPerformed(new Effect.Ready(origin));
+            for (Node other : nodes) {
+                if (other != this) {
+                    replica.effectPerformed(new Effect.Accept(other.link, other.origin.name()));
+                    other.replica.effectPerformed(new Effect.Accept(link, origin.name()));
+                }
+            }
+            run(6);
+        }
+
+        /// Returns the reason of a refusal, or an empty string.
+        String write(Draft draft) {
+            assertThat(replica.acceptsWrites()).isTrue();
+            Preparation result = replica.prepare(List.of(draft));
+            if (result instanceof Preparation.Ready(StateRecord record)) {
+                append(record);
+                run(0);
+                return "";
+            }
+            return ((Preparation.Rejected) result).reason();
+        }
+
+        void put(String prefix, int count, int bytes) {
+            for (int k = 0; k < count; k++) {
+                assertThat(write(Draft.put(prefix + k, new byte[bytes]))).isEmpty();
+            }
+        }
+
+        void delete(String prefix, int count) {
+            for (int k = 0; k < count; k++) {
+                assertThat(write(Draft.delete(prefix + k))).isEmpty();
+            }
+        }
+
+        List<String> keys() {
+            return replica.map().list("").stream().map(KeyEntry::key).toList();
+        }
+
+        @Override
+        public void read(long read, Origin from, long after, long upTo) {
+            Node writer = nodes.stream()
+                    .filter(each -> each.origin.equals(from))
+                    .findAny()
+                    .orElseThrow();
+            Replica reader = replica;
+            long end = Math.min(upTo, after + 10);
+            tasks.add(() -> {
+                if (after < writer.trimmed) {
+                    reader.recordsMissing(read, writer.trimmed);
+                } else {
+                    reader.recordsRead(read, end, List.copyOf(writer.log.subList((int) after, (int) end)));
+                }
+            });
+        }
+
+        @Override
+        public void append(StateRecord record) {
+            log.add(new LoggedRecord(log.size() + 1, 0, record.encode()));
+            tasks.add(this::deliver);
+        }
+
+        void deliver() {
+            for (Node each : isPartitioned ? List.of(this) : nodes) {
+                each.replica.effectPerformed(new Effect.Deliver(origin, 0, log.size()));
+            }
+        }
+
+        @Override
+        public void send(long to, byte[] message) {
+            if (!isPartitioned) {
+                Effect received = new Effect.ReceiveState(link, new Message.StateSync(message));
+                tasks.add(() -> nodes.get((int) to - 1).replica.effectPerformed(received));
+            }
+        }
+
+        @Override
+        public void post(Event event) {
+            if (event instanceof Event.DetailChanged(String name, String value) && !hasOldVersion) {
+                details = details.with(name, value);
+            }
+        }
+
+        @Override
+        public Status status() {
+            List<Status.MemberStatus> members = nodes.stream()
+                    .map(each -> new Status.MemberStatus(
+                            new Member(each.origin, 1, true, 0, false, List.of(), each.software)
+                                    .withDetails(each.details),
+                            each.isAbsent ? Reachability.ABSENT : Reachability.CONNECTED))
+                    .toList();
+            return hasOldVersion
+                    ? new Status(origin, true, members, List.of(), 0, 0, ClusterVersion.V0_2, List.of("large"))
+                    : new Status(origin, true, members, List.of(), 0, 0, ClusterVersion.parse("0.3"), List.of());
+        }
+
+        @Override
+        public void changed(List<StateEvent> events) {
+            maxMemory = Math.max(maxMemory, replica.memory());
+        }
+
+        @Override
+        public long unloadedMemory() {
+            return unloadedMemory;
+        }
+
+        @Override
+        public boolean verifiesCopies() {
+            return isSecure;
+        }
+
+        @Override
+        public void warn(String text) {
+            warnings.add(text);
+        }
+
+        @Override
+        public long nanos() {
+            return nanos;
+        }
+
+        @Override
+        public long wallMillis() {
+            return 1_000_000 + nanos / 1_000_000;
+        }
+    }
+
+    private void run(int seconds) {
+        for (int k = 0; k <= seconds; k++) {
+            if (k > 0) {
+                nanos += Duration.ofSeconds(1).toNanos();
+                nodes.forEach(each -> each.replica.wake());
+            }
+            while (!tasks.isEmpty()) {
+                tasks.remove().run();
+            }
+        }
+    }
+
+    @Test
+    void a_writer_considers_only_present_members_that_it_does_not_ignore() {
+        Node large = new Node("large", LARGE);
+        Node ignoring = new Node("ignoring", LARGE, "small");
+        Node small = new Node("small", SMALL);
+        run(6);
+        large.put("k", 14, 1_000);
+        assertThat(large.write(Draft.put("more", new byte[1_000]))).contains("the member small");
+        assertThat(ignoring.write(Draft.put("more", new byte[1_000]))).isEmpty();
+        small.isAbsent = true;
+        run(6);
+        large.put("later", 1, 1_000);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false, 1000", "false, true, 10", "true, false, 10", "true, true, 1000"})
+    void a_small_member_stops_and_recovers_after_deletions(boolean secure, boolean trims, int bytes) {
+        isSecure = secure;
+        Node large = new Node("large", LARGE, "small");
+        Node other = new Node("other", LARGE);
+        Node small = new Node("small", SMALL);
+        large.put("k", 300, bytes);
+        run(100);
+        assertThat(small.replica.isReady()).isFalse();
+        assertThat(small.maxMemory).isLessThanOrEqualTo(2 * SMALL);
+        assertThat(small.replica.map().applied(large.origin))
+                .isEqualTo(small.keys().size());
+        assertThat(small.details.has(Details.TOO_SMALL)).isTrue();
+        assertThat(small.replica.usage().neededMemory()).isGreaterThanOrEqualTo(large.replica.memory());
+        assertThat(small.replica.reliesOnOthers()).isTrue();
+        assertThat(other.write(Draft.put("not limited", new byte[bytes]))).isEmpty();
+        assertThat(large.keys()).hasSize(301);
+
+        large.trimmed = trims ? large.log.size() : 0;
+        large.delete("k", 295);
+        run(60);
+        assertThat(small.replica.isReady()).isTrue();
+        assertThat(small.replica.isUnloaded()).isFalse();
+        assertThat(small.details.has(Details.TOO_SMALL)).isFalse();
+        run(100);
+        assertThat(nodes).allSatisfy(each -> assertThat(each.keys()).hasSize(6));
+    }
+
+    @Test
+    void a_small_member_recovers_if_no_key_remains() {
+        isSecure = true;
+        Node large = new Node("large", LARGE, "small");
+        new Node("other", LARGE);
+        Node small = new Node("small", SMALL);
+        large.put("k", 300, 10);
+        large.delete("k", 300);
+        run(60);
+        assertThat(small.replica.isReady()).isTrue();
+        assertThat(small.keys()).isEmpty();
+    }
+
+    @Test
+    void a_small_member_also_recovers_while_the_cluster_version_allows_no_details() {
+        hasOldVersion = true;
+        Node large = new Node("large", LARGE);
+        large.software = "0.1.0";
+        Node small = new Node("small", SMALL);
+        large.put("k", 100, 1_000);
+        run(200);
+        assertThat(small.replica.isReady()).isFalse();
+        large.delete("k", 95);
+        run(200);
+        assertThat(small.replica.isReady()).isTrue();
+        assertThat(nodes).allSatisfy(each -> assertThat(each.keys()).hasSize(5));
+    }
+
+    @Test
+    void small_members_do_not_rely_on_each_other_while_the_cluster_version_allows_no_details() {
+        hasOldVersion = true;
+        List.of("a", "b", "c").forEach(name -> new Node(name, SMALL).software = "0.3.0 (held at 0.2)");
+        isPartitioned = true;
+        nodes.forEach(each -> each.put(each.origin.name(), 14, 1_000));
+        isPartitioned = false;
+        nodes.forEach(Node::deliver);
+        run(200);
+        assertThat(nodes).allSatisfy(each -> {
+            assertThat(each.replica.isTooSmall()).isTrue();
+            assertThat(each.replica.reliesOnOthers()).isFalse();
+            assertThat(each.keys()).contains(each.origin.name() + 13);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void deletions_of_unknown_keys_make_no_member_too_small(boolean isWriterLarge) {
+        maxMemoryEighths = 9;
+        Node writer = new Node("writer", isWriterLarge ? LARGE : SMALL);
+        new Node("small", SMALL);
+        new Node("absent", SMALL).isAbsent = true;
+        run(6);
+        writer.put("k", 14, 1_000);
+        String refusal = "";
+        for (int k = 0; k < 100 && refusal.isEmpty(); k++) {
+            refusal = writer.write(Draft.delete("unknown" + k));
+            assertThat(nodes).noneMatch(each -> each.replica.isTooSmall());
+        }
+        assertThat(refusal).contains(isWriterLarge ? "the member small" : "this node", "does not exist");
+        writer.delete("k", 14);
+        assertThat(nodes).allSatisfy(each -> assertThat(each.keys()).isEmpty());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_copy_stops_at_the_limit_and_succeeds_with_more_memory(boolean secure) {
+        isSecure = secure;
+        Node large = new Node("large", 10 * LARGE);
+        new Node("other", 10 * LARGE);
+        large.put("k", 1_000, 1_000);
+        large.trimmed = large.log.size();
+        Node small = new Node("small", 200_000);
+        run(100);
+        assertThat(small.replica.isTooSmall()).isTrue();
+        assertThat(small.maxMemory).isLessThan(400_000 + 270_000);
+        assertThat(small.warnings).noneMatch(each -> each.contains("lost"));
+        assertThat(large.keys()).hasSize(1_000);
+
+        // Two unconfirmed copies would not fit if they did not share their entries.
+        small.start(new StateMap(small.replica.map().snapshot()), LARGE);
+        assertThat(small.replica.isReady()).isTrue();
+        assertThat(small.keys()).isEqualTo(large.keys());
+    }
+
+    @Test
+    void no_member_gives_up_the_keys_of_a_saved_map_that_is_too_large() {
+        Node first = new Node("first", LARGE);
+        first.put("k", 100, 1_000);
+        first.trimmed = first.log.size();
+        Snapshot saved = first.replica.map().snapshot();
+        first.unloadedMemory = first.replica.memory();
+        first.start(new StateMap(), SMALL);
+        Node second = new Node("second", LARGE);
+        run(200);
+        assertThat(first.replica.isUnloaded()).isTrue();
+        assertThat(first.replica.reliesOnOthers()).isFalse();
+        assertThat(first.replica.acceptsWrites()).isFalse();
+        assertThat(second.replica.isReady()).isFalse();
+
+        first.unloadedMemory = 0;
+        first.start(new StateMap(saved), LARGE);
+        run(100);
+        assertThat(nodes).allSatisfy(each -> assertThat(each.keys()).hasSize(100));
+    }
+
+    @Test
+    void values_beyond_the_capacity_do_not_prevent_the_deletion_of_an_unknown_key() {
+        List.of("a", "b").forEach(name -> new Node(name, SMALL));
+        isPartitioned = true;
+        nodes.forEach(each -> each.put(each.origin.name(), 10, 1_598));
+        isPartitioned = false;
+        nodes.forEach(Node::deliver);
+        run(6);
+        assertThat(nodes).allMatch(each -> each.replica.memory() == 2 * SMALL);
+        for (int k = 0; k < 20; k++) {
+            nodes.getFirst().delete("unknown" + k, 1);
+            assertThat(nodes).allMatch(each -> each.replica.isReady());
+            run(15);
+        }
+    }
+
+    private void makeThreeMembersTooSmall() {
+        List.of("a", "b", "c").forEach(name -> new Node(name, SMALL));
+        isPartitioned = true;
+        nodes.forEach(each -> each.put(each.origin.name(), 14, 1_000));
+        isPartitioned = false;
+        nodes.forEach(Node::deliver);
+        run(20);
+    }
+
+    @Test
+    void a_member_that_restarts_with_too_many_records_applies_its_own_and_accepts_deletions() {
+        makeThreeMembersTooSmall();
+        Node last = nodes.getLast();
+        last.start(new StateMap(), SMALL);
+        run(20);
+        last.delete("c", 14);
+        last.delete("a", 14);
+        run(100);
+        assertThat(nodes).allSatisfy(each -> assertThat(each.keys()).hasSize(14).allMatch(key -> key.startsWith("b")));
+    }
+
+    @Test
+    void clients_can_delete_keys_if_all_members_are_too_small() {
+        makeThreeMembersTooSmall();
+        assertThat(nodes).noneMatch(each -> each.replica.isReady() || each.replica.reliesOnOthers());
+
+        nodes.getFirst().delete("a", 14);
+        nodes.getFirst().delete("b", 14);
+        run(100);
+        assertThat(nodes).allSatisfy(each -> {
+            assertThat(each.replica.isReady()).isTrue();
+            assertThat(each.keys()).hasSize(14).allMatch(key -> key.startsWith("c"));
+        });
+    }
+}

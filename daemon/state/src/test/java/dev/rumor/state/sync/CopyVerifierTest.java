@@ -1,0 +1,274 @@
+package dev.rumor.state.sync;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rumor.protocol.Effect;
+import dev.rumor.protocol.Event;
+import dev.rumor.protocol.Status;
+import dev.rumor.protocol.cluster.Member;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.message.Message;
+import dev.rumor.state.Replica;
+import dev.rumor.state.TestNode;
+import dev.rumor.state.entry.Draft;
+import dev.rumor.state.entry.InvalidStateException;
+import dev.rumor.state.entry.Lifetime;
+import dev.rumor.state.entry.StateEvent;
+import dev.rumor.state.entry.StateRecord;
+import dev.rumor.state.map.WriterState;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// A compromised member answers the requests of a replica with a forged map.
+class CopyVerifierTest {
+
+    private final TestNode writer = new TestNode("writer");
+    private final TestNode honest = new TestNode("honest");
+    private final TestNode attacker = new TestNode("attacker");
+    private final TestNode victim = new TestNode("victim");
+    private final List<TestNode> members = List.of(writer, honest, attacker, victim);
+    private final Replica replica = new Replica(new Host(), victim.map, TestNode.LIMITS, Duration.ofSeconds(30));
+    private final ArrayDeque<Effect> answers = new ArrayDeque<>();
+    private final List<String> refusals = new ArrayList<>();
+    private final List<String> repeated = new ArrayList<>();
+    private boolean isNew;
+    private long nanos;
+
+    /// All records of its log are trimmed.
+    private final class Host implements Replica.Host {
+
+        @Override
+        public void read(long read, Origin origin, long after, long upTo) {
+            replica.recordsMissing(read, upTo);
+        }
+
+        @Override
+        public void send(long link, byte[] message) {
+            try {
+                SyncMessage.Request request = (SyncMessage.Request) SyncMessage.decode(message);
+                byte[] answer =
+                        MapSync.answer(request, members.get((int) link).map).encode();
+                answers.add(new Effect.ReceiveState(link, new Message.StateSync(answer)));
+            } catch (InvalidStateException e) {
+                throw new AssertionError(e);
+            }
+        }
+
+        @Override
+        public Status status() {
+            List<Status.MemberStatus> all = members.stream()
+                    .map(node -> new Member(node.origin, 1, node != victim || !isNew, 0, false, List.of("host:1"), "1"))
+                    .map(member -> new Status.MemberStatus(member, Status.Reachability.CONNECTED))
+                    .toList();
+            return new Status(victim.origin, true, all, List.of(), 0, 0);
+        }
+
+        @Override
+        public boolean verifiesCopies() {
+            return true;
+        }
+
+        @Override
+        public void copyRefused(String text) {
+            refusals.add(text);
+        }
+
+        @Override
+        public void changed(List<StateEvent> events) {
+            victim.events.addAll(events);
+        }
+
+        @Override
+        public void append(StateRecord record) {
+            record.changes().forEach(change -> repeated.add(change.key()));
+        }
+
+        @Override
+        public void post(Event event) {}
+
+        @Override
+        public void warn(String text) {}
+
+        @Override
+        public long nanos() {
+            return nanos;
+        }
+
+        @Override
+        public long wallMillis() {
+            return victim.now;
+        }
+    }
+
+    @BeforeEach
+    void writeAValue() {
+        honest.receive(writer.put("key", "true"));
+    }
+
+    private void connect(TestNode... nodes) {
+        Stream.of(nodes)
+                .forEach(node -> replica.effectPerformed(new Effect.Accept(members.indexOf(node), node.origin.name())));
+        replica.effectPerformed(new Effect.Ready(victim.origin));
+    }
+
+    private void trim(TestNode node) {
+        replica.effectPerformed(new Effect.Deliver(node.origin, 0, node.map.applied(node.origin)));
+    }
+
+    private void runSeconds(int seconds) {
+        for (int second = 0; second < seconds; second++) {
+            while (!answers.isEmpty()) {
+                replica.effectPerformed(answers.remove());
+            }
+            nanos += 1_000_000_000L;
+            replica.wake();
+        }
+    }
+
+    private void forge(long millisLater) {
+        TestNode impostor = new TestNode("writer");
+        impostor.now += millisLater;
+        attacker.receive(impostor.put("key", "forged"));
+    }
+
+    @Test
+    void aForgedValueIsRefusedAndTwoOtherMembersFillTheGap() {
+        forge(0);
+        trim(writer);
+        connect(writer, honest, attacker);
+        runSeconds(5);
+        assertThat(victim.takeChanges()).containsExactly("key: null -> true");
+        assertThat(victim.map.versionVector()).isEqualTo(writer.map.versionVector());
+        assertThat(refusals.getFirst()).contains("'key'", "attacker and honest");
+    }
+
+    @Test
+    void aDisputedValueIsNeitherCopiedNorSkipped() {
+        forge(0);
+        trim(writer);
+        connect(honest, attacker);
+        runSeconds(100);
+        assertThat(victim.values()).isEmpty();
+        assertThat(victim.map.applied(writer.origin)).isZero();
+    }
+
+    @Test
+    void aForgedLaterWriteDoesNotHideTheValueFromANewMember() {
+        isNew = true;
+        forge(1000);
+        connect(writer, honest, attacker);
+        runSeconds(20);
+        assertThat(victim.takeChanges()).containsExactly("key: null -> true");
+        assertThat(replica.isReady()).isTrue();
+    }
+
+    @Test
+    void forgedProgressNeitherDeletesKeysNorHidesLaterWrites() {
+        victim.receiveAll(writer);
+        attacker.map.skip(writer.origin, 1L << 50);
+        connect(writer, honest, attacker);
+        runSeconds(100);
+        victim.receive(writer.put("later", "true"));
+        assertThat(victim.values()).containsExactly("key=true", "later=true");
+        assertThat(refusals).isNotEmpty();
+        assertThat(repeated).isEmpty();
+    }
+
+    @Test
+    void theOnlySourceOfMissingRecordsIsTrustedOnlyForTheirOrigin() {
+        victim.receiveAll(writer);
+        attacker.receiveAll(writer);
+        attacker.put("own", "true");
+        forge(1000);
+        trim(attacker);
+        connect(writer, honest, attacker);
+        runSeconds(100);
+        assertThat(victim.values()).containsExactly("key=true", "own=true");
+        assertThat(victim.map.applied(writer.origin)).isEqualTo(writer.map.applied(writer.origin));
+    }
+
+    @Test
+    void aNewMemberTrustsItsOnlyContact() {
+        isNew = true;
+        connect(honest);
+        runSeconds(2);
+        assertThat(replica.acceptsWrites()).isFalse();
+        runSeconds(3);
+        assertThat(replica.acceptsWrites()).isTrue();
+        assertThat(victim.values()).containsExactly("key=true");
+    }
+
+    @Test
+    void twoMembersRestoreALostValue() {
+        victim.map.skip(writer.origin, writer.map.applied(writer.origin));
+        connect(writer, honest);
+        runSeconds(1);
+        assertThat(victim.values()).containsExactly("key=true");
+    }
+
+    @Test
+    void theOnlySourceIsNotTrustedForAnotherMember() {
+        attacker.receiveAll(writer);
+        forge(1000);
+        trim(writer);
+        connect(attacker);
+        runSeconds(100);
+        assertThat(victim.values()).isEmpty();
+    }
+
+    @Test
+    void theOnlyMemberThatHasAWriteRepeatsIt() {
+        attacker.receiveAll(writer);
+        writer.put("key", "newer");
+        victim.receiveAll(writer);
+        Stream.of(honest, attacker).forEach(each -> each.map.skip(writer.origin, writer.map.applied(writer.origin)));
+        connect(honest, attacker);
+        runSeconds(1);
+        assertThat(repeated)
+                .as("while the writer may still report a newer value")
+                .isEmpty();
+        runSeconds(59);
+        assertThat(repeated).containsOnly("key");
+    }
+
+    /// Only the victim has a while-up value of the writer. All other members have passed its record.
+    private void loseWhileUpValue(String key) {
+        members.forEach(each -> each.map.setPresence(writer.origin, WriterState.REACHABLE));
+        Stream.of(attacker, victim).forEach(each -> each.receiveAll(writer));
+        TestNode beforeTheLoss = new TestNode("writer");
+        beforeTheLoss.put("key", "true");
+        victim.receive(beforeTheLoss.write(new Draft(key, new byte[] {'1'}, Lifetime.WHILE_UP, null)));
+        long last = victim.map.applied(writer.origin);
+        Stream.of(writer, honest, attacker).forEach(each -> each.map.skip(writer.origin, last));
+    }
+
+    @Test
+    void aWhileUpValueEndsIfItsWriterHasLostItToo() {
+        loseWhileUpValue("up");
+        connect(writer, honest, attacker);
+        runSeconds(120);
+        assertThat(victim.values()).containsExactly("key=true");
+        assertThat(repeated).isEmpty();
+    }
+
+    @Test
+    void aLostWhileUpValueDoesNotDeleteTheValueThatItsWriterStillHas() {
+        loseWhileUpValue("key");
+        connect(writer, honest, attacker);
+        runSeconds(120);
+        assertThat(repeated).isEmpty();
+    }
+
+    @Test
+    void otherMembersCannotEndAWhileUpValueByLackingIt() {
+        loseWhileUpValue("up");
+        connect(honest, attacker);
+        runSeconds(120);
+        assertThat(victim.values()).containsExactly("key=true", "up=1");
+    }
+}
