@@ -18,6 +18,7 @@ import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.rumor.api.Authenticator;
 import dev.rumor.node.ListenerSubscription;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -83,7 +84,7 @@ class ArchitectureTest {
         storage    | storage wire state protocol
         security   | security api client
         tcp        | tcp history rollouts services requests api net security host wire storage protocol client
-        history    | history api net state protocol client
+        history    | history api net storage state protocol client
         host       | host history api net wire storage state protocol client
         api        | api protocol.log client
         requests   | requests history rollouts services api security host wire state protocol client
@@ -114,6 +115,36 @@ class ArchitectureTest {
                 .dependOnClassesThat(
                         resideInAPackage("dev.rumor..").and(DescribedPredicate.not(resideInAnyPackage(packages))))
                 .check(CLASSES);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        state   | entry store map history apply sync cluster rollout
+        host    | records watch keys
+        storage | log keys legacy
+        """)
+    void aSubpackageUsesOnlyThoseBeforeIt(String parent, String order) {
+        List<String> packages = Stream.of(order.split(" "))
+                .map(each -> "dev.rumor." + parent + "." + each)
+                .collect(Collectors.toCollection(ArrayList::new));
+        if (parent.equals("state")) {
+            packages.add("dev.rumor.state"); // the replica uses all its parts
+        }
+        for (int k = 0; k < packages.size() - 1; k++) {
+            noClasses()
+                    .that()
+                    .resideInAPackage(packages.get(k))
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAnyPackage(packages.subList(k + 1, packages.size()).toArray(String[]::new))
+                    .check(CLASSES);
+        }
+    }
+
+    @Test
+    void onlyTheStoreOfTheKeysUsesSqlite() {
+        onlyIn("org.sqlite..", resideInAPackage("dev.rumor.storage.keys")).check(CLASSES);
+        onlyIn("java.sql..", resideInAPackage("dev.rumor.storage.keys")).check(CLASSES);
     }
 
     /// The table above has the same rule for HTTP. This front end shares its package with the transport.

@@ -10,6 +10,10 @@ public final class NodeException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
+    public static final String NOT_SYNCHRONISED =
+            "the node is not ready: it has not synchronised with its cluster yet; check its --seeds and its log,"
+                    + " or start it with --first if it is the first node of a new cluster";
+
     /// Why a failed condition has no current id.
     private enum Obstacle {
         NONE,
@@ -92,9 +96,6 @@ public final class NodeException extends RuntimeException {
 
     /// The node cannot answer, because it has never had the keys and the members of its cluster.
     public static NodeException notSynchronised() {
-        return new NodeException(
-                ErrorCode.NOT_READY,
-                "the node is not ready: it has not synchronised with its cluster yet; check its --seeds and its log,"
-                        + " or start it with --first if it is the first node of a new cluster");
+        return new NodeException(ErrorCode.NOT_READY, NOT_SYNCHRONISED);
     }
 }

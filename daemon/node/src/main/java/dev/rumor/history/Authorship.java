@@ -32,14 +32,6 @@ public record Authorship(String label, String message) {
                 verifiedName.isEmpty() ? label(note.user(), false) : label(verifiedName, true), note.message());
     }
 
-    static Authorship ofRecord(String label, Attributes attributes) {
-        if (attributes.isEmpty()) {
-            return label.isEmpty() ? NONE : new Authorship(label, "");
-        }
-        Optional<String> stored = attributes.author().map(each -> label(each.name(), each.isVerified()));
-        return new Authorship(stored.orElse(label), attributes.message());
-    }
-
     private static String label(String name, boolean isVerified) {
         String cut = name.substring(0, Math.min(name.length(), MAX_NAME_LENGTH));
         return cut.isEmpty() ? "" : (isVerified ? "+" : "?") + cut;

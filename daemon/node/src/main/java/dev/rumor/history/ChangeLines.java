@@ -3,24 +3,23 @@ package dev.rumor.history;
 import dev.rumor.client.text.TerminalText;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.state.apply.ReplicaEffect;
+import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Change;
-import dev.rumor.state.entry.StateRecordId;
 import dev.rumor.state.entry.SystemKeys;
-import java.util.ArrayList;
+import dev.rumor.state.history.Purges;
+import dev.rumor.state.history.Revision;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
+import org.slf4j.Logger;
 
-/// Collects the lines of the setting `log-changes`. They never contain a value.
-final class ChangeLines {
+/// Creates the lines of the setting `log-changes`. They never contain a value.
+public final class ChangeLines {
 
     /// The end of each log at the start. The node applies these records again.
     private final Map<Origin, Long> logged = new HashMap<>();
 
-    private final List<Supplier<String>> lines = new ArrayList<>();
-
-    void start(Event.Started started) {
+    public void start(Event.Started started) {
         for (Event.StoredLog log : started.logs()) {
             if (!log.runEnds().isEmpty()) {
                 logged.put(log.origin(), log.runEnds().getLast().number());
@@ -28,35 +27,30 @@ final class ChangeLines {
         }
     }
 
-    void add(StateRecordId id, Change change, Authorship by) {
-        if (id.number() <= logged.getOrDefault(id.origin(), 0L)) {
+    /// Any thread can call this method after the start.
+    public void log(ReplicaEffect.Applied applied, Logger log) {
+        if (applied.id().number() <= logged.getOrDefault(applied.id().origin(), 0L)) {
             return;
         }
-        if (SystemKeys.contains(change.key())) {
-            Purges.purgedKey(change.key(), change.value()).ifPresent(key -> add("purge", key, id, by));
-        } else {
-            add(change.value() == null ? "delete" : "set", change.key(), id, by);
+        Attributes attributes = applied.record().attributes();
+        String author = new Authorship(Revision.authorOf(applied.topic(), attributes), "")
+                .author()
+                .map(each -> " author=" + quote(each.name()) + " verified=" + each.isVerified())
+                .orElse("");
+        String end = " id=" + applied.id() + author
+                + (attributes.message().isEmpty() ? "" : " message=" + quote(attributes.message()));
+        for (Change change : applied.record().changes()) {
+            if (SystemKeys.contains(change.key())) {
+                Purges.purgedKey(change.key(), change.value())
+                        .ifPresent(key -> log.info("change: purge key={}{}", quote(key), end));
+            } else {
+                log.info("change: {} key={}{}", change.value() == null ? "delete" : "set", quote(change.key()), end);
+            }
         }
-    }
-
-    private void add(String action, String key, StateRecordId id, Authorship by) {
-        lines.add(() -> {
-            String author = by.author()
-                    .map(each -> " author=" + quote(each.name()) + " verified=" + each.isVerified())
-                    .orElse("");
-            String message = by.message().isEmpty() ? "" : " message=" + quote(by.message());
-            return "change: " + action + " key=" + quote(key) + " id=" + id + author + message;
-        });
     }
 
     /// A text can end neither its field nor its line.
     private static String quote(String text) {
         return '"' + TerminalText.escape(text.replace("\\", "\\\\")).replace("\"", "\\\"") + '"';
-    }
-
-    List<Supplier<String>> take() {
-        List<Supplier<String>> taken = List.copyOf(lines);
-        lines.clear();
-        return taken;
     }
 }

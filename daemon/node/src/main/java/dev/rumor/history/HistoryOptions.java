@@ -1,5 +1,6 @@
 package dev.rumor.history;
 
+import dev.rumor.state.history.StoredHistory;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -12,5 +13,17 @@ public record HistoryOptions(Optional<Path> directory, int values, long maxBytes
 
     public static HistoryOptions inMemory() {
         return new HistoryOptions(Optional.empty(), 10, 1 << 20, false, LoggerFactory.getLogger("rumor"));
+    }
+
+    /// The history uses at most a sixteenth of the disk. Some network file systems always report a size of 0.
+    public StoredHistory.Options limits() {
+        long disk = directory
+                .map(path -> path.toFile().getTotalSpace())
+                .filter(size -> size > 0)
+                .orElse(Long.MAX_VALUE);
+        return new StoredHistory.Options(
+                values,
+                Math.min(maxBytes, disk / 16),
+                Math.min(8 << 20, Runtime.getRuntime().maxMemory() / 128));
     }
 }

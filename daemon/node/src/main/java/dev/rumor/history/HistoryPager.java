@@ -7,7 +7,13 @@ import dev.rumor.client.ErrorCode;
 import dev.rumor.client.HistoryEntry;
 import dev.rumor.client.HistoryPage;
 import dev.rumor.client.HistoryQuery;
-import java.io.IOException;
+import dev.rumor.client.KeyAttributes;
+import dev.rumor.client.KeyValue;
+import dev.rumor.client.RecordId;
+import dev.rumor.state.entry.Lifetime;
+import dev.rumor.state.history.HistoryView;
+import dev.rumor.state.history.KeyTimeline;
+import dev.rumor.state.history.Revision;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -61,7 +67,7 @@ public final class HistoryPager {
         this.after = query.page().isEmpty() ? new Place(Long.MAX_VALUE, "") : Place.parse(query.page());
     }
 
-    public HistoryPage read(HistoryView view, Predicate<String> mayRead) throws IOException {
+    public HistoryPage read(HistoryView view, Predicate<String> mayRead) {
         TreeMap<Place, Found> newest = new TreeMap<>(Place.ORDER);
         long begins = view.horizon();
         for (KeyTimeline key = view.next(); key != null; key = view.next()) {
@@ -75,12 +81,12 @@ public final class HistoryPager {
         long bytes = 0;
         for (Map.Entry<Place, Found> each : newest.entrySet()) {
             Found found = each.getValue();
-            bytes += RevisionCodec.size(each.getKey().key(), found.revision());
+            bytes += found.revision().size(each.getKey().key());
             if (entries.size() == query.limit() || bytes > MAX_BYTES && !entries.isEmpty()) {
                 break;
             }
             last = each.getKey();
-            entries.add(found.revision().toEntry(last.key(), found.followsGap(), found.next()));
+            entries.add(entry(last.key(), found));
         }
         return new HistoryPage(
                 entries,
@@ -107,5 +113,30 @@ public final class HistoryPager {
                 }
             }
         }
+    }
+
+    static RecordId id(Revision write) {
+        return RecordId.parse(write.version().id().toString());
+    }
+
+    private static HistoryEntry entry(String key, Found found) {
+        Revision write = found.revision();
+        Optional<Instant> expires = Optional.of(write.lifetime().expiresMillis())
+                .filter(each -> each != Lifetime.NEVER)
+                .map(Instant::ofEpochMilli);
+        byte[] bytes = write.hasValue() ? write.value().read() : null;
+        return new HistoryEntry(
+                new KeyValue(
+                        key,
+                        bytes,
+                        id(write),
+                        Instant.ofEpochMilli(write.millis()),
+                        expires,
+                        write.lifetime().isWhileUp()),
+                KeyAttributes.NONE.withFlags(write.flags()),
+                new Authorship(write.author(), "").author(),
+                write.message(),
+                found.followsGap(),
+                found.next() != null && write.isLostTo(found.next()));
     }
 }

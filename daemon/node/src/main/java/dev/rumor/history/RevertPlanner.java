@@ -17,7 +17,9 @@ import dev.rumor.protocol.Settings;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.Lifetime;
 import dev.rumor.state.entry.WriteVersion;
-import java.io.IOException;
+import dev.rumor.state.history.HistoryView;
+import dev.rumor.state.history.KeyTimeline;
+import dev.rumor.state.history.Revision;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.Instant;
@@ -69,7 +71,7 @@ public final class RevertPlanner {
     private final int maxPayload;
     private final long latestMillis = System.currentTimeMillis() + MAX_SKEW_MILLIS;
     private final long maxRecordBytes;
-    private final MessageDigest digest = Purges.sha256();
+    private final MessageDigest digest = KeyHistory.sha256();
     private final List<RevertPlan.Step> steps = new ArrayList<>();
     private final List<Part> parts = new ArrayList<>();
     private int changes;
@@ -93,11 +95,11 @@ public final class RevertPlanner {
                 Math.min(maxPayload + SPARE_BYTES, Settings.MAX_PAYLOAD - 2 * WriteNote.MAX_MESSAGE_BYTES);
     }
 
-    Planned plan(HistoryView view) throws IOException {
+    Planned plan(HistoryView view) {
         return plan(view, step -> {});
     }
 
-    public Planned plan(HistoryView view, Consumer<RevertProgress> progress) throws IOException {
+    public Planned plan(HistoryView view, Consumer<RevertProgress> progress) {
         long millis = revert.time()
                 .map(time -> TimeUnit.MILLISECONDS.convert(Duration.between(Instant.EPOCH, time)))
                 .orElse(0L);
@@ -106,13 +108,10 @@ public final class RevertPlanner {
             throw new NodeException(ErrorCode.NOT_KNOWN, "this node has no history of the key '" + revert.key() + "'");
         }
         for (int count = 1; key != null; key = view.next(), count++) {
-            if (revert.id().isPresent()) {
-                restore(key, key.withId(revert.id().get()));
-            } else if (revert.time().isEmpty()) {
-                restore(key, Optional.of(key.previous()));
-            } else if (!revert.isPrefix() || !key.all().getLast().lifetime().isWhileUp()) {
-                checkClocks(key, millis);
-                restore(key, key.at(millis));
+            try {
+                plan(key, millis);
+            } catch (KeyTimeline.GapException gap) {
+                throw tooShort("'" + key.key() + "'", key.begins());
             }
             if (count % KEYS_PER_REPORT == 0) {
                 progress.accept(new RevertProgress(false, KEYS_PER_REPORT, unreportedBytes));
@@ -120,10 +119,40 @@ public final class RevertPlanner {
             }
         }
         if (revert.isPrefix() && view.horizon() > Math.max(0, millis)) {
-            throw KeyTimeline.tooShort("deleted keys with the prefix '" + revert.key() + "'", view.horizon());
+            throw tooShort("deleted keys with the prefix '" + revert.key() + "'", view.horizon());
         }
         String id = HexFormat.of().formatHex(digest.digest(), 0, 12);
         return new Planned(new RevertPlan(id, steps, changes, deletions, parts.size()), parts, presence);
+    }
+
+    private void plan(KeyTimeline key, long millis) {
+        if (revert.id().isPresent()) {
+            Revision write = key.all().stream()
+                    .filter(each -> HistoryPager.id(each).equals(revert.id().get()) && !each.isMissing())
+                    .findFirst()
+                    .orElseThrow(() -> unknown("the history of '" + key.key() + "' on this node has no write "
+                            + revert.id().get()));
+            restore(key, Optional.of(write).filter(Revision::hasValue));
+        } else if (revert.time().isEmpty()) {
+            restore(
+                    key,
+                    Optional.of(key.previous()
+                            .orElseThrow(() -> unknown("the key '" + key.key() + "' has no earlier value"))));
+        } else if (!revert.isPrefix() || !key.all().getLast().lifetime().isWhileUp()) {
+            checkClocks(key, millis);
+            restore(key, key.at(millis));
+        }
+    }
+
+    private static NodeException unknown(String text) {
+        return new NodeException(ErrorCode.NOT_KNOWN, text);
+    }
+
+    private static NodeException tooShort(String subject, long begins) {
+        return unknown(
+                "the history of " + subject + " does not reach back far enough: on this node, it is complete since "
+                        + Timestamps.format(Instant.ofEpochMilli(begins))
+                        + "; another member may have more, unless the values were purged");
     }
 
     /// Refuses if a clock was certainly wrong, and this decides whether a write precedes the time.
@@ -150,24 +179,25 @@ public final class RevertPlanner {
     private static NodeException wrongClock(String key, Revision write, String problem) {
         return new NodeException(
                 ErrorCode.NOT_KNOWN,
-                "the clocks of the members disagree: the write " + write.id() + " of '" + key + "' has the time "
-                        + time(write) + ", " + problem);
+                "the clocks of the members disagree: the write "
+                        + write.version().id() + " of '" + key + "' has the time " + time(write) + ", " + problem);
     }
 
     private static String time(Revision write) {
         return Timestamps.format(Instant.ofEpochMilli(write.millis()));
     }
 
-    private void restore(KeyTimeline key, Optional<Revision> target) throws IOException {
+    private void restore(KeyTimeline key, Optional<Revision> target) {
         Optional<Revision> current = key.current();
         // Such a value states that its writer is up, which this node cannot state for it.
         boolean isPresence = target.isPresent() && target.get().lifetime().isWhileUp();
         if (revert.isPrefix() && isPresence || isSame(current, target)) {
             return;
         }
-        presence = isPresence ? target.map(Revision::id) : presence;
+        presence = isPresence ? target.map(HistoryPager::id) : presence;
         KeyChange change = target.isPresent() ? change(key.key(), target.get()) : KeyChange.delete(key.key());
-        RevertPlan.Step step = new RevertPlan.Step(key.key(), current.map(Revision::id), target.map(Revision::id));
+        RevertPlan.Step step =
+                new RevertPlan.Step(key.key(), current.map(HistoryPager::id), target.map(HistoryPager::id));
         Part part = partFor(key, target.map(each -> each.value().length()).orElse(0));
         part.changes().add(step.current().map(change::ifMatch).orElseGet(change::ifAbsent));
         target.filter(each -> each.flags() != 0)
@@ -179,7 +209,7 @@ public final class RevertPlanner {
         }
     }
 
-    private static boolean isSame(Optional<Revision> current, Optional<Revision> target) throws IOException {
+    private static boolean isSame(Optional<Revision> current, Optional<Revision> target) {
         if (current.isEmpty() || target.isEmpty()) {
             return current.isEmpty() && target.isEmpty();
         }
@@ -190,7 +220,7 @@ public final class RevertPlanner {
                 && Arrays.equals(first.value().read(), second.value().read());
     }
 
-    private static KeyChange change(String key, Revision target) throws IOException {
+    private static KeyChange change(String key, Revision target) {
         long expires = target.lifetime().expiresMillis();
         if (expires <= target.millis()) {
             throw wrongClock(key, target, "which is after its expiry; set the value again with --ttl");

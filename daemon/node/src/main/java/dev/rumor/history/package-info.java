@@ -1,9 +1,4 @@
-/// The earlier values of the keys. [dev.rumor.history.KeyHistory] collects them on the event loop, and another
-/// thread writes and reads the files.
-///
-/// Each write names the write that it has replaced, so the history of a key shows its own gaps, whatever has
-/// caused them. This fails only for keys whose tombstone the map has removed. For these, the history has a
-/// *horizon*: the last time at which it may have missed a write.
+/// The requests for earlier values of the keys: pages, reverts, and the lines of changes.
 ///
 /// This package is internal and can change in any release.
 @NullMarked

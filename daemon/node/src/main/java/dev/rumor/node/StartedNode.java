@@ -14,6 +14,7 @@ import dev.rumor.security.NodeSecurity;
 import dev.rumor.services.ServiceEngine;
 import dev.rumor.storage.DataDirectory;
 import dev.rumor.storage.legacy.Format1Migration;
+import dev.rumor.storage.legacy.KeyMigration;
 import dev.rumor.storage.log.DurableStore;
 import dev.rumor.storage.log.MemoryStore;
 import dev.rumor.storage.log.Store;
@@ -102,21 +103,34 @@ final class StartedNode {
             StateDirectory.warnOfOtherNames(config.dataDir().get(), LoggerFactory.getLogger("rumor." + config.name()));
         }
         DataDirectory directory = DataDirectory.open(config.dataDir().get(), config.name());
+        StoreOptions options =
+                StoreOptions.of(directory, () -> close(directory), config.get(NodeSettings.RETAIN_BYTES));
         try {
             Config named = config.with(NodeSettings.NAME, nodeName(directory, config));
             if (!config.isSecured()) {
                 // Otherwise, commands on this host would first try to connect with TLS.
                 Files.deleteIfExists(directory.path().resolve(Token.LOCAL_FILE));
             }
-            Format1Migration.runIfNeeded(
-                    StoreOptions.of(directory, config.get(NodeSettings.RETAIN_BYTES)),
-                    Runtime.getRuntime().maxMemory());
-            BiFunction<Consumer<Event>, Executor, Store> store = (post, loop) ->
-                    new DurableStore(directory, config.get(NodeSettings.RETAIN_BYTES), post, loop, observer);
+            Format1Migration.runIfNeeded(options, Runtime.getRuntime().maxMemory());
+            new KeyMigration(directory).upgrade(config.keys().history().limits(), config.mustJoin());
+            BiFunction<Consumer<Event>, Executor, Store> store =
+                    (post, loop) -> new DurableStore(options, post, loop, observer);
             return new StartedNode(named, startHost(named, store, observer, adjust), observer);
         } catch (IOException | RuntimeException failed) {
-            directory.close();
+            close(directory);
             throw failed;
+        }
+    }
+
+    /// Until the cluster version has risen, the previous release must be able to open the directory.
+    private static void close(DataDirectory directory) {
+        try (directory) {
+            if (directory.isOpen()) {
+                new KeyMigration(directory).downgrade();
+            }
+        } catch (IOException failed) {
+            LoggerFactory.getLogger("rumor." + directory.name())
+                    .warn("{}; before a downgrade, run 'rumor data downgrade'", failed.getMessage());
         }
     }
 

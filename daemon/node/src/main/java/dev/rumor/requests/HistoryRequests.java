@@ -21,11 +21,13 @@ import dev.rumor.history.KeyHistory;
 import dev.rumor.history.RevertPlanner;
 import dev.rumor.host.records.RequestHandler;
 import dev.rumor.state.entry.KeyEntry;
+import dev.rumor.state.history.HistoryView;
 import dev.rumor.state.rollout.RolloutProgress;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /// The requests of one client for earlier values.
@@ -52,10 +54,10 @@ record HistoryRequests(ClientSession session, KeyRequests keys) implements Histo
 
     /// @param check runs twice, because the rights can change while the request waits
     private <T> CompletableFuture<T> query(
-            String key, boolean isPrefix, String after, Runnable check, KeyHistory.Query<T> query) {
-        KeyHistory.Query<T> checked = view -> {
+            String key, boolean isPrefix, String after, Runnable check, Function<HistoryView, T> query) {
+        Function<HistoryView, T> checked = view -> {
             check.run();
-            return query.run(view);
+            return query.apply(view);
         };
         return session.queryKeys(answer -> {
             if (!isPrefix) {
@@ -205,17 +207,19 @@ record HistoryRequests(ClientSession session, KeyRequests keys) implements Histo
             Checks.allow(rights().denial(Rights.Action.ADMIN, ""));
             Authorship by = keys.authorship(note);
             Runnable write = () -> answer.onCancel(
-                    keys.parts().keys().purge(key, by, wait, answer.then(stored -> confirm(key, stored, answer))));
+                    keys.parts().keys().purge(key, by, wait, answer.then(stored -> confirm(stored, answer))));
             keys.whenReadable("", answer, () -> answer.runOnLoop(() -> keys.whenWritable(answer, write)));
         });
     }
 
-    private void confirm(String key, Acknowledgement stored, Answer<Acknowledgement> answer) {
-        history().confirmPurge(key).whenComplete((done, failure) -> {
-            if (failure == null) {
+    private void confirm(Acknowledgement stored, Answer<Acknowledgement> answer) {
+        keys.parts().keys().commit().whenComplete((result, failure) -> {
+            if (result.problem().isEmpty()) {
                 answer.succeeded(stored);
             } else {
-                answer.failed(partial("the purge is stored, but this node may still have the values", failure));
+                answer.failed(new NodeException(
+                        ErrorCode.OUTCOME_UNKNOWN,
+                        "the purge is stored, but this node may still have the values: " + result.problem()));
             }
         });
     }

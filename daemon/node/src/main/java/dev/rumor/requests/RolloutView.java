@@ -43,7 +43,7 @@ record RolloutView(RolloutProgress rollout, Rights rights, KeyHistory history) {
     RolloutStatus status() {
         List<KeyChange> changes = rollout.values().stream()
                 .filter(this::mayGet)
-                .filter(each -> !rollout.phase().hasEnded() || !history.isPurged(each))
+                .filter(each -> !rollout.phase().hasEnded() || !history.purges().covers(each))
                 .map(each -> each.isVisible() ? KeyChange.set(each.key(), each.value()) : KeyChange.delete(each.key()))
                 .toList();
         int hidden = rollout.values().size() - changes.size();

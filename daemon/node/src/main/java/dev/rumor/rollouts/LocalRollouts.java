@@ -17,8 +17,6 @@ import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.map.StagedMarks;
 import dev.rumor.state.map.StagedValues;
 import dev.rumor.state.rollout.RolloutProgress.HostPhase;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,16 +26,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/// Gives the rollouts of the replica the gates and the disk of this member, and the tags of all members.
+/// Gives the rollouts of the replica the gates of this member, and the tags of all members.
 public final class LocalRollouts implements RolloutAccess.Local {
 
     private record Parts(RolloutAccess access, PublishedCatalog catalog, CheckGates checks, RolloutMonitor monitor) {}
@@ -45,12 +40,10 @@ public final class LocalRollouts implements RolloutAccess.Local {
     /// A rollout whose values this member shows.
     private record Shown(long mark, Duration soak) {}
 
-    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
-
     private final String name;
     private final ScheduledExecutorService loop;
     private final Logger log;
-    private final RolloutFile file;
+
     private final CommandGates commands;
     private final AtomicBoolean isCheckPosted = new AtomicBoolean();
     private volatile Map<String, Shown> shown = Map.of();
@@ -62,14 +55,10 @@ public final class LocalRollouts implements RolloutAccess.Local {
 
     private long checkedRevision = -1;
 
-    /// @param dataDir empty if the node keeps nothing on disk
-    public LocalRollouts(String name, String cluster, Optional<Path> dataDir, ScheduledExecutorService loop, Logger log)
-            throws IOException {
+    public LocalRollouts(String name, String cluster, ScheduledExecutorService loop, Logger log) {
         this.name = name;
         this.loop = loop;
         this.log = log;
-        ThreadFactory threads = Thread.ofVirtual().name("rumor-rollouts").factory();
-        this.file = new RolloutFile(dataDir, Executors.newSingleThreadExecutor(threads), log);
         this.commands = new CommandGates(cluster, System::nanoTime, this::gateChanged);
     }
 
@@ -92,11 +81,6 @@ public final class LocalRollouts implements RolloutAccess.Local {
     public void close(String reason) {
         isClosed = true;
         monitor().close(reason);
-    }
-
-    /// Waits for the disk. Call this after the last event of the node, and before it unlocks its directory.
-    public void awaitEnd() {
-        file.close(STOP_TIMEOUT);
     }
 
     // --- gates
@@ -172,16 +156,6 @@ public final class LocalRollouts implements RolloutAccess.Local {
 
     // --- the state of this member
 
-    @Override
-    public Saved saved() {
-        return file.saved();
-    }
-
-    @Override
-    public void save(byte[] bytes, Consumer<Boolean> done) {
-        file.save(bytes, isDurable -> post(() -> parts().access().run(() -> done.accept(isDurable))));
-    }
-
     private void post(Runnable task) {
         Loops.post(loop, () -> {
             if (!isClosed) {
@@ -191,7 +165,7 @@ public final class LocalRollouts implements RolloutAccess.Local {
     }
 
     @Override
-    public void stagedChanged(StagedValues before, StagedValues after) {
+    public void stagedChanged(StagedValues after) {
         Map<String, Shown> current = new HashMap<>();
         for (KeyEntry entry : after.byKey().values()) {
             current.computeIfAbsent(entry.attributes().rollout(), id -> describe(id, entry));
@@ -201,7 +175,7 @@ public final class LocalRollouts implements RolloutAccess.Local {
                 .forEach(id -> log.info("this member shows the staged values of the rollout {}", id));
         shown = current;
         commands.setShown(current.values().stream().map(Shown::mark).collect(Collectors.toSet()));
-        parts().access().publish();
+
         statusChanged();
     }
 

@@ -190,7 +190,6 @@ public final class DataDirectory implements AutoCloseable {
         return nodeName;
     }
 
-    /// Renames a complete temporary file, so that a crash leaves no partial file behind.
     private static void createNodeFile(Path path, String name) throws IOException {
         try (DirectoryStream<Path> entries = Files.newDirectoryStream(path)) {
             for (Path entry : entries) {
@@ -201,14 +200,11 @@ public final class DataDirectory implements AutoCloseable {
                 }
             }
         }
-        Disk disk = Disk.of(path);
-        disk.delete(TEMPORARY_NODE_FILE);
-        try (Disk.File file = disk.create(TEMPORARY_NODE_FILE)) {
-            file.write(text("# A data directory of rumor.\nformat=" + FORMAT + "\nname=" + name + "\n"), 0);
-            file.sync();
-        }
-        disk.rename(TEMPORARY_NODE_FILE, NODE_FILE);
-        disk.sync();
+        Disk.of(path)
+                .replace(
+                        NODE_FILE,
+                        text("# A data directory of rumor.\nformat=" + FORMAT + "\nname=" + name + "\n")
+                                .array());
     }
 
     private static ByteBuffer text(String text) {
@@ -226,6 +222,10 @@ public final class DataDirectory implements AutoCloseable {
 
     public Disk disk() {
         return Disk.of(path);
+    }
+
+    public boolean isOpen() {
+        return lock.isOpen();
     }
 
     @Override

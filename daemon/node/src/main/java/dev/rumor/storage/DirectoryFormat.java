@@ -8,9 +8,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
-/// Keeps the cluster version in the line `format=` of the file `node`, because every release refuses a directory
-/// with a higher format than its own. The cluster version 0.N has the format N. Until the version has risen above
-/// 0.2, the format is 1, which releases 0.1 and 0.2 both write.
+/// Keeps the format and the cluster version in the file `node`. Every release refuses a directory with a higher
+/// format than its own.
+///
+/// The line `cluster-version=` counts only in a directory with the store of format 4. Otherwise, the cluster version
+/// 0.N has the format N, and the version 0.2 has the format 1, which releases 0.1 and 0.2 both write.
 ///
 /// A change overwrites one digit. It is therefore atomic, and needs no free space.
 @NullMarked
@@ -19,7 +21,8 @@ public final class DirectoryFormat {
     /// The highest format that this release can open.
     static final int NEWEST = 4;
 
-    private static final Pattern LINE = Pattern.compile("(?m)^\\s*format[\\s=:]+(\\d)");
+    private static final Pattern FORMAT = Pattern.compile("(?m)^\\s*format[\\s=:]+(\\d)");
+    private static final Pattern VERSION = Pattern.compile("(?m)^cluster-version=0\\.(\\d)");
 
     private final Disk disk;
     private volatile ClusterVersion required = ClusterVersion.V0_2;
@@ -32,10 +35,7 @@ public final class DirectoryFormat {
     /// Returns the saved version, after raising it to the one that the stored records need.
     public ClusterVersion load(ClusterVersion needed) throws IOException {
         if (hasNodeFile()) {
-            try (Disk.File file = disk.open(DataDirectory.NODE_FILE)) {
-                saved = saved.max(
-                        new ClusterVersion(0, Integer.parseInt(findLine(file).group(1))));
-            }
+            saved = saved.max(new ClusterVersion(0, digit(versionLine())));
         }
         require(needed);
         save();
@@ -45,17 +45,6 @@ public final class DirectoryFormat {
     /// A store can also use a [Disk] that is not a [DataDirectory].
     private boolean hasNodeFile() throws IOException {
         return disk.fileNames().contains(DataDirectory.NODE_FILE);
-    }
-
-    private static Matcher findLine(Disk.File file) throws IOException {
-        ByteBuffer content = ByteBuffer.allocate(Math.toIntExact(file.size()));
-        file.read(content, 0);
-        // In this encoding, the index of a character is its position in the file.
-        Matcher line = LINE.matcher(new String(content.array(), StandardCharsets.ISO_8859_1));
-        if (!line.find()) {
-            throw new IOException("the file '" + DataDirectory.NODE_FILE + "' has no line 'format='");
-        }
-        return line;
     }
 
     /// Does not wait for the disk.
@@ -76,12 +65,69 @@ public final class DirectoryFormat {
 
     private synchronized void write(ClusterVersion version) throws IOException {
         if (saved.isBefore(version) && hasNodeFile()) {
-            try (Disk.File file = disk.open(DataDirectory.NODE_FILE)) {
-                byte[] digit = {(byte) ('0' + version.minor())};
-                file.write(ByteBuffer.wrap(digit), findLine(file).start(1));
-                file.sync();
-            }
+            setDigit(versionLine(), version.minor());
         }
         saved = saved.max(version);
+    }
+
+    // --- the store of the keys
+
+    /// Whether the store has the keys, and not the files of earlier releases.
+    public boolean hasStore() throws IOException {
+        boolean hasOldFiles = disk.fileNames().stream().anyMatch(name -> name.equals("state") || name.equals("notes"));
+        return digit(FORMAT) == NEWEST && (hasVersionLine() || !hasOldFiles);
+    }
+
+    private boolean hasVersionLine() throws IOException {
+        return VERSION.matcher(text()).find();
+    }
+
+    /// From now on, earlier releases refuse the directory.
+    public void switchToStore() throws IOException {
+        int minor = load(ClusterVersion.V0_2).minor();
+        if (hasVersionLine()) {
+            setDigit(VERSION, minor);
+        } else {
+            byte[] longer = (text().stripTrailing() + "\ncluster-version=0." + minor + "\n")
+                    .getBytes(StandardCharsets.ISO_8859_1);
+            disk.replace(DataDirectory.NODE_FILE, longer);
+        }
+        setDigit(FORMAT, NEWEST);
+    }
+
+    /// From now on, the release of the cluster version opens the directory.
+    public void switchToOldFiles() throws IOException {
+        setDigit(FORMAT, digit(VERSION) == ClusterVersion.V0_2.minor() ? 1 : digit(VERSION));
+    }
+
+    // --- digits
+
+    private Pattern versionLine() throws IOException {
+        return digit(FORMAT) == NEWEST && hasVersionLine() ? VERSION : FORMAT;
+    }
+
+    /// In this encoding, the index of a character is its position in the file.
+    private String text() throws IOException {
+        return new String(disk.read(DataDirectory.NODE_FILE), StandardCharsets.ISO_8859_1);
+    }
+
+    private Matcher find(Pattern pattern) throws IOException {
+        Matcher line = pattern.matcher(text());
+        if (!line.find()) {
+            throw new IOException("the file '" + DataDirectory.NODE_FILE + "' has no line 'format='");
+        }
+        return line;
+    }
+
+    private int digit(Pattern line) throws IOException {
+        return Integer.parseInt(find(line).group(1));
+    }
+
+    private void setDigit(Pattern line, int digit) throws IOException {
+        int position = find(line).start(1);
+        try (Disk.File file = disk.open(DataDirectory.NODE_FILE)) {
+            file.write(ByteBuffer.wrap(new byte[] {(byte) ('0' + digit)}), position);
+            file.sync();
+        }
     }
 }

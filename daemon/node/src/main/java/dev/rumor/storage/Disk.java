@@ -53,6 +53,26 @@ public interface Disk {
 
     boolean hasSpace(long bytes);
 
+    /// Reads a small file.
+    default byte[] read(String name) throws IOException {
+        try (File file = open(name)) {
+            ByteBuffer content = ByteBuffer.allocate(Math.toIntExact(file.size()));
+            file.read(content, 0);
+            return content.array();
+        }
+    }
+
+    /// Renames a complete temporary file, so that a crash leaves no partial file behind.
+    default void replace(String name, byte[] content) throws IOException {
+        delete(name + ".new");
+        try (File file = create(name + ".new")) {
+            file.write(ByteBuffer.wrap(content), 0);
+            file.sync();
+        }
+        rename(name + ".new", name);
+        sync();
+    }
+
     /// Whether a write of `bytes` failed because the disk is full. Earlier writes are intact in this case. Another
     /// writer can have freed space since the failure, so the text of the error counts too.
     default boolean isFullDiskError(IOException error, long bytes) {

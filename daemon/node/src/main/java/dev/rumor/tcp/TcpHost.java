@@ -211,8 +211,7 @@ public final class TcpHost implements NodeLoop {
             host.saveLocalToken();
             host.node = options.node().apply(host.address);
             Event.Started started = host.store.open(System.currentTimeMillis());
-            host.rollouts =
-                    new LocalRollouts(options.name(), options.cluster(), services.dataDir(), host.loop, host.log);
+            host.rollouts = new LocalRollouts(options.name(), options.cluster(), host.loop, host.log);
             host.keys = new KeyValues(
                     options.keys(), host.store, host.subscriptions, host.requests, host.loop, host.keyNode());
             CheckProbe probe = new CheckProbe(loops.forClients(), loops.transport.clientChannel());
@@ -234,6 +233,9 @@ public final class TcpHost implements NodeLoop {
             return host;
         } catch (IOException | RuntimeException failed) {
             host.listener.stopAccepting();
+            if (host.keys != null) {
+                host.keys.awaitEnd();
+            }
             host.store.close();
             EventLoops.release();
             throw failed;
@@ -424,15 +426,14 @@ public final class TcpHost implements NodeLoop {
         if (hasInternalError || closed) {
             return;
         }
-        Event preceding = keys.precedingEvent(event);
-        if (preceding != null) {
-            handle(preceding);
-        }
-        handling = true;
         try {
+            Event preceding = keys.eventOccurred(event);
+            if (preceding != null) {
+                handle(preceding);
+            }
+            handling = true;
             long now = now();
             subscriptions.eventOccurred(event);
-            keys.eventOccurred(event);
             List<Effect> effects = event instanceof Event.BroadcastRequested request && !diskFullReason.isEmpty()
                     ? List.of(new Effect.Reject(request.request(), diskFullReason, Effect.Reject.Kind.FULL))
                     : node.handle(event, now);
@@ -440,7 +441,7 @@ public final class TcpHost implements NodeLoop {
             scheduleFlush(effects);
             for (Effect effect : effects) {
                 perform(effect, event);
-                keys.effectPerformed(effect);
+                keys.effectPerformed(effect instanceof Effect.Trim trim ? subscriptions.limit(trim, node) : effect);
             }
             keys.owned().eventHandled(event, effects, node.membersVersion());
             if (versionsMayHaveChanged) {
@@ -514,7 +515,7 @@ public final class TcpHost implements NodeLoop {
                 store.skip(skip.origin(), skip.gap());
                 subscriptions.recordsSkipped(skip);
             }
-            case Effect.Trim trim -> keys.trim(subscriptions.limit(trim, node));
+
             case Effect.MoveRecords move -> {
                 store.moveRecords(move.from(), move.after(), move.to());
                 subscriptions.recordsMoved(move);
@@ -541,7 +542,7 @@ public final class TcpHost implements NodeLoop {
             case Effect.Reject reject -> requests.reject(reject);
             case Effect.ReportStatus report -> requests.reportStatus(report);
             case Effect.Complete complete -> requests.complete(complete);
-            case Effect.ReceiveState _ -> {}
+            case Effect.ReceiveState _, Effect.Trim _ -> {}
         }
     }
 
@@ -771,7 +772,7 @@ public final class TcpHost implements NodeLoop {
 
     private void closeRequests(RumorException reason) {
         requests.close(reason.getMessage());
-        keys.close(reason.getMessage());
+        keys.close(reason.getMessage(), !hasInternalError);
         rollouts.close(reason.getMessage());
         api.services().close(reason.getMessage());
         subscriptions.close();
@@ -787,8 +788,7 @@ public final class TcpHost implements NodeLoop {
             closeRequests(reason);
             // Closing the store waits for the disk, which must not block the event loop.
             Thread.ofVirtual().name("rumor-close").start(() -> {
-                rollouts.awaitEnd();
-                keys.history().awaitEnd(); // the store unlocks the directory
+                keys.awaitEnd(); // the store unlocks the directory
                 store.close();
                 EventLoops.release();
                 ready.completeExceptionally(reason);

@@ -6,6 +6,7 @@ import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.state.entry.StateEvent;
 import dev.rumor.state.entry.StateRecord;
+import dev.rumor.state.map.Snapshot;
 import dev.rumor.state.map.StagedValues;
 import java.util.Arrays;
 import java.util.List;
@@ -105,9 +106,9 @@ final class Observers implements SimulationObserver {
     }
 
     @Override
-    public void mapSaved(SimulatedHost host) {
+    public void mapSaved(SimulatedHost host, Snapshot map) {
         for (SimulationObserver observer : observers) {
-            observer.mapSaved(host);
+            observer.mapSaved(host, map);
         }
     }
 

@@ -18,10 +18,13 @@ import dev.rumor.simulation.time.Delay;
 import dev.rumor.state.Replica;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Draft;
+import dev.rumor.state.entry.Limits;
 import dev.rumor.state.entry.Preparation;
+import dev.rumor.state.history.HistoryView;
 import dev.rumor.state.rollout.RolloutEngine;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.random.RandomGenerator;
@@ -40,6 +43,9 @@ public final class SimulatedHost implements Endpoint {
     private final LateLoop lateLoop;
     private SimulatedDisk disk;
     private Delay syncDelay;
+    private Delay commitDelay;
+    private long commitsRefusedUntil;
+    private Limits keyLimits;
     private Delay readDelay;
     private long clockOffsetMillis;
     private int starts;
@@ -372,6 +378,43 @@ public final class SimulatedHost implements Endpoint {
     /// Whether the replicated map waits for the disk.
     public boolean isReadingKeys() {
         return process != null && process.replica().isReading();
+    }
+
+    /// Whether a commit of the keys has not ended yet.
+    public boolean isCommittingKeys() {
+        return process != null && process.replica().isCommitting();
+    }
+
+    /// Empty while the query would have to wait for a commit.
+    public <T> Optional<T> queryHistory(String key, boolean isPrefix, Function<HistoryView, T> query) {
+        return process.replica().queryHistory(key, isPrefix, query);
+    }
+
+    /// @param delay replaces the time of a sync for the commits of the keys; null for that time
+    public void setCommitDelay(Delay delay) {
+        commitDelay = delay;
+    }
+
+    Delay commitDelay() {
+        return commitDelay == null ? syncDelay() : commitDelay;
+    }
+
+    /// The commits of the keys fail for this time, while the log works.
+    public void refuseCommits(Duration duration) {
+        commitsRefusedUntil = simulation.now() + duration.toNanos();
+    }
+
+    public boolean refusesCommits() {
+        return simulation.now() < commitsRefusedUntil;
+    }
+
+    /// @param limits replace those of the simulation from the next start on; null for these
+    public void setKeyLimits(Limits limits) {
+        keyLimits = limits;
+    }
+
+    Limits keyLimits() {
+        return keyLimits == null ? simulation.keyLimits() : keyLimits;
     }
 
     /// The replicated map, or null if no process is running.

@@ -117,10 +117,7 @@ final class SimulatedProcess implements SimulatedStore.Listener {
             leaveRequests.add(leave.request());
         }
         if (replica != null) {
-            Event preceding = host.runsRelease02() ? null : replica.replica().precedingEvent(event);
-            if (preceding != null) {
-                handle(preceding);
-            }
+
             replica.eventOccurred(event);
         }
         List<Effect> effects = core.handle(event, now());
@@ -154,7 +151,11 @@ final class SimulatedProcess implements SimulatedStore.Listener {
                     Effect.SaveEntry _,
                     Effect.SaveClusterVersion _,
                     Effect.DeleteEntry _ -> store.write(effect);
-            case Effect.Trim trim -> store.write(replica == null ? trim : replica.limit(trim));
+            case Effect.Trim trim -> {
+                if (replica == null) {
+                    store.write(trim);
+                }
+            }
             case Effect.Ready ready -> origin = ready.origin();
             case Effect.Stop stop -> endSoon(stop.reason());
             case Effect.Accept accept -> accept(accept);

@@ -4,20 +4,26 @@ import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Quorum;
 import dev.rumor.protocol.Status;
+import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.simulation.disk.SimulatedDisk;
 import dev.rumor.simulation.time.EventQueue;
 import dev.rumor.state.Replica;
-import dev.rumor.state.cluster.ClusterNotes;
+import dev.rumor.state.ReplicaEvent;
+import dev.rumor.state.apply.Commit;
+import dev.rumor.state.apply.ReplicaEffect;
+import dev.rumor.state.apply.ReplicaInputs;
+import dev.rumor.state.apply.ReplicaOptions;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.LoggedRecord;
 import dev.rumor.state.entry.Preparation;
 import dev.rumor.state.entry.StateEvent;
 import dev.rumor.state.entry.StateRecord;
-import dev.rumor.state.map.StateMap;
+import dev.rumor.state.history.HistoryView;
+import dev.rumor.state.map.StagedValues;
 import dev.rumor.state.rollout.RolloutEngine;
 import dev.rumor.state.rollout.RolloutHost;
 import java.time.Duration;
@@ -26,10 +32,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 
 /// The replicated map of a process. It gets the events and effects of the core, like the one of a daemon.
-public final class SimulatedReplica implements Replica.Host {
+public final class SimulatedReplica implements ReplicaInputs, RolloutHost {
 
     private static final Duration HIDE_AFTER = Duration.ofSeconds(30);
 
@@ -40,8 +47,7 @@ public final class SimulatedReplica implements Replica.Host {
     private final SimulatedProcess process;
     private final SimulatedDisk disk;
     private final Replica replica;
-    private final SimulatedSaver saver;
-    private final SimulatedRolloutHost rollouts;
+    private final SimulatedKeyStorage storage;
 
     /// The records that the node has not got yet.
     private final ArrayDeque<Write> unwritten = new ArrayDeque<>();
@@ -52,33 +58,54 @@ public final class SimulatedReplica implements Replica.Host {
     private long alarm = Long.MAX_VALUE;
     private int reads;
     private boolean wasReady;
+    private StagedValues staged = StagedValues.NONE;
 
     SimulatedReplica(SimulatedHost host, Simulation simulation, SimulatedProcess process, SimulatedDisk disk) {
         this.host = host;
         this.simulation = simulation;
         this.process = process;
         this.disk = disk;
-        this.rollouts = new SimulatedRolloutHost(simulation, host, process, disk);
-        StateMap map = disk.savedMap() == null ? new StateMap() : new StateMap(disk.savedMap());
-        this.replica = new Replica(this, map, simulation.keyLimits(), HIDE_AFTER);
-        this.saver = new SimulatedSaver(host, simulation, process, map);
+        ReplicaOptions options = new ReplicaOptions(
+                host.keyLimits(),
+                HIDE_AFTER,
+                host.settings().hasSeeds() && !host.runsRelease02(),
+                simulation.hasSecurity(),
+                simulation.keptRemovals(),
+                true,
+                simulation.history(),
+                false);
+        this.storage = new SimulatedKeyStorage(
+                simulation, host, process, options, result -> handle(new ReplicaEvent.Committed(result)));
+        this.replica = new Replica(options, this, this, storage.load(options));
     }
 
     public Replica replica() {
         return replica;
     }
 
-    @Override
-    public int keptRemovals() {
-        return simulation.keptRemovals();
-    }
-
     void closeCleanly() {
-        rollouts.closeCleanly();
+        for (ReplicaEffect effect : replica.handle(ReplicaEvent.Signal.STOP)) {
+            if (effect instanceof ReplicaEffect.Save(Commit commit)) {
+                storage.add(commit);
+            }
+        }
+        storage.closeCleanly();
     }
 
     boolean isReading() {
         return reads > 0;
+    }
+
+    boolean isCommitting() {
+        return storage.isBusy();
+    }
+
+    /// Empty while the query would have to wait for a commit.
+    <T> Optional<T> queryHistory(String key, boolean isPrefix, Function<HistoryView, T> query) {
+        return storage.hasWaitingCommit()
+                ? Optional.empty()
+                : Optional.of(
+                        storage.keys().query(replica.history().select(key, isPrefix), key, isPrefix, () -> {}, query));
     }
 
     /// Writes keys like a client.
@@ -108,8 +135,7 @@ public final class SimulatedReplica implements Replica.Host {
     }
 
     void gatesChanged() {
-        replica.rollouts().gatesChanged();
-        setAlarm();
+        handle(ReplicaEvent.Signal.GATES_CHANGED);
     }
 
     private long addForClient(StateRecord record, Quorum quorum) {
@@ -142,31 +168,63 @@ public final class SimulatedReplica implements Replica.Host {
     // --- events and effects of the core
 
     void eventOccurred(Event event) {
-        replica.eventOccurred(event);
-        setAlarm();
+        // Release 0.2 confirms records before its map has applied them.
+        if (ReplicaEvent.concerns(event) && !(event instanceof Event.Stored && host.runsRelease02())) {
+            handle(new ReplicaEvent.Occurred(event));
+        }
     }
 
     void effectPerformed(Effect effect) {
-        replica.effectPerformed(effect);
-        if (effect instanceof Effect.Acknowledge acknowledge) {
+        if (ReplicaEvent.concerns(effect)) {
+            handle(new ReplicaEvent.Performed(effect));
+        } else if (effect instanceof Effect.Acknowledge acknowledge) {
             unanswered.remove(acknowledge.request());
         } else if (effect instanceof Effect.Reject reject) {
             StateRecord record = unanswered.remove(reject.request());
             if (record != null) {
                 replica.rejected(record);
             }
-        } else if (effect instanceof Effect.ReceiveState) {
-            saver.saveIfLogIsIncomplete();
         }
+    }
+
+    private void handle(ReplicaEvent event) {
+        replica.handle(event).forEach(this::perform);
         setAlarm();
     }
 
-    /// Saves the map before its records are removed from the log.
-    Effect.Trim limit(Effect.Trim trim) {
-        return saver.limit(replica.limit(trim));
+    private void perform(ReplicaEffect effect) {
+        switch (effect) {
+            case ReplicaEffect.Read read -> {
+                reads++;
+                process.store()
+                        .scheduleRead(
+                                simulation.random(),
+                                () -> finishRead(read.read(), read.origin(), read.after(), read.upTo()));
+            }
+            case ReplicaEffect.Append(StateRecord record) -> add(record, Quorum.ONE);
+            case ReplicaEffect.Send(long link, byte[] message) ->
+                process.send(List.of(link), new Message.StateSync(message));
+            case ReplicaEffect.Post(Event event) -> queue().scheduleAfter(0, () -> process.handle(event));
+            case ReplicaEffect.Precede(Event event) -> process.handle(event);
+            case ReplicaEffect.Changed(List<StateEvent> events) -> changed(events);
+            case ReplicaEffect.Save(Commit commit) -> storage.add(commit);
+            case ReplicaEffect.Trim(Effect.Trim trim) -> process.store().write(trim);
+            case ReplicaEffect.Warn warn -> simulation.observers().faultInjected(host + ": " + warn.text());
+            case ReplicaEffect.Cleared _, ReplicaEffect.Applied _ -> {}
+        }
     }
 
-    void setAlarm() {
+    private void changed(List<StateEvent> events) {
+        if (!events.isEmpty()) {
+            simulation.observers().keysChanged(host, events);
+        }
+        if (staged != replica.rollouts().staged()) {
+            staged = replica.rollouts().staged();
+            simulation.observers().stagedChanged(host, staged);
+        }
+    }
+
+    private void setAlarm() {
         if (wasReady != replica.isReady()) {
             wasReady = !wasReady;
             simulation.observers().readinessChanged(host, wasReady);
@@ -187,18 +245,8 @@ public final class SimulatedReplica implements Replica.Host {
             alarm = queue().now() + 100_000_000;
             queue().scheduleAt(alarm, this::expired);
         } else {
-            replica.wake();
-            saver.saveIfLogIsIncomplete();
-            setAlarm();
+            handle(ReplicaEvent.Signal.ALARM);
         }
-    }
-
-    // --- requests of the replica
-
-    @Override
-    public void read(long read, Origin origin, long after, long upTo) {
-        reads++;
-        process.store().scheduleRead(simulation.random(), () -> finishRead(read, origin, after, upTo));
     }
 
     private void finishRead(long read, Origin origin, long after, long upTo) {
@@ -212,9 +260,9 @@ public final class SimulatedReplica implements Replica.Host {
                 ? null
                 : process.store().readAgain(stored);
         if (gapEnd > after) {
-            replica.recordsMissing(read, gapEnd);
+            handle(new ReplicaEvent.RecordsMissing(read, gapEnd));
         } else if (run == null) {
-            replica.recordsRead(read, after, List.of());
+            handle(new ReplicaEvent.RecordsRead(read, after, List.of()));
         } else {
             List<LoggedRecord> records = new ArrayList<>();
             for (int k = 0; k < run.count(); k++) {
@@ -223,70 +271,21 @@ public final class SimulatedReplica implements Replica.Host {
                     records.add(new LoggedRecord(run.first() + k, run.clock() - (run.count() - 1 - k), content));
                 }
             }
-            saver.applied(
-                    run, records.isEmpty() ? Long.MAX_VALUE : records.getFirst().number());
-            replica.recordsRead(read, run.end().number(), records);
+            handle(new ReplicaEvent.RecordsRead(read, run.end().number(), records));
         }
-        setAlarm();
     }
 
-    @Override
-    public void append(StateRecord record) {
-        add(record, Quorum.ONE);
-    }
+    // --- inputs of the replica
 
     @Override
-    public void send(long link, byte[] message) {
-        process.send(List.of(link), new Message.StateSync(message));
+    public List<Gate> gates(String rollout, List<String> keys, long sinceNanos) {
+        return simulation.gates().of(host, rollout);
     }
 
+    /// The only tag of a simulated member is its name.
     @Override
-    public void post(Event event) {
-        queue().scheduleAfter(0, () -> process.handle(event));
-    }
-
-    @Override
-    public void changed(List<StateEvent> events) {
-        simulation.observers().keysChanged(host, events);
-    }
-
-    @Override
-    public RolloutHost rollouts() {
-        return rollouts;
-    }
-
-    @Override
-    public boolean verifiesCopies() {
-        return simulation.hasSecurity();
-    }
-
-    @Override
-    public void warn(String text) {
-        simulation.observers().faultInjected(host + ": " + text);
-    }
-
-    @Override
-    public boolean mustJoin() {
-        return host.settings().hasSeeds() && !host.runsRelease02();
-    }
-
-    @Override
-    public ClusterNotes savedNotes() {
-        return host.runsRelease02() ? ClusterNotes.NONE : disk.savedNotes();
-    }
-
-    @Override
-    public void saveNotes(ClusterNotes notes, Runnable done) {
-        if (!host.runsRelease02()) {
-            disk.saveNotes(notes);
-        }
-        done.run();
-    }
-
-    @Override
-    public void saveMap(Runnable done) {
-        saver.save();
-        done.run();
+    public boolean hasTag(Member member, String tag) {
+        return member.name().equals(tag);
     }
 
     @Override

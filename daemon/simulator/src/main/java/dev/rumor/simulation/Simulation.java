@@ -18,6 +18,7 @@ import dev.rumor.simulation.network.Partition;
 import dev.rumor.simulation.network.SimulatedNetwork;
 import dev.rumor.simulation.time.EventQueue;
 import dev.rumor.state.entry.Limits;
+import dev.rumor.state.history.StoredHistory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -58,6 +59,8 @@ public final class Simulation {
 
     /// Null if the hosts have no replicated map.
     private Limits keyLimits;
+
+    private StoredHistory.Options history = new StoredHistory.Options(10, 64 << 20, 8 << 20);
 
     private int keptRemovals = Removal.MAX_KEPT;
 
@@ -387,5 +390,14 @@ public final class Simulation {
 
     public boolean hasSecurity() {
         return hasSecurity;
+    }
+
+    /// Sets the limits of the history and of the commits, for all processes that start from now on.
+    public void useHistory(StoredHistory.Options options) {
+        history = options;
+    }
+
+    StoredHistory.Options history() {
+        return history;
     }
 }

@@ -6,6 +6,7 @@ import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.state.entry.StateEvent;
 import dev.rumor.state.entry.StateRecord;
+import dev.rumor.state.map.Snapshot;
 import dev.rumor.state.map.StagedValues;
 import java.util.List;
 
@@ -51,7 +52,7 @@ public interface SimulationObserver {
     default void readinessChanged(SimulatedHost host, boolean isReady) {}
 
     /// The disk of this host contains the current map.
-    default void mapSaved(SimulatedHost host) {}
+    default void mapSaved(SimulatedHost host, Snapshot map) {}
 
     /// Called after this run was damaged on the disk of the host.
     default void diskCorrupted(SimulatedHost host, Run run) {}

@@ -7,11 +7,21 @@ import dev.rumor.protocol.cluster.Branch;
 import dev.rumor.protocol.cluster.Entry;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.cluster.Removal;
-import dev.rumor.protocol.log.Hash;
 import dev.rumor.protocol.log.Origin;
-import dev.rumor.state.apply.LocalWrites;
+import dev.rumor.state.apply.Commit;
+import dev.rumor.state.apply.CommitPlanner;
 import dev.rumor.state.apply.LogFollower;
+import dev.rumor.state.apply.OwnRecords;
 import dev.rumor.state.apply.PendingChanges;
+import dev.rumor.state.apply.Phase;
+import dev.rumor.state.apply.Phase.Action;
+import dev.rumor.state.apply.ReplicaContext;
+import dev.rumor.state.apply.ReplicaEffect;
+import dev.rumor.state.apply.ReplicaInputs;
+import dev.rumor.state.apply.ReplicaOptions;
+import dev.rumor.state.apply.StoredKeys;
+import dev.rumor.state.apply.WriteLimits;
+import dev.rumor.state.cluster.CatchUp;
 import dev.rumor.state.cluster.ClusterClock;
 import dev.rumor.state.cluster.ClusterNotes;
 import dev.rumor.state.cluster.Contact;
@@ -22,294 +32,94 @@ import dev.rumor.state.cluster.ReturningValues;
 import dev.rumor.state.cluster.TombstoneRetention;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Draft;
-import dev.rumor.state.entry.InvalidStateException;
 import dev.rumor.state.entry.KeyUsage;
-import dev.rumor.state.entry.Limits;
 import dev.rumor.state.entry.LoggedRecord;
 import dev.rumor.state.entry.Preparation;
 import dev.rumor.state.entry.RolloutKeys;
 import dev.rumor.state.entry.StateEvent;
 import dev.rumor.state.entry.StateRecord;
-import dev.rumor.state.entry.StateRecordId;
+import dev.rumor.state.history.HistoryRecorder;
 import dev.rumor.state.map.RepairNotice;
+import dev.rumor.state.map.StagedValues;
 import dev.rumor.state.map.StateMap;
 import dev.rumor.state.rollout.RolloutEngine;
 import dev.rumor.state.rollout.RolloutHost;
-import dev.rumor.state.sync.Copier;
-import dev.rumor.state.sync.CopyVerifier;
-import dev.rumor.state.sync.MapSync;
-import dev.rumor.state.sync.SyncMessage;
-import dev.rumor.state.sync.SyncMessage.ProgressMode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
-/// Keeps the [StateMap] of a node up to date.
+/// Keeps the [StateMap] of a node up to date, and decides when it is saved.
 ///
-/// The replica applies the records of the log. If records are not in the log any more, it copies the changes
-/// from the map of another member, and a new member copies everything. From time to time, the replica also
-/// compares its map with that of another member, because rare events can make them differ, such as a tombstone
-/// that was removed before a new member was known.
-///
-/// All methods belong to one thread.
+/// Like the node itself, the replica receives events and returns effects. Its [Phase] states what it may do. All
+/// methods belong to one thread.
+@NullMarked
 public final class Replica {
 
-    /// The node to which a replica belongs.
-    public interface Host {
-
-        /// Read the records that follow `after`. Answer with [Replica#recordsRead] or [Replica#recordsMissing],
-        /// immediately or later.
-        ///
-        /// @param read the number of this read, which the answer repeats
-        void read(long read, Origin origin, long after, long upTo);
-
-        /// Write this record to the log, after all records that were prepared or appended before.
-        void append(StateRecord record);
-
-        /// Send a [dev.rumor.protocol.message.Message.StateSync] to another member.
-        void send(long link, byte[] message);
-
-        /// Like [#send], for a request whose answer changes the map. The host can delay it.
-        default void request(long link, byte[] message) {
-            send(link, message);
-        }
-
-        /// Pass this event to the node after the current one.
-        void post(Event event);
-
-        /// The map is about to apply this record, or has copied its changes before.
-        default void applying(StateRecordId id, LoggedRecord logged, StateRecord record) {}
-
-        /// The map has changed. The map contains no later change during this call.
-        void changed(List<StateEvent> events);
-
-        void warn(String text);
-
-        /// Whether a second member must confirm a copied map. This requires that the names of members are
-        /// authenticated.
-        default boolean verifiesCopies() {
-            return false;
-        }
-
-        /// The map of another member was not copied, or only in part, because the member may be compromised.
-        default void copyRefused(String text) {
-            warn(text);
-        }
-
-        /// This node cannot decode changes of keys, and probably needs an upgrade. The replica repeats the call
-        /// every few seconds while a log is stopped.
-        default void undecodable(String text) {
-            warn(text);
-        }
-
-        /// Whether the node has seeds and is not declared the first of its cluster, see [Synchronisation].
-        default boolean mustJoin() {
-            return false;
-        }
-
-        default ClusterNotes savedNotes() {
-            return ClusterNotes.NONE;
-        }
-
-        /// @param done runs during the call or later, also if the notes could not be saved
-        default void saveNotes(ClusterNotes notes, Runnable done) {
-            done.run();
-        }
-
-        /// Save the map unless the log contains all its changes.
-        ///
-        /// @param done runs during the call or later, when the map is saved
-        default void saveMap(Runnable done) {
-            done.run();
-        }
-
-        /// The capacity that the disk allows, see [Limits#capacity].
-        default long diskCapacity() {
-            return Limits.UNLIMITED;
-        }
-
-        /// The memory of a saved map that the host has not loaded because it is too large, or 0.
-        default long unloadedMemory() {
-            return 0;
-        }
-
-        /// The replica has emptied the map, see [MemoryShortage]. It was not ready before, and reports no changes.
-        default void cleared() {}
-
-        /// The map keeps the progress of this many removed origins, and of those that have a log.
-        default int keptRemovals() {
-            return Removal.MAX_KEPT;
-        }
-
-        default RolloutHost rollouts() {
-            return new RolloutHost() {};
-        }
-
-        Status status();
-
-        /// Monotonic nanoseconds.
-        long nanos();
-
-        /// Milliseconds since 1970.
-        long wallMillis();
-    }
-
     private static final long UPDATE_NANOS = Duration.ofSeconds(5).toNanos();
-    private static final long COMPARE_NANOS = Duration.ofSeconds(30).toNanos();
-    private static final long RETRY_NANOS = Duration.ofMillis(200).toNanos();
 
-    /// How long other members are asked for records that are not in the log any more.
-    private static final long GIVE_UP_NANOS = Duration.ofSeconds(30).toNanos();
-
-    /// How long a second member is sought to confirm a copy: by a new member, and for missing records.
-    private static final long CONFIRM_NEW_NANOS = Duration.ofSeconds(3).toNanos();
-
-    private static final long CONFIRM_GAP_NANOS = Duration.ofSeconds(15).toNanos();
-    private static final long CONFIRM_RETRY_NANOS = Duration.ofSeconds(1).toNanos();
-
-    private final Host host;
+    private final Phase.Conditions conditions = new Conditions();
+    private final ReplicaContext context;
     private final StateMap map;
-    private final TombstoneRetention tombstones;
-    private final LocalWrites writes;
+    private final HistoryRecorder history;
+    private final CommitPlanner commits;
+    private final OwnRecords records;
     private final LogFollower follower;
-    private final Copier copier;
-    private final CopyVerifier verifier;
-    private final Members members;
-    private final Contact contact;
-    private final ClusterClock clock;
     private final PendingChanges pending;
+    private final Members members;
+    private final ClusterClock clock;
     private final ReturningValues returning;
+    private final Contact contact;
     private final MemoryShortage shortage;
+    private final TombstoneRetention tombstones;
+    private final CatchUp catchUp;
     private final RolloutEngine rollouts;
 
-    /// The records of this node that the map has not applied yet, by timestamp.
-    private final TreeMap<Long, StateRecord> unapplied = new TreeMap<>();
-
-    /// The first of these timestamps at the last update, or 0.
-    private long oldestUnapplied;
-
-    /// The origin of this node; null until it accepts records.
-    private Origin own;
+    /// The changes of the map during the current event.
+    private List<StateEvent> changes = new ArrayList<>();
 
     /// The previous origin of this node.
-    private Origin previous;
-
-    private boolean isLoaded;
-
-    /// Whether the cluster can have values that are neither in this map nor in the log.
-    private boolean isIncomplete;
-
-    /// Whether the node has replaced its origin. It can be active at once, although it has missed changes.
-    private boolean isRejoining;
+    private @Nullable Origin previous;
 
     private long nextUpdate;
-    private long nextCopy;
-    private long nextRestore;
-    private long nextComparison;
 
-    /// Since when a copy is needed, or [Long#MAX_VALUE].
-    private long unconfirmedSince = Long.MAX_VALUE;
-
-    /// When records were missing for the first time, and for the last time. After the map has given up some of them,
-    /// it does not wait again for the next ones.
-    private long gapSince = -GIVE_UP_NANOS;
-
-    private long gapSeen = -GIVE_UP_NANOS;
-
-    /// @param map the state before the last restart, or an empty map
-    /// @param hideAfter values with the lifetime [Lifetime#WHILE_UP] are hidden when their writer is unreachable
-    ///     for this time
-    public Replica(Host host, StateMap map, Limits limits, Duration hideAfter) {
-        this.host = host;
-        this.map = map;
-
-        this.writes = new LocalWrites(map, limits);
-        this.follower = new LogFollower(host, map, limits);
-        this.verifier = new CopyVerifier(host, map, follower);
-        this.copier = new Copier(host, map, verifier, limits);
-        ClusterNotes notes = host.savedNotes();
-        this.members = new Members(host, map, hideAfter, notes.hidden());
-        this.clock = new ClusterClock(host, notes);
-        this.returning = new ReturningValues(map, follower, notes.origins());
-        this.contact = new Contact(host, notes, clock, members, returning);
-        this.pending = new PendingChanges(host, map, follower);
-        this.shortage = new MemoryShortage(host, map, limits, follower, writes.limits());
-        this.tombstones = new TombstoneRetention(map, limits, shortage, follower);
-        this.rollouts = new RolloutEngine(host, this, clock);
+    /// @param saved the result of [StoredKeys#load]
+    public Replica(ReplicaOptions options, ReplicaInputs inputs, RolloutHost gates, StoredKeys.Saved saved) {
+        ClusterNotes notes = ClusterNotes.decodeOrNew(saved.notes().cluster());
+        notes = saved.map().isComplete() ? notes : notes.with(ClusterNotes.Synchronised.LOST);
+        context = new ReplicaContext(options, inputs, conditions);
+        context.enter(saved.map().unloadedMemory() > 0 ? Phase.EMPTIED : Phase.STARTING);
+        map = new StateMap(saved.map().map());
+        history = new HistoryRecorder(map, options.history().values(), inputs::wallMillis);
+        commits = new CommitPlanner(context, map, history);
+        records = new OwnRecords(context, map);
+        follower = new LogFollower(context, map, history);
+        pending = new PendingChanges(context, map, follower, commits);
+        members = new Members(context, map, notes.hidden());
+        clock = new ClusterClock(context, notes);
+        returning = new ReturningValues(map, follower, notes.origins());
+        contact = new Contact(context, commits, notes, clock, members, returning);
+        shortage = new MemoryShortage(
+                context, map, follower, records.limits(), saved.map().unloadedMemory());
+        tombstones = new TombstoneRetention(map, options.limits(), shortage, follower);
+        catchUp = new CatchUp(context, map, follower, commits, contact, shortage);
+        rollouts = new RolloutEngine(context, gates, map, records, clock, commits, saved.notes());
     }
 
-    public RolloutEngine rollouts() {
-        return rollouts;
-    }
-
-    /// The rollouts do not wait for the other conditions of [#isReady], so they are ready before clients can read.
-    private void updateRollouts() {
-        rollouts.setReady(isLoaded && !shortage.isTooSmall() ? own : null);
-    }
+    // --- questions
 
     public StateMap map() {
         return map;
     }
 
-    /// Whether the map has or had the values of the cluster, so that clients can rely on reads, conditions and
-    /// lifetimes.
-    public boolean isReady() {
-        return isLoaded && contact.isSynchronised() && !shortage.isTooSmall() && !clock.isAwaited();
+    public HistoryRecorder history() {
+        return history;
     }
 
-    /// Whether clients can write values. A node that is copying the map waits, so that its writes win.
-    public boolean acceptsWrites() {
-        if (shortage.isTooSmall()) { // clients must be able to delete keys, even if all members are too small
-            return own != null && !shortage.isUnloaded() && !follower.isBehind(own);
-        }
-        return isLoaded && (!isIncomplete || !copier.hasLinks());
-    }
-
-    /// Whether this node has finished a copy that it needed.
-    private boolean isComplete() {
-        return isLoaded && !lacksValues() && !shortage.isTooSmall();
-    }
-
-    private boolean lacksValues() {
-        return isIncomplete || contact.isWaiting() || follower.isPaused();
-    }
-
-    public KeyUsage usage() {
-        return shortage.usage();
-    }
-
-    /// See [KeyEntry#memory].
-    public long memory() {
-        return map.entries().memory();
-    }
-
-    /// See [MemoryShortage].
-    public boolean isTooSmall() {
-        return shortage.isTooSmall();
-    }
-
-    /// Whether the host must not save the map, because the saved one can have keys that it lacks.
-    public boolean isUnloaded() {
-        return shortage.isUnloaded();
-    }
-
-    /// Whether the host can remove old records without [#limit] and without a save, because this node is too small
-    /// and another member has all keys.
-    public boolean reliesOnOthers() {
-        return shortage.reliesOnOthers();
-    }
-
-    /// The memory of the writes of this node that the map has not applied yet.
-    public long unappliedMemory() {
-        return writes.limits().unfinishedMemory();
-    }
-
-    /// The part of [#unappliedMemory] that values occupy.
-    public long unappliedValueMemory() {
-        return writes.limits().unfinishedValueMemory();
+    public RolloutEngine rollouts() {
+        return rollouts;
     }
 
     public Contact contact() {
@@ -326,48 +136,156 @@ public final class Replica {
         return clock.findProblem(millis);
     }
 
-    // --- the node
+    public WriteLimits writeLimits() {
+        return records.limits();
+    }
 
-    /// Call this for each event of the node, before the node handles it.
-    public void eventOccurred(Event event) {
-        contact.eventOccurred(event);
-        if (event instanceof Event.Started started) {
-            start(started);
-        } else if (event instanceof Event.Disconnected disconnected) {
-            copier.unlinked(disconnected.link());
-            rollouts.contactChanged();
-            proceed();
-        } else if (event instanceof Event.SeedsReached) {
-            proceed();
+    public KeyUsage usage() {
+        return shortage.usage();
+    }
+
+    public Phase phase() {
+        return context.phase();
+    }
+
+    /// See [Action#READ].
+    public boolean isReady() {
+        return context.may(Action.READ);
+    }
+
+    /// See [Action#WRITE].
+    public boolean acceptsWrites() {
+        return context.may(Action.WRITE);
+    }
+
+    /// When the host must pass [ReplicaEvent.Signal#ALARM], in the time of [ReplicaInputs#nanos].
+    public long alarm() {
+        long next = Math.min(nextUpdate, Math.min(clock.alarm(), rollouts.alarm()));
+        next = records.origin() == null ? next : Math.min(next, catchUp.alarm());
+        long untilExpiry = Math.max(0, map.nextExpiry() - clock.millis());
+        return untilExpiry < UPDATE_NANOS / 1_000_000
+                ? Math.min(next, context.nanos() + untilExpiry * 1_000_000)
+                : next;
+    }
+
+    // --- clients
+
+    /// Creates the record for a write of a client. The host appends it to the log. If this fails, it calls
+    /// [#rejected].
+    ///
+    /// @param attributes those of all changes
+    public Preparation prepare(List<Draft> drafts, Attributes attributes) {
+        String problem = rollouts.findProblem(drafts);
+        return problem.isEmpty()
+                ? records.prepare(drafts, attributes)
+                : new Preparation.Rejected(Preparation.Rejected.Kind.INVALID, problem);
+    }
+
+    /// Whether a full log must accept this record, see [MemoryShortage#isRelievedBy] and [RolloutKeys#isUrgent].
+    public boolean freesSpace(StateRecord record) {
+        return shortage.isRelievedBy(record) || RolloutKeys.isUrgent(record);
+    }
+
+    /// The record was not written to the log.
+    public void rejected(StateRecord record) {
+        records.rejected(record);
+    }
+
+    // --- events
+
+    public List<ReplicaEffect> handle(ReplicaEvent event) {
+        StagedValues staged = rollouts.staged();
+        switch (event) {
+            case ReplicaEvent.Occurred(Event occurred) -> occurred(occurred);
+            case ReplicaEvent.Performed(Effect effect) -> performed(effect);
+            case ReplicaEvent.BroadcastsDelivered(Effect.Deliver deliver) -> {
+                boolean maySkip =
+                        context.may(Action.MAINTAIN) && !catchUp.verifier().isWaiting();
+                if (!maySkip || !follower.skip(deliver.origin(), deliver.after(), deliver.upTo())) {
+                    performed(deliver);
+                }
+            }
+            case ReplicaEvent.RecordsRead(long read, long upTo, List<LoggedRecord> logged) -> {
+                expire();
+                publish(follower.received(read, upTo, logged), true);
+                proceed();
+            }
+            case ReplicaEvent.RecordsMissing(long read, long upTo) -> {
+                follower.receivedGap(read, upTo);
+                proceed();
+            }
+            case ReplicaEvent.Committed(Commit.Result result) -> {
+                commits.ended(result);
+                contact.committed();
+                rollouts.committed();
+                pending.reportProgress();
+            }
+            case ReplicaEvent.Signal signal -> signalled(signal);
+        }
+        if (commits.isDue()) {
+            commit(false);
+        }
+        commits.releaseEffects();
+        if (!changes.isEmpty() || rollouts.staged() != staged) {
+            context.emit(new ReplicaEffect.Changed(changes));
+            changes = new ArrayList<>();
+        }
+        return context.takeEffects();
+    }
+
+    private void signalled(ReplicaEvent.Signal signal) {
+        switch (signal) {
+            case ALARM -> {
+                catchUp.copier().expire();
+                expire();
+                if (context.nanos() >= nextUpdate) {
+                    update();
+                }
+                proceed();
+                rollouts.wake();
+            }
+            case GATES_CHANGED -> rollouts.gatesChanged();
+            case COMMIT_NEEDED -> commits.requestAlways();
+            case STOP -> {
+                if (context.may(Action.COMMIT) && context.options().isDurable()) {
+                    commit(rollouts.showsRollout());
+                }
+            }
         }
     }
 
-    /// Returns an event that the node must handle before this one, or null.
-    public Event precedingEvent(Event event) {
-        return event instanceof Event.Stored stored ? pending.before(stored) : null;
+    private void commit(boolean isFinal) {
+        commits.begin(new Commit.Notes(contact.savedNotes().encode(), rollouts.encodeNotes(), isFinal));
     }
 
-    /// Call this for each effect of the node, after it was performed.
-    ///
-    /// @return whether the effect can have changed something here
-    public boolean effectPerformed(Effect effect) {
-        switch (effect) {
-            case Effect.Ready ready -> open(ready.origin());
-            case Effect.Accept accept -> {
-                contact.linked(accept.link(), accept.name());
-                copier.linked(accept.link(), accept.name());
-                if (map.hasLostRecords() && copier.linkedMembers() == 1) {
-                    nextComparison = host.nanos(); // a node that is alone gives up records that other members have
-                }
+    private void occurred(Event event) {
+        contact.eventOccurred(event);
+        switch (event) {
+            case Event.Started started -> start(started);
+            case Event.Stored stored -> pending.stored(stored);
+            case Event.Disconnected(long link) -> {
+                catchUp.copier().unlinked(link);
+                rollouts.contactChanged();
                 proceed();
             }
-            case Effect.Deliver deliver -> extendLog(deliver.origin(), deliver.upTo());
+            case Event.SeedsReached _ -> proceed();
+            default -> {}
+        }
+    }
+
+    private void performed(Effect effect) {
+        switch (effect) {
+            case Effect.Ready ready -> open(ready.origin());
+            case Effect.Accept accept -> catchUp.linked(accept.link(), accept.name());
+            case Effect.Deliver deliver -> follower.extended(deliver.origin(), deliver.upTo());
             case Effect.Skip skip -> {
                 pending.skipped(skip.origin(), skip.gap());
                 follower.skipped(skip.origin(), skip.gap());
-                extendLog(skip.origin(), skip.gap().upTo().number());
+                follower.extended(skip.origin(), skip.gap().upTo().number());
             }
             case Effect.MoveRecords move -> moveLog(move.from(), move.after().number(), move.to());
+            case Effect.ReceiveState receive ->
+                receive(receive.link(), receive.message().content());
             case Effect.Forget forget -> {
                 follower.forgotten(forget.origin());
                 pending.forgotten(forget.origin());
@@ -377,23 +295,18 @@ public final class Replica {
                     returning.readmitted(member.origin());
                 }
                 changeMembers(save.entry());
+                return; // a branch precedes the move of its records
             }
-            case Effect.ReceiveState receive ->
-                receive(receive.link(), receive.message().content());
-            default -> {
-                return false;
+            case Effect.Trim trim -> {
+                if (shortage.reliesOnOthers()) {
+                    context.emit(new ReplicaEffect.Trim(trim));
+                } else {
+                    commits.trim(follower.limit(trim));
+                }
             }
+            default -> {}
         }
-        return true;
-    }
-
-    /// Replaces [#effectPerformed] if the host knows that these records do not change the map.
-    ///
-    /// @return false if the replica waits for other records, so that the host has to call [#effectPerformed]
-    public boolean skip(Effect.Deliver deliver) {
-        return isComplete()
-                && !verifier.isWaiting()
-                && follower.skip(deliver.origin(), deliver.after(), deliver.upTo());
+        proceed();
     }
 
     private void start(Event.Started started) {
@@ -408,55 +321,29 @@ public final class Replica {
     }
 
     private void open(Origin origin) {
-        own = origin;
+        records.opened(origin);
         returning.opened(origin);
         follower.setOwnOrigin(origin);
-        if (!unapplied.isEmpty()) {
-            // Each of these records can be in the log of either origin. This one follows all of them.
-            append(writes.announcement(host.wallMillis()));
-        }
-        Status status = host.status();
         boolean hasNewOrigin = previous != null && !previous.equals(origin);
-        isRejoining = hasNewOrigin || returning.origins().size() > 1; // a restart can interrupt a rejoin
-        isIncomplete = !isActive(status) || isRejoining;
-        if (hasNewOrigin) {
-            copier.restart(); // the answers before the removal do not count
-        }
         previous = origin;
-        checkOwnLog();
-        update();
-        proceed();
-    }
-
-    /// The log lacks applied records of this node if its directory was restored from a backup.
-    private void checkOwnLog() {
-        if (map.applied(own) > follower.available(own)) {
-            host.post(new Event.ChangesApplied(own, map.applied(own)));
+        catchUp.opened(origin, hasNewOrigin || returning.origins().size() > 1); // a restart can interrupt a rejoin
+        if (hasNewOrigin) {
+            catchUp.copier().restart(); // the answers before the removal do not count
         }
+        enter(phase().next(conditions));
+        update();
     }
 
     private void changeMembers(Entry entry) {
-        nextCopy = contact.isWaiting() ? Math.min(nextCopy, host.nanos()) : nextCopy;
+        catchUp.membersChanged();
         if (entry instanceof Removal removal) {
             members.removed(removal);
         } else if (entry instanceof Branch branch) {
             // The source of a copy may not know the branch yet, and its numbers then refer to the other continuation.
-            copier.cancel();
-            publish(map.branchFound(branch));
+            catchUp.copier().cancel();
+            publish(map.branchFound(branch), false);
         }
-        nextUpdate = Math.min(nextUpdate, host.nanos() + RETRY_NANOS);
-    }
-
-    private boolean isActive(Status status) {
-        return status.members().stream()
-                .anyMatch(each ->
-                        each.member().origin().equals(own) && each.member().isActive());
-    }
-
-    /// The records of this origin up to this number can be read, or are lost.
-    private void extendLog(Origin origin, long upTo) {
-        follower.extended(origin, upTo);
-        proceed();
+        updateSoon();
     }
 
     /// The log of an origin had two continuations, and one of them now belongs to another origin.
@@ -464,52 +351,40 @@ public final class Replica {
     /// @param after number of the last record that was not moved
     private void moveLog(Origin from, long after, Origin to) {
         returning.moved(from, to);
-        publish(map.moveRecords(from, after, to));
-        verifier.reset();
+        publish(map.moveRecords(from, after, to), false);
+        catchUp.verifier().reset();
         pending.moved(from, after, to);
         follower.moved(from, after, to);
-        proceed();
     }
 
-    /// @param upTo the last record that was read, even if it does not change the map. If this is the last record
-    ///     before the read, the replica tries again later
-    /// @param records the records that change the map
-    public void recordsRead(long read, long upTo, List<LoggedRecord> records) {
+    private void receive(long link, byte[] message) {
         expire();
-        follower.received(read, upTo, records, this::publish);
-        proceed();
+        List<StateEvent> events = new ArrayList<>();
+
+        catchUp.received(link, message, events);
+        publish(events, false);
+        rollouts.contactChanged();
+        expire(); // the message can have changed the time of the cluster
+        List<Draft> lost = catchUp.verifier().takeLostWrites();
+        if (context.may(Action.MAINTAIN) && !lost.isEmpty()) {
+            context.warn("repeating " + lost.size()
+                    + " changes of keys, because their records are lost and other members lack them");
+            records.repeat(lost);
+        }
     }
 
-    /// The log does not contain the next records up to this number.
-    public void recordsMissing(long read, long upTo) {
-        follower.receivedGap(read, upTo);
-        proceed();
-    }
+    // --- changes of the map
 
-    /// Does not remove records that the map has not read yet, even if a copy covers them: its source can have given
-    /// them up. The host must save the map before it removes the others. The stopped log of a removed member is an
-    /// exception, because it would fill the disk forever.
-    public Effect.Trim limit(Effect.Trim trim) {
-        return trim.limitedTo(
-                origin -> follower.isStopped(origin) && !isMember(origin) ? Long.MAX_VALUE : follower.position(origin));
-    }
-
-    private boolean isMember(Origin origin) {
-        return host.status().members().stream()
-                .anyMatch(each -> each.member().origin().equals(origin));
-    }
-
-    private void publish(List<StateEvent> events) {
-        Map<Long, StateRecord> applied = unapplied.headMap(own == null ? 0 : map.timestamp(own), true);
-        applied.values().forEach(writes::finish);
-        applied.clear();
+    /// @param areRecorded see [HistoryRecorder#changed]
+    private void publish(List<StateEvent> events, boolean areRecorded) {
+        records.finishApplied();
         if (!events.isEmpty()) {
             if (events.stream().anyMatch(Retirement::changesChain)) {
-                nextUpdate = Math.min(nextUpdate, host.nanos() + RETRY_NANOS);
+                updateSoon();
             }
+            history.changed(events, areRecorded);
             rollouts.changed(events);
-            host.changed(events);
-            rollouts.announce();
+            changes.addAll(events);
         }
     }
 
@@ -519,342 +394,165 @@ public final class Replica {
         if (!events.isEmpty()) {
             contact.valuesExpired();
         }
-        publish(events);
-    }
-
-    // --- clients
-
-    /// Creates the record for a write of a client. The host appends it to the log. If this fails, it calls
-    /// [#rejected].
-    public Preparation prepare(List<Draft> drafts) {
-        return prepare(drafts, Attributes.NONE);
-    }
-
-    /// @param attributes those of all changes
-    public Preparation prepare(List<Draft> drafts, Attributes attributes) {
-        String problem = rollouts.findProblem(drafts);
-        if (!problem.isEmpty()) {
-            return new Preparation.Rejected(Preparation.Rejected.Kind.INVALID, problem);
-        }
-        Preparation result = writes.prepare(drafts, attributes, host.wallMillis());
-        if (result instanceof Preparation.Ready(StateRecord record)) {
-            unapplied.put(record.timestamp(), record);
-        }
-        return result;
-    }
-
-    /// Returns why these changes exceed the capacity of a member, or an empty string. [#prepare] does not test this
-    /// for [SystemKeys].
-    public String findProblemOfCapacity(List<Draft> drafts) {
-        return writes.limits().findProblemOfCapacity(drafts);
-    }
-
-    public boolean isWriting(String key) {
-        return writes.isWriting(key);
-    }
-
-    /// Whether a full log must accept this record, see [MemoryShortage#isRelievedBy] and [RolloutKeys#isUrgent].
-    public boolean freesSpace(StateRecord record) {
-        return shortage.isRelievedBy(record) || RolloutKeys.isUrgent(record);
-    }
-
-    /// The record was not written to the log.
-    public void rejected(StateRecord record) {
-        if (unapplied.remove(record.timestamp()) != null) {
-            writes.finish(record);
-        }
-    }
-
-    // --- other members
-
-    private void receive(long link, byte[] message) {
-        List<StateEvent> events = new ArrayList<>();
-        boolean isCopied = false;
-        expire();
-        try {
-            switch (SyncMessage.decode(message)) {
-                case SyncMessage.Request request -> {
-                    // Two members that have restarted can each need the confirmation of the other one for a gap.
-                    boolean mayBeBehind = host.verifiesCopies() || shortage.isTooSmall();
-                    boolean canAnswer =
-                            isComplete() || mayBeBehind && own != null && !lacksValues() && shortage.allowsAnswers();
-                    SyncMessage answer = canAnswer ? answer(link, request) : new SyncMessage.NotReady(request.number());
-                    host.send(link, answer.encode());
-                }
-                case SyncMessage.Answer answer -> {
-                    contact.answered(link);
-                    isCopied = copier.received(link, answer, events);
-                }
-                case SyncMessage.NotReady refusal -> {
-                    contact.received(link, refusal);
-                    copier.received(link, refusal);
-                }
-                case SyncMessage.Time time -> {
-                    contact.received(link, time);
-                    rollouts.contactChanged();
-                    expire();
-                }
-            }
-        } catch (InvalidStateException e) {
-            host.undecodable("cannot compare the keys with " + copier.member(link) + ": " + e.getMessage());
-            gapSince = host.nanos(); // this member can have the missing changes, so they are not lost
-        }
-        publish(events);
-        if (isCopied) {
-            contact.copiedFrom(link);
-            copied();
-        }
-        List<Draft> lost = verifier.takeLostWrites();
-        if (isComplete() && !lost.isEmpty()) {
-            host.warn("repeating " + lost.size()
-                    + " changes of keys, because their records are lost and other members lack them");
-            repeat(lost);
-        }
-        proceed();
-    }
-
-    private SyncMessage answer(long link, SyncMessage.Request request) {
-        SyncMessage.Answer answer = MapSync.answer(request, map);
-        return contact.isRelease02(link) ? answer.withoutLostRecords() : answer;
-    }
-
-    private void copied() {
-        if (follower.hasPassedGap()) {
-            map.recordsMayBeLost();
-        }
-        isIncomplete = false;
-        follower.resume();
-        checkOwnLog();
-    }
-
-    // --- time
-
-    /// When the host must call [#wake], in the time of [Host#nanos].
-    public long alarm() {
-        long next = Math.min(nextUpdate, Math.min(clock.alarm(), rollouts.alarm()));
-        if (copier.isCopying()) {
-            next = Math.min(next, copier.deadline());
-        } else if (verifier.isWaiting()) {
-            next = Math.min(next, verifier.deadline());
-        } else if (needsCopy()) {
-            next = Math.min(next, nextCopy);
-        }
-        long untilExpiry = Math.max(0, map.nextExpiry() - clock.millis());
-        return untilExpiry < UPDATE_NANOS / 1_000_000 ? Math.min(next, host.nanos() + untilExpiry * 1_000_000) : next;
-    }
-
-    /// Does nothing if the alarm is not due.
-    public void wake() {
-        copier.expire();
-        expire();
-        if (host.nanos() >= nextUpdate) {
-            update();
-        }
-        proceed();
-        rollouts.wake();
-    }
-
-    /// Updates everything that depends on the members.
-    private void update() {
-        nextUpdate = host.nanos() + UPDATE_NANOS - Math.floorMod(host.nanos(), UPDATE_NANOS);
-        if (own != null) {
-            Status status = host.status();
-            expire();
-            publish(members.update(status));
-            contact.update(status);
-            rollouts.update(status);
-            follower.readNext();
-            follower.reportStoppedLogs();
-            if (isComplete() && !needsCopy()) {
-                repeatUnlessWriting(returning.afterReadmissions(status));
-                Set<Origin> expired = members.expired(status);
-                members.forget(expired);
-                repeatUnlessWriting(Retirement.nextWrites(map, status, expired));
-            }
-            shortage.update(status, isComplete() && !needsCopy());
-            if (shortage.isTooSmall()) {
-                makeRoom();
-            } else if (isComplete() && !tombstones.keepsAll(status)) {
-                if (tombstones.mayAnnounce(status, own, Math.floorDiv(host.nanos(), UPDATE_NANOS))) {
-                    announce();
-                }
-                tombstones.removeOthers(status, host.nanos());
-            }
-        }
-    }
-
-    /// The other members cannot remove a tombstone before this node has announced a later timestamp, and this node
-    /// does not see their tombstones.
-    private void makeRoom() {
-        if (shortage.reliesOnOthers()) {
-            host.append(writes.announcement(host.wallMillis()));
-        } else if (acceptsWrites()) {
-            announce();
-        }
-        if (!shortage.isUnloaded()) {
-            map.removeTombstones();
-        }
-        if (shortage.tryAgain()) {
-            isLoaded = false;
-            host.cleared();
-        }
-    }
-
-    /// Does nothing while a record with a later timestamp is on its way. If the oldest one has not arrived since the
-    /// last update, it was lost.
-    private void announce() {
-        long oldest = unapplied.isEmpty() ? 0 : unapplied.firstKey();
-        if (oldest == 0 || oldest == oldestUnapplied) {
-            writes.announce(own, host.wallMillis()).ifPresent(this::append);
-        }
-        oldestUnapplied = oldest;
-    }
-
-    private void append(StateRecord record) {
-        unapplied.put(record.timestamp(), record);
-        host.append(record);
+        publish(events, false);
     }
 
     // --- progress
 
-    private boolean needsCopy() {
-        return own != null && (lacksValues() || follower.hasGaps()) && !shortage.blocksCopies();
+    private void updateSoon() {
+        nextUpdate = Math.min(nextUpdate, context.nanos() + CatchUp.RETRY_NANOS);
     }
 
-    private void proceed() {
+    /// Updates everything that depends on the members.
+    private void update() {
+        nextUpdate = context.nanos() + UPDATE_NANOS - Math.floorMod(context.nanos(), UPDATE_NANOS);
+        Origin own = records.origin();
         if (own == null) {
             return;
         }
-        if (verifier.tryAdvance()) {
-            isLoaded &= !lacksValues(); // the newest values can still be in the log
-            contact.copiedFromSeveral();
-            copied();
+        Status status = context.status();
+        expire();
+        publish(members.update(status), false);
+        contact.update(status);
+        rollouts.update(status);
+        follower.readNext();
+        follower.reportStoppedLogs();
+        boolean hasAllKeys = context.may(Action.MAINTAIN) && !catchUp.needsCopy();
+        if (hasAllKeys) {
+            records.repeatUnlessWriting(returning.afterReadmissions(status));
+            Set<Origin> expired = members.expired(status);
+            members.forget(expired);
+            records.repeatUnlessWriting(Retirement.nextWrites(map, status, expired));
         }
-        shortage.check(copier.takeExcess());
-        // Without a link, the node cannot fill an old gap. It serves the keys that precede the gap.
-        if (!isLoaded && follower.isCaughtUp(!copier.hasLinks()) && !follower.isPaused()) {
-            isLoaded = true;
-            updateRollouts();
-            publish(members.update(host.status()));
+        shortage.update(status, hasAllKeys);
+        if (phase().isTooSmall()) {
+            makeRoom(own);
+        } else if (context.may(Action.MAINTAIN) && !tombstones.keepsAll(status)) {
+            if (tombstones.mayAnnounce(status, own, Math.floorDiv(context.nanos(), UPDATE_NANOS))) {
+                records.announce(own);
+            }
+            tombstones.removeOthers(status, context.nanos());
         }
+        commits.update();
+    }
+
+    /// The other members cannot remove a tombstone before this node has announced a later timestamp.
+    private void makeRoom(Origin own) {
+        if (shortage.reliesOnOthers()) {
+            records.announceAlways();
+        } else if (acceptsWrites()) {
+            records.announce(own);
+        }
+        if (!phase().isUnloaded()) {
+            map.removeTombstones();
+        }
+        if (shortage.tryAgain()) {
+            history.recordsMissed();
+            context.emit(new ReplicaEffect.Cleared());
+        }
+    }
+
+    private void proceed() {
+        Origin own = records.origin();
+        if (own == null) {
+            return;
+        }
+        advance(own);
+        boolean isLoading = phase() == Phase.LOADING || phase() == Phase.RELOADING;
+        if (isLoading && returning.isReadingOwnRecords()) {
+            catchUp.postpone();
+        }
+        List<StateEvent> events = new ArrayList<>();
+        if (catchUp.proceed(own, events)) {
+            publish(events, false);
+            advance(own);
+        }
+    }
+
+    private void advance(Origin own) {
+        catchUp.finishVerifiedCopy();
+        if (map.takePassedDeletions()) {
+            history.recordsMissed();
+        }
+        shortage.copyStopped(catchUp.copier().takeExcess());
+        enter(phase().next(conditions));
         contact.checkForNewCluster(own.name());
-        updateRollouts();
         pending.reportProgress();
-        if (isComplete() && map.takeMissedValue()) {
-            repeat(List.of(RepairNotice.draft()));
-        }
-        if (isComplete() && host.nanos() >= nextRestore) {
-            restoreValues();
-        }
-        if (!isLoaded && returning.isReadingOwnRecords() && !follower.isPaused()) {
-            nextCopy = host.nanos() + RETRY_NANOS;
-        }
-        if (shortage.blocksCopies()) {
-            copier.cancel();
-            return;
-        }
-        if (copier.isCopying() || verifier.isWaiting() || host.nanos() < nextCopy) {
-            return;
-        }
-        if (needsCopy()) {
-            copyMissing();
-            return;
-        }
-        unconfirmedSince = Long.MAX_VALUE;
-        if (host.nanos() >= nextComparison) {
-            nextComparison = host.nanos() + COMPARE_NANOS - jitter();
-            copier.restartInAnotherOrder();
-            verifier.reset();
-            if (copier.start(ProgressMode.IF_DIFFERENT)) {
-                map.comparisonStarted();
+        if (context.may(Action.MAINTAIN)) {
+            if (map.takeMissedValue()) {
+                records.repeat(List.of(RepairNotice.draft()));
             }
-        } else if (!verifier.needsAnotherMap() || !copier.start(ProgressMode.ALWAYS)) {
-            verifier.reset();
+            returning.restore(own, context, records);
         }
     }
 
-    /// Two pairs of members that always compare at the same moment could swap a disputed value forever.
-    private long jitter() {
-        return host.verifiesCopies() ? Math.floorMod(Hash.combine(Hash.of(own), host.nanos()), COMPARE_NANOS / 2) : 0;
-    }
-
-    private void copyMissing() {
-        if (isIncomplete || follower.hasGaps()) {
-            gapSince = host.nanos() >= gapSeen + GIVE_UP_NANOS ? host.nanos() : gapSince;
-            gapSeen = host.nanos();
+    private void enter(Phase next) {
+        Phase before = phase();
+        boolean wasStaging = context.may(Action.STAGE);
+        context.enter(next);
+        if (before.isTooSmall() != next.isTooSmall()) {
+            shortage.changed();
         }
-        if (!contact.prepareCopy()) {
-            nextCopy = host.nanos() + RETRY_NANOS;
-            return;
-        }
-        unconfirmedSince = copier.hasLinks() || isIncomplete || follower.hasGaps()
-                ? Math.min(unconfirmedSince, host.nanos())
-                : Long.MAX_VALUE;
-        if (copier.start(ProgressMode.ALWAYS)) {
-            return;
-        }
-        if (lacksValues() && verifier.answers() > 0 || verifier.hasSources()) {
-            endUnconfirmedRound();
-            return;
-        }
-        if (copier.unconfirmedExcess() > 0) {
-            shortage.check(copier.unconfirmedExcess());
-            copier.cancel();
-            return;
-        }
-        verifier.reset();
-        // No other member has more than this node.
-        Status status = host.status();
-        boolean isAlone = status.members().size() < 2;
-        isIncomplete &= !isActive(status) || isRejoining && !isAlone && !copier.hasLinks();
-        if (shortage.hasUnloadedMap()) {
-            gapSince = host.nanos(); // the missing changes are not lost
-        } else if (isAlone || copier.hasLinks() && host.nanos() >= gapSince + GIVE_UP_NANOS) {
-            follower.skipGaps();
-        }
-        copier.restart();
-        nextCopy = host.nanos() + RETRY_NANOS;
-    }
-
-    /// Other members have more than this node, but no two of them have confirmed it.
-    private void endUnconfirmedRound() {
-        long waited = host.nanos() - unconfirmedSince;
-        boolean hasAskedAll = copier.linkedMembers() >= host.status().members().size() - 1;
-        if (lacksValues() && verifier.answers() == 1 && (hasAskedAll || waited >= CONFIRM_NEW_NANOS)) {
-            publish(verifier.trustLastMap());
-        }
-        verifier.endRound(waited >= CONFIRM_GAP_NANOS);
-        if (waited >= (lacksValues() ? CONFIRM_GAP_NANOS : GIVE_UP_NANOS)) {
-            verifier.ignoreGaps();
-        }
-        copier.restart();
-        nextCopy = host.nanos() + CONFIRM_RETRY_NANOS;
-        proceed();
-    }
-
-    private void restoreValues() {
-        for (Draft draft : returning.drafts(own)) {
-            nextRestore = host.nanos() + UPDATE_NANOS; // repeats a write that the node has refused
-            if (!writes.isWriting(draft.key())) {
-                Preparation result = prepare(List.of(draft));
-                if (result instanceof Preparation.Ready(StateRecord record)) {
-                    host.append(record);
-                } else if (result instanceof Preparation.Rejected rejected) {
-                    host.warn("cannot set '" + draft.key() + "' again after rejoining: " + rejected.reason());
-                }
-            }
+        rollouts.setReady(context.may(Action.STAGE) ? records.origin() : null);
+        if (context.may(Action.STAGE) && !wasStaging) {
+            publish(members.update(context.status()), false);
         }
     }
 
-    private void repeatUnlessWriting(List<Draft> drafts) {
-        repeat(drafts.stream().filter(draft -> !writes.isWriting(draft.key())).toList());
-    }
+    private final class Conditions implements Phase.Conditions {
+        @Override
+        public boolean hasOrigin() {
+            return records.origin() != null;
+        }
 
-    private void repeat(List<Draft> drafts) {
-        for (Draft draft : drafts) {
-            if (prepare(List.of(draft)) instanceof Preparation.Ready(StateRecord record)) {
-                host.append(record);
-            }
+        @Override
+        public boolean hasLinks() {
+            return catchUp.copier().hasLinks();
+        }
+
+        @Override
+        public boolean hasAppliedLogs(boolean acceptsOldGap) {
+            return follower.isCaughtUp(acceptsOldGap);
+        }
+
+        @Override
+        public boolean hasAppliedOwnLog() {
+            return !follower.isBehind(records.origin());
+        }
+
+        @Override
+        public boolean needsMap() {
+            return catchUp.needsMap();
+        }
+
+        @Override
+        public boolean isWaitingForCluster() {
+            return contact.isWaiting();
+        }
+
+        @Override
+        public boolean isSynchronised() {
+            return contact.isSynchronised();
+        }
+
+        @Override
+        public boolean isClockAwaited() {
+            return clock.isAwaited();
+        }
+
+        @Override
+        public boolean lacksMemory() {
+            return shortage.lacksMemory();
+        }
+
+        @Override
+        public boolean isHeldElsewhere() {
+            return shortage.isHeldElsewhere();
+        }
+
+        @Override
+        public boolean verifiesCopies() {
+            return context.options().verifiesCopies();
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.rumor.state;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
@@ -14,10 +15,15 @@ import dev.rumor.state.entry.StateEvent;
 import dev.rumor.state.entry.StateRecord;
 import dev.rumor.state.entry.StateRecordId;
 import dev.rumor.state.map.StateMap;
+import dev.rumor.state.map.StoredMap;
+import dev.rumor.state.map.UnsavedKeys;
 import dev.rumor.state.map.WriterState;
+import dev.rumor.state.store.MemoryRowStore;
+import dev.rumor.state.store.RowStore;
 import dev.rumor.state.sync.MapSync;
 import dev.rumor.state.sync.SyncMessage;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 
 /// A map, and the log of the records that this node has written.
@@ -29,8 +35,8 @@ public final class TestNode {
     public static final Limits LIMITS = new Limits(10_000, 10 << 20, 1_000);
 
     public final Origin origin;
-    public final StateMap map = new StateMap();
-    public final LocalWrites writes = new LocalWrites(map, LIMITS);
+    public StateMap map;
+    public LocalWrites writes;
     public final List<Logged> log = new ArrayList<>();
 
     /// All events, in order.
@@ -40,6 +46,41 @@ public final class TestNode {
 
     public TestNode(String name) {
         origin = new Origin(name, 1);
+        use(new StateMap());
+    }
+
+    /// Continues with this map, for example that of a replica.
+    public void use(StateMap next) {
+        map = next;
+        writes = new LocalWrites(next, LIMITS);
+    }
+
+    private static RowStore save(StateMap map) {
+        RowStore store = new MemoryRowStore();
+        new StoredMap(store).write(map.snapshot(), UnsavedKeys.all(), map.progress());
+        return store;
+    }
+
+    /// The stored rows of a map, with hexadecimal values.
+    public static List<String> rows(StateMap map) {
+        RowStore store = save(map);
+        List<String> rows = new ArrayList<>();
+        for (RowStore.Table table : RowStore.Table.values()) {
+            store.scan(
+                    table,
+                    "",
+                    (key, value) ->
+                            rows.add(table + " " + key + "=" + HexFormat.of().formatHex(value)));
+        }
+        return rows;
+    }
+
+    /// Returns the map that a node has after a commit and a restart.
+    public static StateMap restart(StateMap map) {
+        RowStore store = save(map);
+        StoredMap.Loaded loaded = new StoredMap(store).load(Long.MAX_VALUE);
+        assertThat(loaded.isComplete()).isTrue();
+        return new StateMap(loaded.map());
     }
 
     public Logged put(String key, String value) {
@@ -99,12 +140,6 @@ public final class TestNode {
         } catch (InvalidStateException e) {
             throw new AssertionError(e);
         }
-    }
-
-    public List<byte[]> snapshot(int maxBytes) {
-        List<byte[]> chunks = new ArrayList<>();
-        map.snapshot().encode(maxBytes).forEachRemaining(chunks::add);
-        return chunks;
     }
 
     /// Returns null if the key does not exist.

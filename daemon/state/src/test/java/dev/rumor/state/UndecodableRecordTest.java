@@ -35,7 +35,8 @@ class UndecodableRecordTest {
 
     private final StateMap newerMap = new StateMap();
     private final List<LoggedRecord> log = new ArrayList<>();
-    private final Replica replica = new Replica(new Host(), new StateMap(), TestNode.LIMITS, Duration.ofSeconds(30));
+    private final Host host = new Host();
+    private final Replica replica = host.start();
     private final List<String> reports = new ArrayList<>();
     private final ArrayDeque<byte[]> answers = new ArrayDeque<>();
     private UnaryOperator<byte[]> answerFormat = UnaryOperator.identity();
@@ -44,14 +45,14 @@ class UndecodableRecordTest {
     private boolean isDiskStalled;
     private long nanos;
 
-    private final class Host extends IdleHost {
+    private final class Host extends TestReplicaHost {
 
         @Override
         public void read(long read, Origin origin, long after, long upTo) {
             if (isTrimmed) {
-                replica.recordsMissing(read, upTo);
+                recordsMissing(read, upTo);
             } else if (!isDiskStalled) {
-                replica.recordsRead(read, upTo, log.subList((int) after, (int) upTo));
+                recordsRead(read, upTo, log.subList((int) after, (int) upTo));
             }
         }
 
@@ -85,6 +86,11 @@ class UndecodableRecordTest {
         }
     }
 
+    private Effect.Trim limit(Effect.Trim trim) {
+        host.performed(trim);
+        return host.trims.removeLast();
+    }
+
     private static byte[] inUnknownFormat(byte[] bytes) {
         bytes[0] = UNKNOWN_FORMAT;
         return bytes;
@@ -99,17 +105,17 @@ class UndecodableRecordTest {
             newerMap.apply(new StateRecordId(NEWER, number), number, record);
             log.add(new LoggedRecord(number, number, number == 2 ? inUnknownFormat(record.encode()) : record.encode()));
         }
-        replica.effectPerformed(new Effect.Deliver(NEWER, 0, log.size()));
-        replica.effectPerformed(new Effect.Ready(OWN));
+        host.performed(new Effect.Deliver(NEWER, 0, log.size()));
+        host.performed(new Effect.Ready(OWN));
     }
 
     private void runWithTheNewerMember(int seconds) {
-        replica.effectPerformed(new Effect.Accept(1, NEWER.name()));
+        host.performed(new Effect.Accept(1, NEWER.name()));
         for (int k = 0; k < seconds; k++) {
             nanos += Duration.ofSeconds(1).toNanos();
-            replica.wake();
+            host.wake();
             while (!answers.isEmpty()) {
-                replica.effectPerformed(new Effect.ReceiveState(1, new Message.StateSync(answers.remove())));
+                host.performed(new Effect.ReceiveState(1, new Message.StateSync(answers.remove())));
             }
         }
     }
@@ -159,7 +165,7 @@ class UndecodableRecordTest {
     void an_invalid_record_of_release_0_2_is_reported_and_skipped() {
         Change overflow = new Change("k", new byte[0], Lifetime.until(-1), new Writes(0, List.of()));
         log.add(new LoggedRecord(1, 1, new StateRecord(1, List.of(overflow)).encode()));
-        replica.effectPerformed(new Effect.Deliver(NEWER, 0, 1));
+        host.performed(new Effect.Deliver(NEWER, 0, 1));
         assertThat(replica.map().applied(NEWER)).isEqualTo(1);
         assertThat(reports).singleElement().asString().contains("is invalid, and no node applies it");
     }
@@ -168,9 +174,9 @@ class UndecodableRecordTest {
     void the_record_remains_in_the_log_until_its_origin_is_removed() {
         receiveRecords();
         Effect.Trim trim = new Effect.Trim(List.of(new Effect.Removable(NEWER, 3)), 0, 0);
-        assertThat(replica.limit(trim).removable()).containsExactly(new Effect.Removable(NEWER, 1));
+        assertThat(limit(trim).removable()).containsExactly(new Effect.Removable(NEWER, 1));
         origins = List.of(OWN);
-        assertThat(replica.limit(trim)).isEqualTo(trim);
+        assertThat(limit(trim)).isEqualTo(trim);
     }
 
     /// The source of the copy can have given these records up, so this log can be the last one with their changes.
@@ -181,7 +187,7 @@ class UndecodableRecordTest {
         runWithTheNewerMember(60);
         assertThat(replica.map().applied(NEWER)).isEqualTo(3);
         Effect.Trim trim = new Effect.Trim(List.of(new Effect.Removable(NEWER, 3)), 0, 0);
-        assertThat(replica.limit(trim).removable()).allMatch(each -> each.upTo() == 0);
+        assertThat(limit(trim).removable()).allMatch(each -> each.upTo() == 0);
     }
 
     @Test

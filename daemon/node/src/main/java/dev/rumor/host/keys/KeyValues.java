@@ -11,43 +11,35 @@ import dev.rumor.client.Wait;
 import dev.rumor.history.Authorship;
 import dev.rumor.history.HistoryOptions;
 import dev.rumor.history.KeyHistory;
-import dev.rumor.history.Purges;
 import dev.rumor.host.Callback;
 import dev.rumor.host.DropReason;
 import dev.rumor.host.KeyMapper;
-import dev.rumor.host.KeyMemory;
 import dev.rumor.host.records.ReadableLogs;
 import dev.rumor.host.records.RequestHandler;
 import dev.rumor.host.records.Subscriptions;
 import dev.rumor.host.watch.KeyWatchers;
-import dev.rumor.net.Loops;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.log.Origin;
-import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.state.Replica;
-import dev.rumor.state.cluster.ClusterNotes;
+import dev.rumor.state.apply.Commit;
 import dev.rumor.state.cluster.Contact;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.Limits;
-import dev.rumor.state.entry.LoggedRecord;
 import dev.rumor.state.entry.StateEvent;
 import dev.rumor.state.entry.StateRecord;
-import dev.rumor.state.entry.StateRecordId;
-import dev.rumor.state.map.Snapshot;
+import dev.rumor.state.map.StagedValues;
 import dev.rumor.state.map.StateMap;
-import dev.rumor.state.rollout.RolloutHost;
 import dev.rumor.storage.log.Store;
-import dev.rumor.wire.RecordCodec;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Future;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /// The keys and values of a node, for clients and for the application.
@@ -56,8 +48,8 @@ import java.util.function.LongSupplier;
 public final class KeyValues {
 
     /// @param hideAfter how long a node must be unreachable until its values with `--while-up` are hidden
-    /// @param mustJoin see [Replica.Host#mustJoin]
-    /// @param diskCapacity see [Replica.Host#diskCapacity]
+    /// @param mustJoin see [ReplicaOptions#mustJoin]
+    /// @param diskCapacity see [ReplicaInputs#diskCapacity]
     public record Options(
             Limits limits,
             LongSupplier diskCapacity,
@@ -99,15 +91,13 @@ public final class KeyValues {
         long nanos();
     }
 
-    private static final int MAX_READ_BYTES = 256 << 10;
-
     private final Store store;
     private final ReadableLogs logs;
     private final RequestHandler requests;
-    private final ScheduledExecutorService loop;
+
     private final Node node;
     private final Replica replica;
-    private final MapStorage storage;
+    private final ReplicaHost host;
     private final KeyHistory history;
     private final MapWaiters waiters;
     private final KeyWriter writer;
@@ -121,20 +111,12 @@ public final class KeyValues {
 
     private final Options options;
 
-    /// Empty unless this node is too small.
-    private volatile String shortage = "";
-
-    private volatile boolean isReady;
-    private volatile boolean wasReady;
-    private volatile boolean isWaitingForCluster;
-    private volatile long outOfContactSince;
+    private volatile KeyReadiness readiness = KeyReadiness.STARTING;
 
     /// Empty until the node accepts records.
     private volatile String ownName = "";
 
-    private boolean isPerforming;
-    private long alarm = Long.MAX_VALUE;
-    private Future<?> timer;
+    private StagedValues announced = StagedValues.NONE;
     private String closeReason = "";
 
     /// Loads the saved map, so this can take some seconds. Do not call it on the event loop.
@@ -146,28 +128,28 @@ public final class KeyValues {
             Subscriptions subscriptions,
             RequestHandler requests,
             ScheduledExecutorService loop,
-            Node node) {
+            Node node)
+            throws IOException {
         this.store = store;
         this.logs = subscriptions.logs();
         this.requests = requests;
-        this.loop = loop;
+
         this.node = node;
         this.options = options;
-        Snapshot saved = store.savedState(options.limits().maxOwnMemory());
-        StateMap map = saved == null ? new StateMap() : new StateMap(saved);
-        this.history = new KeyHistory(options.history(), map, options.mustJoin(), loop, this::resumeChanges);
-        this.replica = new Replica(new ReplicaHost(), map, options.limits(), options.hideAfter());
+        this.host = new ReplicaHost(options, store, logs, loop, node, new Updates());
+        this.replica = host.replica();
+        StateMap map = replica.map();
+        this.history = new KeyHistory(replica.history(), host.storage(), loop, host::commit);
         this.waiters = new MapWaiters(map, this::servesReads, replica::acceptsWrites, loop);
         this.writer = new KeyWriter(replica, requests, waiters, loop, options.limits());
         this.watchers = new KeyWatchers(map.snapshot(), subscriptions.cursorCodec());
         subscriptions.setRetiredOrigins(
                 map::retiredOrigins,
                 () -> replica.isReady() && replica.contact().outOfContactSince() == 0);
-        watchers.oldSnapshots().start(replica.memory(), options.limits().maxMemory());
+        watchers.oldSnapshots().start(map.entries().memory(), options.limits().maxMemory());
         this.owned = new OwnedEntries(this, replica, node::status, node::isLivenessKnown, loop);
-        this.rollouts = new RolloutAccess(this, replica.rollouts(), node::nanos);
+        this.rollouts = new RolloutAccess(writer, host);
         this.startDelay = new StartDelay(this::mayShowEndedRollout, loop, this::update);
-        this.storage = new MapStorage(replica, store, logs, history, watchers.oldSnapshots(), loop, node::nanos);
     }
 
     public StateMap map() {
@@ -193,33 +175,33 @@ public final class KeyValues {
     /// Whether the map contains the values of the cluster, and all changes up to this position. A false result can
     /// be outdated; [#whenReadable] is exact.
     public boolean isReadable(Map<Origin, Long> position) {
-        return isReady && (position.isEmpty() || watchers.snapshot().contains(position));
+        return readiness.isReadable()
+                && (position.isEmpty() || watchers.snapshot().contains(position));
     }
 
     /// Whether the map has been readable, even if the node has stopped since. Any thread can call this method.
     public boolean wasReadable() {
-        return wasReady && shortage.isEmpty();
+        KeyReadiness current = readiness;
+        return current.wasReadable() && current.problem().isEmpty();
     }
 
     /// Empty unless the map can remain unreadable for a long time. Any thread can call this method.
     public Optional<NodeException> whyNotReady() {
-        String problem = shortage;
-        if (!problem.isEmpty()) {
-            return Optional.of(new NodeException(ErrorCode.NOT_READY, problem));
-        }
-        return isWaitingForCluster ? Optional.of(NodeException.notSynchronised()) : Optional.empty();
+        return Optional.of(readiness.problem())
+                .filter(problem -> !problem.isEmpty())
+                .map(problem -> new NodeException(ErrorCode.NOT_READY, problem));
     }
 
     /// A node that waits for its cluster still knows the keys that it has written. Any thread can call this method.
     public boolean isOwnWrite(String key) {
-        KeyEntry entry = isWaitingForCluster ? map().find(key) : null;
+        KeyEntry entry = readiness.knowsOwnWrites() ? map().find(key) : null;
         return entry != null && entry.version().id().origin().name().equals(ownName);
     }
 
     /// For how long no member is connected; empty if one is, or if the node is a cluster of its own. Any thread can
     /// call this method.
     public Optional<Duration> outOfContact() {
-        long since = outOfContactSince;
+        long since = readiness.outOfContactSince();
         return since == 0
                 ? Optional.empty()
                 : Optional.of(Duration.ofMillis(Math.max(0, System.currentTimeMillis() - since)));
@@ -240,101 +222,39 @@ public final class KeyValues {
 
     // --- events and effects of the node
 
-    /// See [Replica#precedingEvent].
-    public Event precedingEvent(Event event) {
-        return replica.precedingEvent(event);
+    /// Returns an event that the node must handle before this one, or null.
+    public Event eventOccurred(Event event) {
+        return host.occurred(event);
     }
 
-    public void eventOccurred(Event event) {
-        if (event instanceof Event.Started started) {
-            history.start(started);
-        }
-        replica.eventOccurred(event);
-        if (event instanceof Event.Started
-                || event instanceof Event.Disconnected
-                || event instanceof Event.SeedsReached) {
-            update();
-        }
-    }
-
+    /// Also performs an [Effect.Trim], as soon as the store has the changes of its records.
     public void effectPerformed(Effect effect) {
-        if (effect instanceof Effect.Deliver deliver && skip(deliver)) {
-            return;
-        }
         if (effect instanceof Effect.Ready(Origin origin)) {
             ownName = origin.name();
         }
-        Snapshot beforeCopy = effect instanceof Effect.ReceiveState ? map().snapshot() : null;
-        isPerforming = true; // the store can answer a read immediately
-        boolean isForReplica = replica.effectPerformed(effect);
-        isPerforming = false;
-        if (isForReplica) {
-            update();
+        host.performed(effect, waiters.waitsForRecords());
+    }
+
+    private final class Updates implements ReplicaHost.Listener {
+        @Override
+        public void changed(List<StateEvent> events) {
+            watchers.oldSnapshots().changed(events, map().entries().memory());
+            StagedValues staged = rollouts.staged();
+            if (staged != announced) {
+                announced = staged;
+                node.rollouts().stagedChanged(staged);
+            }
+            publish(events);
+            if (RolloutAccess.concernRollouts(events)) {
+                node.rollouts().statusChanged();
+            }
+            owned.changed(events);
         }
-        if (effect instanceof Effect.ReceiveState && closeReason.isEmpty()) {
-            history.compared(beforeCopy);
-            storage.saver().saveIfLogIsIncomplete();
-        }
-    }
-
-    /// Skips a new run that contains only broadcasts, and returns whether it did.
-    private boolean skip(Effect.Deliver deliver) {
-        Run run = logs.appended(deliver.origin(), deliver.after(), deliver.upTo());
-        boolean isSkipped = run != null
-                && !waiters.waitsForRecords()
-                && RecordCodec.stateRecords(run).isEmpty()
-                && replica.skip(deliver);
-        if (isSkipped) {
-            storage.saver().applied(run, List.of());
-        }
-        return isSkipped;
-    }
-
-    /// Lets the store remove old records, but not those whose changes would be lost at a restart.
-    public void trim(Effect.Trim trim) {
-        storage.trim(trim);
-    }
-
-    private void resumeChanges() {
-        storage.resumeChanges();
-    }
-
-    /// The connection of the replica to this node.
-    private final class ReplicaHost implements Replica.Host {
 
         @Override
-        public void read(long read, Origin origin, long after, long upTo) {
-            long available = logs.availableAfter(origin, after);
-            if (storage.mustDelayChanges()) {
-                storage.delay(() -> readAfterSave(read, origin, after, upTo));
-            } else if (available > after) {
-                history.recordsMissed();
-                replica.recordsMissing(read, available);
-            } else {
-                store.read(origin, after, upTo, MAX_READ_BYTES, runs -> received(read, after, runs));
-            }
-        }
-
-        private void readAfterSave(long read, Origin origin, long after, long upTo) {
-            if (closeReason.isEmpty()) {
-                read(read, origin, after, upTo);
-                update();
-            }
-        }
-
-        private void received(long read, long after, List<Run> runs) {
-            List<List<LoggedRecord>> records =
-                    runs.stream().map(RecordCodec::stateRecords).toList();
-            long upTo = runs.isEmpty() ? after : runs.getLast().end().number();
-            replica.recordsRead(
-                    read, upTo, records.stream().flatMap(List::stream).toList());
-            history.applied();
-            for (int k = 0; k < runs.size(); k++) {
-                storage.saver().applied(runs.get(k), records.get(k));
-            }
-            if (!isPerforming) {
-                update();
-            }
+        public void cleared() {
+            watchers.oldSnapshots().cleared();
+            publish(List.of());
         }
 
         @Override
@@ -343,148 +263,35 @@ public final class KeyValues {
         }
 
         @Override
-        public void send(long link, byte[] message) {
-            node.send(link, new Message.StateSync(message));
+        public void woken() {
+            publish(List.of());
         }
 
         @Override
-        public void request(long link, byte[] message) {
-            if (storage.mustDelayChanges()) {
-                storage.delay(() -> send(link, message));
-            } else {
-                send(link, message);
-            }
-        }
-
-        @Override
-        public long diskCapacity() {
-            return options.diskCapacity().getAsLong();
-        }
-
-        @Override
-        public long unloadedMemory() {
-            return store.unloadedMemory();
-        }
-
-        @Override
-        public void applying(StateRecordId id, LoggedRecord logged, StateRecord record) {
-            history.applying(id, logged, record);
-        }
-
-        @Override
-        public void cleared() {
-            history.recordsMissed();
-            watchers.oldSnapshots().cleared();
-            publishProgress();
-        }
-
-        @Override
-        public void post(Event event) {
-            loop.execute(() -> node.handle(event));
-        }
-
-        @Override
-        public void changed(List<StateEvent> events) {
-            watchers.oldSnapshots().changed(events, replica.memory());
-            publish(events);
-            if (RolloutAccess.concernRollouts(events)) {
-                node.rollouts().statusChanged();
-            }
-            owned.changed(events);
-            history.changed(events);
-        }
-
-        @Override
-        public void warn(String text) {
-            node.warn(text);
-        }
-
-        @Override
-        public RolloutHost rollouts() {
-            return node.rollouts();
-        }
-
-        @Override
-        public boolean verifiesCopies() {
-            return node.isSecure();
-        }
-
-        @Override
-        public void copyRefused(String text) {
-            node.dropped(DropReason.UNCONFIRMED_KEYS, text);
-        }
-
-        @Override
-        public void undecodable(String text) {
-            node.dropped(DropReason.UNDECODABLE_KEYS, text);
-        }
-
-        @Override
-        public boolean mustJoin() {
-            return options.mustJoin();
-        }
-
-        @Override
-        public ClusterNotes savedNotes() {
-            return store.savedNotes();
-        }
-
-        @Override
-        public void saveNotes(ClusterNotes notes, Runnable done) {
-            if (closeReason.isEmpty()) {
-                store.saveNotes(
-                        notes,
-                        () -> Loops.post(loop, () -> {
-                            done.run();
-                            update();
-                        }));
-            }
-        }
-
-        @Override
-        public void saveMap(Runnable done) {
-            storage.saveNow(done);
-        }
-
-        @Override
-        public Status status() {
-            return node.status();
-        }
-
-        @Override
-        public long nanos() {
-            return node.nanos();
-        }
-
-        @Override
-        public long wallMillis() {
-            return System.currentTimeMillis();
+        public void handled() {
+            update();
         }
     }
 
-    /// Continues everything that has waited for the map, and sets the timer.
-    void update() {
-        waiters.recordsApplied();
-        if (replica.isTooSmall() || !shortage.isEmpty()) {
-            updateShortage();
+    /// Continues everything that has waited for the map.
+    private void update() {
+        if (!closeReason.isEmpty()) {
+            return;
         }
-        if (isReady != servesReads() && closeReason.isEmpty()) {
-            publishProgress();
+        waiters.recordsApplied();
+        if (replica.phase().isTooSmall() != watchers.isSuspended()) {
+            watchers.setSuspended(replica.phase().isTooSmall(), map().snapshot());
+        }
+        boolean isReadable = servesReads();
+        if (isReadable != readiness.isReadable()) {
+            publish(List.of());
             owned.readinessChanged(); // observers get the entries before any request finds the node ready
-            isReady = servesReads();
-            wasReady |= isReady;
             node.rollouts().statusChanged();
         }
-        updateContact();
+        readiness = readiness.next(replica, isReadable, options.isEphemeral());
+        requests.setSynchronised(replica.contact().isSynchronised());
+        waiters.writable.resumeIfMet();
         waiters.readable.resumeIfMet();
-        long next = replica.alarm();
-        if (next < alarm && closeReason.isEmpty()) {
-            if (timer != null) {
-                timer.cancel(false);
-            }
-            alarm = next;
-            timer = loop.schedule(this::wake, next - node.nanos(), TimeUnit.NANOSECONDS);
-        }
     }
 
     private boolean servesReads() {
@@ -502,32 +309,6 @@ public final class KeyValues {
                         .anyMatch(origin -> map().applied(origin) < logs.last(origin));
     }
 
-    private void updateShortage() {
-        shortage = KeyMemory.describeProblem(replica.usage(), options.isEphemeral());
-        watchers.setSuspended(replica.isTooSmall(), map().snapshot());
-        storage.saveIfReloaded();
-    }
-
-    private void updateContact() {
-        Contact contact = replica.contact();
-        isWaitingForCluster = replica.acceptsWrites() && !contact.isSynchronised();
-        outOfContactSince = contact.outOfContactSince();
-        requests.setSynchronised(contact.isSynchronised());
-        waiters.writable.resumeIfMet();
-    }
-
-    private void wake() {
-        alarm = Long.MAX_VALUE;
-        replica.wake();
-        publishProgress();
-        update();
-    }
-
-    /// The map also advances without changing a value.
-    void publishProgress() {
-        publish(List.of());
-    }
-
     private void publish(List<StateEvent> events) {
         watchers.publish(map().snapshot(), watchers.shown().staged().updatedTo(rollouts.staged()), events);
     }
@@ -538,7 +319,7 @@ public final class KeyValues {
     public Runnable whenReadable(Map<Origin, Long> position, Callback<Void> callback) {
         Runnable action = () -> {
             if (!position.isEmpty()) {
-                publishProgress();
+                publish(List.of());
             }
             callback.succeeded(null);
         };
@@ -573,7 +354,12 @@ public final class KeyValues {
 
     /// Like a write, but removes the earlier values of the key from the history of all members.
     public Runnable purge(String key, Authorship by, Wait wait, Callback<Acknowledgement> callback) {
-        return writer.write(List.of(Purges.draft(key, map())), by, wait, callback);
+        return writer.write(List.of(KeyHistory.purge(key, map())), by, wait, callback);
+    }
+
+    /// Completes when the store has the current map, and has erased the purged values.
+    public CompletableFuture<Commit.Result> commit() {
+        return host.commit();
     }
 
     KeyWriter writer() {
@@ -587,16 +373,20 @@ public final class KeyValues {
         new LoggedWrites(store, logs, map(), history).find(key, callback);
     }
 
-    /// Fails all requests that wait for the map.
-    public void close(String reason) {
+    /// Begins the last commit, and fails all requests that wait for the map.
+    ///
+    /// @param isIntact false after an internal error
+    public void close(String reason, boolean isIntact) {
         closeReason = reason;
-        storage.close();
-        if (timer != null) {
-            timer.cancel(false);
-        }
-        isReady = false;
+        host.close(reason, isIntact);
+        readiness = readiness.next(replica, false, options.isEphemeral());
         waiters.close(reason);
         watchers.close();
         history.close();
+    }
+
+    /// Waits for the last commit. Do not call it on the event loop.
+    public void awaitEnd() {
+        host.storage().close();
     }
 }

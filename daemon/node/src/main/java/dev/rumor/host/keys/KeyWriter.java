@@ -64,7 +64,8 @@ final class KeyWriter {
     }
 
     boolean isBehind() {
-        return replica.unappliedMemory() > MAX_UNAPPLIED_MEMORY / 4 && !replica.isTooSmall();
+        return replica.writeLimits().unfinishedMemory() > MAX_UNAPPLIED_MEMORY / 4
+                && !replica.phase().isTooSmall();
     }
 
     /// See [KeyValues#write].
@@ -74,7 +75,7 @@ final class KeyWriter {
             Authorship by,
             Wait wait,
             Callback<Acknowledgement> callback) {
-        if (replica.unappliedValueMemory() > MAX_UNAPPLIED_MEMORY) {
+        if (replica.writeLimits().unfinishedValueMemory() > MAX_UNAPPLIED_MEMORY) {
             callback.failed(new NodeException(
                     ErrorCode.OVERLOADED,
                     "this node is overloaded: the limit is " + MAX_UNAPPLIED_MEMORY + " bytes of unfinished writes"));

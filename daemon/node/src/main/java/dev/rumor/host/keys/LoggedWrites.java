@@ -30,7 +30,11 @@ record LoggedWrites(Store store, ReadableLogs logs, StateMap map, KeyHistory his
         KeyEntry entry = map.find(key);
         List<StateRecordId> ids = entry == null
                 ? List.of()
-                : history.unpurgedWrites(entry).map(WriteVersion::id).toList();
+                : entry.writes().newest().stream()
+                        .filter(each -> each.equals(entry.version())
+                                || !history.purges().covers(key, each.timestamp()))
+                        .map(WriteVersion::id)
+                        .toList();
         List<KeyValue> found = new ArrayList<>();
         List<String> problems = new ArrayList<>();
         int[] remaining = {ids.size()};

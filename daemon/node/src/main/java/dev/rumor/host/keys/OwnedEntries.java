@@ -9,6 +9,7 @@ import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.Replica;
+import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.Lifetime;
@@ -174,7 +175,7 @@ public final class OwnedEntries {
     }
 
     private CompletableFuture<Void> writeNow(List<Draft> drafts, boolean isLimited) {
-        String problem = isLimited ? replica.findProblemOfCapacity(drafts) : "";
+        String problem = isLimited ? replica.writeLimits().findProblemOfCapacity(drafts) : "";
         if (!problem.isEmpty()) {
             throw new NodeException(ErrorCode.QUOTA, problem);
         }
@@ -195,7 +196,7 @@ public final class OwnedEntries {
 
     private CompletableFuture<?> append(List<Draft> drafts) {
         Result<Acknowledgement> result = new Result<>();
-        keys.writer().append(replica.prepare(drafts), result);
+        keys.writer().append(replica.prepare(drafts, Attributes.NONE), result);
         return result;
     }
 

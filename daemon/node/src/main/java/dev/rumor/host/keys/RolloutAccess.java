@@ -2,6 +2,7 @@ package dev.rumor.host.keys;
 
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.host.Callback;
+import dev.rumor.state.ReplicaEvent;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.Preparation;
 import dev.rumor.state.entry.StateEvent;
@@ -12,7 +13,6 @@ import dev.rumor.state.rollout.RolloutProgress;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
 
 /// Passes requests and events to the rollouts of the replica. It belongs to the event loop.
@@ -22,18 +22,21 @@ public final class RolloutAccess {
     /// The part of the node that serves the rollouts.
     public interface Local extends RolloutHost {
 
-        /// A rollout may have a new status. The replica is busy during this call.
+        /// A rollout may have a new status.
         void statusChanged();
+
+        /// Precedes the publication of these values.
+        void stagedChanged(StagedValues staged);
     }
 
-    private final KeyValues keys;
+    private final KeyWriter writer;
+    private final ReplicaHost host;
     private final RolloutEngine engine;
-    private final LongSupplier nanos;
 
-    RolloutAccess(KeyValues keys, RolloutEngine engine, LongSupplier nanos) {
-        this.keys = keys;
-        this.engine = engine;
-        this.nanos = nanos;
+    RolloutAccess(KeyWriter writer, ReplicaHost host) {
+        this.writer = writer;
+        this.host = host;
+        this.engine = host.replica().rollouts();
     }
 
     static boolean concernRollouts(List<StateEvent> events) {
@@ -61,27 +64,16 @@ public final class RolloutAccess {
 
     /// Converts a time of the replica to [System#nanoTime].
     public long toNanoTime(long replicaNanos) {
-        return replicaNanos - nanos.getAsLong() + System.nanoTime();
-    }
-
-    /// Shows the current staged values to the readers.
-    public void publish() {
-        keys.publishProgress();
+        return replicaNanos - host.nanos() + System.nanoTime();
     }
 
     public void gatesChanged() {
-        run(engine::gatesChanged);
-    }
-
-    /// Runs a task that can change the alarm of the replica.
-    public void run(Runnable task) {
-        task.run();
-        keys.update();
+        host.handle(ReplicaEvent.Signal.GATES_CHANGED);
     }
 
     /// The callback succeeds when the map has applied the record of the request.
     public void submit(Function<RolloutEngine, Preparation> request, Callback<Acknowledgement> callback) {
-        keys.writer().append(request.apply(engine), callback);
-        keys.update();
+        writer.append(request.apply(engine), callback);
+        host.setTimer();
     }
 }

@@ -132,7 +132,7 @@ public final class KeyWatchers {
         }
     }
 
-    boolean isSuspended() {
+    public boolean isSuspended() {
         return isSuspended;
     }
 

@@ -14,8 +14,8 @@ import java.util.SequencedMap;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// Limits the memory of values that the map has replaced, but that slow readers or a save still hold in their
-/// snapshots. The oldest readers lose their snapshots. A save is never cancelled; the map waits for it.
+/// Limits the memory of values that the map has replaced, but that slow readers still hold in their snapshots. The
+/// oldest readers lose their snapshots.
 ///
 /// Snapshots together hold at most their sizes, and at most what the map has replaced since the oldest one.
 ///
@@ -40,8 +40,6 @@ public final class OldSnapshots {
 
     /// The memory of all entries that the map has ever replaced.
     private long replaced;
-
-    private @Nullable Start save;
 
     public synchronized void start(long currentMemory, long limit) {
         mapMemory = currentMemory;
@@ -86,7 +84,8 @@ public final class OldSnapshots {
         while (!readers.isEmpty()) {
             var oldest = readers.firstEntry();
             long held = Math.min(readersMemory, replaced - oldest.getValue().replaced());
-            if (!exceedsLimit(held, mapMemory + heldBySave())) {
+            // Snapshots have a little room even if the map has reached its limit.
+            if (held <= Math.max(maxMemory - mapMemory, maxMemory / 16)) {
                 return;
             }
             remove(oldest.getKey());
@@ -94,30 +93,6 @@ public final class OldSnapshots {
                 reader.values = null;
             }
         }
-    }
-
-    /// Snapshots have a little room even if the map has reached its limit.
-    private boolean exceedsLimit(long held, long otherMemory) {
-        return held > Math.max(maxMemory - otherMemory, maxMemory / 16);
-    }
-
-    // --- saves
-
-    public synchronized void saveStarted() {
-        save = new Start(mapMemory, replaced);
-    }
-
-    public synchronized void saveEnded() {
-        save = null;
-    }
-
-    private long heldBySave() {
-        return save == null ? 0 : Math.min(save.memory(), replaced - save.replaced());
-    }
-
-    /// Whether the map must not change until the current save has ended.
-    public synchronized boolean mustWaitForSave() {
-        return exceedsLimit(heldBySave(), mapMemory);
     }
 
     private final class Reader<T> implements Iterator<T> {

@@ -1,7 +1,10 @@
 package dev.rumor.storage.legacy;
 
 import dev.rumor.protocol.log.Run;
+import dev.rumor.state.entry.Format;
 import dev.rumor.state.map.StateMap;
+import dev.rumor.state.map.StoredMap;
+import dev.rumor.state.store.MemoryRowStore;
 import dev.rumor.storage.Disk;
 import dev.rumor.storage.log.GroupHeader;
 import dev.rumor.storage.log.LogState;
@@ -10,7 +13,6 @@ import dev.rumor.storage.log.ReusableFiles;
 import dev.rumor.storage.log.Segment;
 import dev.rumor.storage.log.SegmentWriter;
 import dev.rumor.storage.log.StateChange;
-import dev.rumor.storage.log.StateFile;
 import dev.rumor.storage.log.StoreOptions;
 import java.io.Closeable;
 import java.io.IOException;
@@ -76,7 +78,12 @@ final class Format1Converter implements Closeable {
         // Format 1 has no keys. Without this file, the node would ask for the changes in trimmed and missing records.
         StateMap keys = new StateMap();
         logs.forEach(log -> keys.skip(log.stream.origin(), log.end().number()));
-        new StateFile(disk).save(keys.snapshot(), () -> false);
+        StoredMap rows = new StoredMap(new MemoryRowStore());
+        rows.finish(new StoredMap.Head(keys.progress(), new byte[0]));
+        try (Disk.File file = disk.create(StateFile.NAME)) {
+            new StateFile(file).write(rows, Format.POSITIONAL);
+        }
+        disk.sync();
     }
 
     @Override

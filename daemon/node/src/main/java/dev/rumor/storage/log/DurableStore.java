@@ -8,8 +8,6 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.version.ClusterVersion;
-import dev.rumor.state.cluster.ClusterNotes;
-import dev.rumor.state.map.Snapshot;
 import dev.rumor.storage.DataDirectory;
 import dev.rumor.storage.DirectoryFormat;
 import dev.rumor.storage.log.LogWriter.WriteRequest;
@@ -54,9 +52,6 @@ public final class DurableStore implements Store {
 
     static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
-    /// A node that stops cancels a save of the keys after this time.
-    private static final Duration SAVE_TIMEOUT_AT_CLOSE = Duration.ofSeconds(1);
-
     /// Receives measurements on the event loop.
     @FunctionalInterface
     public interface StoreObserver {
@@ -92,15 +87,8 @@ public final class DurableStore implements Store {
     private final Deque<StateChange.Moved> pendingMoves = new ArrayDeque<>();
 
     private Consumer<String> fullListener = reason -> {};
-    private final StateFile stateFile;
-    private final NotesFile notesFile;
+
     private final DirectoryFormat format;
-
-    /// The thread that saves the keys; null if they were never saved.
-    private Thread stateWriter;
-
-    private volatile boolean isSaveCancelled;
-    private volatile boolean hasSaveFailed;
 
     /// @param directory is closed by this store
     /// @param retainBytes amount of data to retain, which determines the size of a segment
@@ -111,18 +99,17 @@ public final class DurableStore implements Store {
             Consumer<Event> post,
             Executor eventLoop,
             StoreObserver observer) {
-        this(StoreOptions.of(directory, retainBytes), post, eventLoop, observer);
+        this(StoreOptions.of(directory, directory, retainBytes), post, eventLoop, observer);
     }
 
-    DurableStore(StoreOptions options, Consumer<Event> post, Executor eventLoop, StoreObserver observer) {
+    public DurableStore(StoreOptions options, Consumer<Event> post, Executor eventLoop, StoreObserver observer) {
         this.options = options;
         this.post = post;
         this.eventLoop = eventLoop;
         this.observer = observer;
         this.log = LoggerFactory.getLogger("rumor." + options.name());
         this.format = new DirectoryFormat(options.disk());
-        this.stateFile = new StateFile(options.disk());
-        this.notesFile = new NotesFile(options.disk(), log);
+
         this.reader = new BackgroundReader(
                 options.name(), options.disk(), eventLoop, this::isWriting, observer, this::fail, log);
     }
@@ -201,6 +188,11 @@ public final class DurableStore implements Store {
     public void saveClusterVersion(ClusterVersion version) {
         format.require(version);
         writer.add(new WriteRequest.UpdateState(List.of(), List.of(), () -> {}));
+    }
+
+    @Override
+    public void awaitClusterVersion() throws IOException {
+        format.save();
     }
 
     private void write(StateChange change, Runnable onDurable) {
@@ -423,77 +415,13 @@ public final class DurableStore implements Store {
         }));
     }
 
-    // --- keys and values
-
-    @Override
-    public long unloadedMemory() {
-        return stateFile.unloadedMemory();
-    }
-
-    @Override
-    public Snapshot savedState(long maxMemory) {
-        try {
-            return stateFile.load(maxMemory);
-        } catch (IOException e) {
-            log.warn(
-                    "the saved keys are damaged ({}); this node copies them from another member",
-                    DataDirectory.reason(e));
-            return null;
-        }
-    }
-
-    /// Uses another thread than the log, because a large map takes some seconds.
-    @Override
-    public void saveState(Snapshot state, Consumer<Boolean> callback) {
-        stateWriter = Thread.ofVirtual().name("rumor-state-" + options.name()).start(() -> {
-            boolean isSaved = false;
-            try {
-                format.save();
-                isSaved = stateFile.save(state, () -> isSaveCancelled);
-            } catch (IOException e) {
-                if (!hasSaveFailed) {
-                    log.warn("the keys could not be saved, and will be saved later: {}", DataDirectory.reason(e));
-                }
-            }
-            if (hasSaveFailed && isSaved) {
-                log.info("the keys are saved again");
-            }
-            hasSaveFailed = !isSaved;
-            boolean result = isSaved;
-            eventLoop.execute(() -> callback.accept(result));
-        });
-    }
-
-    @Override
-    public ClusterNotes savedNotes() {
-        return notesFile.load();
-    }
-
-    @Override
-    public void saveNotes(ClusterNotes notes, Runnable done) {
-        notesFile.save(notes, () -> eventLoop.execute(done));
-    }
-
-    private void stopStateWriter() {
-        notesFile.close(options.closeTimeout());
-        try {
-            if (stateWriter != null && !stateWriter.join(SAVE_TIMEOUT_AT_CLOSE)) {
-                isSaveCancelled = true;
-                stateWriter.join(options.closeTimeout());
-            }
-        } catch (InterruptedException e) {
-            isSaveCancelled = true;
-            Thread.currentThread().interrupt();
-        }
-    }
-
     // --- end
 
     /// Waits up to five seconds until all records are durable, and then unlocks the data directory. If the disk
     /// needs longer, another thread unlocks the directory later. Do not call this method on an event loop.
     @Override
     public void close() {
-        stopStateWriter();
+
         reader.close();
         if (writer == null || writer.close(options.closeTimeout())) {
             unlock();

@@ -8,8 +8,6 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.version.ClusterVersion;
-import dev.rumor.state.cluster.ClusterNotes;
-import dev.rumor.state.map.Snapshot;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
@@ -67,6 +65,9 @@ public interface Store extends AutoCloseable {
     /// Saves the version before all later writes, see [Effect.SaveClusterVersion]. A store in memory does nothing.
     default void saveClusterVersion(ClusterVersion version) {}
 
+    /// Waits until that version is durable. Other threads call this before they write to the directory.
+    default void awaitClusterVersion() throws IOException {}
+
     /// The total [Run#cost] of the appended runs that are not durable yet.
     long backlogBytes();
 
@@ -91,35 +92,6 @@ public interface Store extends AutoCloseable {
 
     /// The logs of all origins, ordered by origin.
     List<LogRange> logs();
-
-    /// Returns the saved map of keys and values. Returns null if nothing was saved, if the file is damaged, or if
-    /// the map needs more than this memory. Call this after [#open]. It reads a file, so do not call it on the
-    /// event loop.
-    default Snapshot savedState(long maxMemory) {
-        return null;
-    }
-
-    /// The memory that the saved map needs if [#savedState] has found it too large, or 0.
-    default long unloadedMemory() {
-        return 0;
-    }
-
-    /// Saves the map of keys and values, so that the node has it after a restart. A store in memory does nothing.
-    ///
-    /// @param callback is called on the event loop; its argument is false if the map could not be saved
-    default void saveState(Snapshot state, Consumer<Boolean> callback) {
-        callback.accept(true);
-    }
-
-    /// Reads a file, so do not call it on the event loop.
-    default ClusterNotes savedNotes() {
-        return ClusterNotes.NONE;
-    }
-
-    /// @param done is called on the event loop, also if the notes could not be saved
-    default void saveNotes(ClusterNotes notes, Runnable done) {
-        done.run();
-    }
 
     /// Sets a listener that runs on the event loop. It receives a message for the user when the disk becomes
     /// full, and an empty string when the disk has space again. Records that are appended in between wait in

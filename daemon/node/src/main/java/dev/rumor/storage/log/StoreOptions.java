@@ -28,11 +28,11 @@ public record StoreOptions(
     private static final long MAX_SEGMENT_BYTES = 64 << 20;
 
     /// @param retainBytes amount of data to retain, which determines the size of a segment
-    public static StoreOptions of(DataDirectory directory, long retainBytes) {
+    public static StoreOptions of(DataDirectory directory, AutoCloseable lock, long retainBytes) {
         return new StoreOptions(
                 directory.name(),
                 directory.disk(),
-                directory,
+                lock,
                 Math.clamp(retainBytes / DurableStore.RETAINED_SEGMENTS, MIN_SEGMENT_BYTES, MAX_SEGMENT_BYTES),
                 System::currentTimeMillis,
                 new SecureRandom()::nextLong,

@@ -8,9 +8,6 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.version.ClusterVersion;
-import dev.rumor.state.cluster.ClusterNotes;
-import dev.rumor.state.map.Snapshot;
-import dev.rumor.state.rollout.RolloutHost;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -66,12 +63,7 @@ public final class SimulatedDisk {
 
     private BiConsumer<Origin, Origin> originListener = NO_LISTENER;
 
-    /// The replicated map, or null if it was not saved.
-    private Snapshot savedMap;
-
-    private RolloutHost.Saved savedRollouts = new RolloutHost.Saved(new byte[0], false);
-
-    private ClusterNotes savedNotes = ClusterNotes.NONE;
+    private final SimulatedKeyStore keyStore = new SimulatedKeyStore();
 
     /// Creates an empty disk.
     ///
@@ -395,30 +387,9 @@ public final class SimulatedDisk {
         return entries.get(key);
     }
 
-    /// Saves the replicated map. A [#copy] does not contain it, as if it was damaged.
-    public void saveMap(Snapshot map) {
-        savedMap = map;
-    }
-
-    public void saveNotes(ClusterNotes notes) {
-        savedNotes = notes;
-    }
-
-    public ClusterNotes savedNotes() {
-        return savedNotes;
-    }
-
-    public void saveRollouts(byte[] bytes, boolean isComplete) {
-        savedRollouts = new RolloutHost.Saved(bytes, isComplete);
-    }
-
-    public RolloutHost.Saved savedRollouts() {
-        return savedRollouts;
-    }
-
-    /// Null if the map was not saved.
-    public Snapshot savedMap() {
-        return savedMap;
+    /// A [#copy] does not contain the keys.
+    public SimulatedKeyStore keyStore() {
+        return keyStore;
     }
 
     // --- crashes and damage

@@ -12,6 +12,7 @@ import dev.rumor.simulation.SimulationObserver;
 import dev.rumor.simulation.disk.SimulatedDisk;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.StateRecordId;
+import dev.rumor.state.map.Snapshot;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -122,9 +123,9 @@ final class Holders implements SimulationObserver {
     }
 
     @Override
-    public void mapSaved(SimulatedHost host) {
+    public void mapSaved(SimulatedHost host, Snapshot map) {
         for (String key : history.keys()) {
-            KeyEntry entry = host.replica().map().find(key);
+            KeyEntry entry = map.entries().get(key);
             // The tombstone of a while-up value does not let its writer set the value again.
             if (entry != null
                     && !(entry.value() == null && entry.lifetime().isWhileUp() && history.find(entry).host == host)) {

@@ -89,7 +89,6 @@ class ClockRestartScenarioTest {
         for (int k = 0; k < 2; k++) {
             restart(after);
             cluster.run(100);
-            host().disk().saveMap(host().replica().map().snapshot());
         }
         cluster.simulation.healPartition();
         cluster.run(100);

@@ -9,6 +9,7 @@ import dev.rumor.state.entry.Change;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.StateEvent;
 import dev.rumor.state.entry.StateRecord;
+import dev.rumor.state.map.Snapshot;
 import dev.rumor.state.map.StagedValues;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -103,7 +104,7 @@ final class EventTrace implements SimulationObserver {
     }
 
     @Override
-    public void mapSaved(SimulatedHost host) {
+    public void mapSaved(SimulatedHost host, Snapshot map) {
         write(host, "saves its map");
     }
 

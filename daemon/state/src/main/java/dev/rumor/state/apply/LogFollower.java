@@ -1,10 +1,11 @@
 package dev.rumor.state.apply;
 
+import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.log.Gap;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
-import dev.rumor.state.Replica;
+import dev.rumor.state.apply.ReplicaEffect.Warn.Kind;
 import dev.rumor.state.entry.InvalidStateException;
 import dev.rumor.state.entry.Limits;
 import dev.rumor.state.entry.LoggedRecord;
@@ -12,6 +13,7 @@ import dev.rumor.state.entry.StateEvent;
 import dev.rumor.state.entry.StateRecord;
 import dev.rumor.state.entry.StateRecordId;
 import dev.rumor.state.entry.WriteVersion;
+import dev.rumor.state.history.HistoryRecorder;
 import dev.rumor.state.map.StateMap;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -19,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// Applies the records of all logs to the map, in the order of each log.
@@ -64,8 +65,9 @@ public final class LogFollower {
         private long missingMemory;
     }
 
-    private final Replica.Host host;
+    private final ReplicaContext context;
     private final StateMap map;
+    private final HistoryRecorder history;
     private final Limits limits;
     private final Map<Origin, Log> logs = new LinkedHashMap<>();
 
@@ -88,23 +90,40 @@ public final class LogFollower {
     private boolean isOwnAwaited;
 
     private long lastRead;
-    private boolean isReading;
-    private boolean isPaused;
 
-    public LogFollower(Replica.Host host, StateMap map, Limits limits) {
-        this.host = host;
+    public LogFollower(ReplicaContext context, StateMap map, HistoryRecorder history) {
+        this.context = context;
         this.map = map;
-        this.limits = limits;
+        this.history = history;
+        this.limits = context.options().limits();
     }
 
     public void setOwnOrigin(Origin origin) {
         own = origin;
         ownAtStart = available(origin);
+        checkOwnLog();
     }
 
-    /// The map is empty now. No record is applied until [#resume].
-    public void restartPaused() {
-        isPaused = true;
+    /// The log lacks applied records of this node if its directory was restored from a backup.
+    public void checkOwnLog() {
+        if (own != null && map.applied(own) > available(own)) {
+            context.post(new Event.ChangesApplied(own, map.applied(own)));
+        }
+    }
+
+    /// Does not remove records that the map has not read yet, even if a copy covers them: its source can have given
+    /// them up. The stopped log of a removed member is an exception, because it would fill the disk forever.
+    public Effect.Trim limit(Effect.Trim trim) {
+        return trim.limitedTo(origin -> isStopped(origin) && !isMember(origin) ? Long.MAX_VALUE : position(origin));
+    }
+
+    private boolean isMember(Origin origin) {
+        return context.status().members().stream()
+                .anyMatch(each -> each.member().origin().equals(origin));
+    }
+
+    /// The map is empty now.
+    public void cleared() {
         reads.clear();
         gaps.clear();
         full.clear();
@@ -115,12 +134,9 @@ public final class LogFollower {
         }
     }
 
-    public void resume() {
-        if (isPaused) {
-            logs.forEach((origin, log) -> log.position = Math.min(log.available, map.applied(origin)));
-        }
-        isPaused = false;
-        readNext();
+    /// The emptied map has copied another one.
+    public void continueAfterCopy() {
+        logs.forEach((origin, log) -> log.position = Math.min(log.available, map.applied(origin)));
     }
 
     /// The next [#readNext] begins with this record at the latest.
@@ -142,10 +158,6 @@ public final class LogFollower {
     public long position(Origin origin) {
         Log log = logs.get(origin);
         return log == null ? 0 : Math.min(Math.max(log.position, log.missingUpTo), map.applied(origin));
-    }
-
-    public boolean isPaused() {
-        return isPaused;
     }
 
     /// The memory that the map lacks for the next record of each stopped log; 0 if no log has stopped for that
@@ -215,29 +227,24 @@ public final class LogFollower {
         new TreeMap<>(logs).forEach(this::readNext);
     }
 
-    /// The host can answer immediately, so this is a loop and not a recursion.
     private void readNext(Origin origin, Log log) {
-        if (isReading || isPaused) {
+        if (!context.may(Phase.Action.APPLY)) {
             return;
         }
         if (log.missingMemory <= freeMemory(origin)) {
             full.remove(origin);
         }
-        isReading = true;
-        for (long before = -1; log.read == 0 && before < position(origin) && !full.contains(origin); ) {
-            before = position(origin);
-            if (before < log.available && before >= log.missingUpTo && !isStopped(origin)) {
-                log.read = ++lastRead;
-                reads.put(log.read, origin);
-                host.read(log.read, origin, before, log.available);
-            }
+        long after = position(origin);
+        boolean hasNext = after < log.available && after >= log.missingUpTo;
+        if (hasNext && log.read == 0 && !full.contains(origin) && !isStopped(origin)) {
+            log.read = ++lastRead;
+            reads.put(log.read, origin);
+            context.request(new ReplicaEffect.Read(log.read, origin, after, log.available));
         }
-        isReading = false;
     }
 
     /// @param upTo the last record that was read, even if it does not change the map
-    /// @param publisher receives the changes before later records are applied
-    public void received(long read, long upTo, List<LoggedRecord> records, Consumer<List<StateEvent>> publisher) {
+    public List<StateEvent> received(long read, long upTo, List<LoggedRecord> records) {
         List<StateEvent> events = new ArrayList<>();
         Origin origin = reads.remove(read);
         if (origin != null) {
@@ -245,22 +252,21 @@ public final class LogFollower {
             log.read = 0;
             for (LoggedRecord each : records) {
                 if (!apply(new StateRecordId(origin, each.number()), each, log, events)) {
-                    publisher.accept(events);
-                    return;
+                    return events;
                 }
                 log.position = Math.max(log.position, each.number());
             }
             if (upTo > position(origin) || !records.isEmpty()) {
                 log.position = Math.max(log.position, upTo);
                 map.skip(origin, upTo);
-                publisher.accept(events);
                 readNext(origin, log);
             }
-            if (isOwnAwaited && !isReading && !isLoadingOwnLog()) {
+            if (isOwnAwaited && !isLoadingOwnLog()) {
                 isOwnAwaited = false;
                 readNext();
             }
         }
+        return events;
     }
 
     /// Returns false if the log stops at this record.
@@ -274,11 +280,14 @@ public final class LogFollower {
             }
             if (!isCopied && !log.hasForgottenWrites && map.isForgotten(new WriteVersion(record.timestamp(), id))) {
                 log.hasForgottenWrites = true;
-                host.warn("the cluster has forgotten the writer of " + id
+                context.warn("the cluster has forgotten the writer of " + id
                         + ", so this node skips its writes that are older than a forgotten deletion;"
                         + " set a key again if it is missing");
             }
-            host.applying(id, logged, whole);
+            history.applying(id, logged, whole);
+            if (context.options().reportsRecords()) {
+                context.emit(new ReplicaEffect.Applied(id, logged.topic(), whole));
+            }
             events.addAll(isCopied ? map.repair(id, logged.clock(), record) : map.apply(id, logged.clock(), record));
             events.addAll(map.findHiddenConflicts(id, logged.clock(), whole));
             return true;
@@ -287,7 +296,9 @@ public final class LogFollower {
                 return true;
             }
             if (logged.isInvalidInAllReleases()) {
-                host.undecodable("the record " + id + " is invalid, and no node applies it: " + e.getMessage());
+                context.warn(
+                        Kind.UNDECODABLE,
+                        "the record " + id + " is invalid, and no node applies it: " + e.getMessage());
                 return true;
             }
             log.undecodable = id.number();
@@ -312,8 +323,10 @@ public final class LogFollower {
     }
 
     private void report(Origin origin, Log log) {
-        host.undecodable("this node applies no more changes of keys by " + origin + ", because it cannot decode "
-                + origin.recordId(log.undecodable) + ": " + log.problem);
+        context.warn(
+                Kind.UNDECODABLE,
+                "this node applies no more changes of keys by " + origin + ", because it cannot decode "
+                        + origin.recordId(log.undecodable) + ": " + log.problem);
     }
 
     /// The log does not contain the next records up to this number.
@@ -323,6 +336,7 @@ public final class LogFollower {
             Log log = logs.get(origin);
             log.read = 0;
             log.missingUpTo = upTo;
+            history.recordsMissed();
             if (map.precedesBranch(new StateRecordId(origin, upTo))) {
                 map.skip(origin, upTo);
             }
@@ -382,7 +396,7 @@ public final class LogFollower {
     /// No other member has the missing records.
     public void skipGaps() {
         for (Origin origin : gaps) {
-            host.warn("changes of the keys by " + origin + " are lost, because no member has them any more");
+            context.warn("changes of the keys by " + origin + " are lost, because no member has them any more");
             map.giveUp(origin, logs.get(origin).missingUpTo);
         }
         readNext();

@@ -4,12 +4,10 @@ import dev.rumor.protocol.Event;
 import dev.rumor.protocol.log.Gap;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message.Skipped;
-import dev.rumor.state.Replica;
 import dev.rumor.state.map.StateMap;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /// Keeps the node from confirming records that the map has not applied. Usually the map applies a record before it
 /// is durable, and the node gets no event.
@@ -19,9 +17,10 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class PendingChanges {
 
-    private final Replica.Host host;
+    private final ReplicaContext context;
     private final StateMap map;
     private final LogFollower follower;
+    private final CommitPlanner commits;
 
     /// What the node knows about each log for which it waits.
     private final Map<Origin, Event.ChangesPending> pending = new TreeMap<>();
@@ -29,27 +28,30 @@ public final class PendingChanges {
     /// The gaps whose changes the saved map may lack.
     private final Map<Origin, Skipped> unsaved = new TreeMap<>();
 
-    private boolean isSaving;
+    /// The gaps that the map had filled when it requested the commit with this number.
+    private final Map<Origin, Skipped> saving = new TreeMap<>();
 
-    public PendingChanges(Replica.Host host, StateMap map, LogFollower follower) {
-        this.host = host;
+    private long commit;
+
+    public PendingChanges(ReplicaContext context, StateMap map, LogFollower follower, CommitPlanner commits) {
+        this.commits = commits;
+        this.context = context;
         this.map = map;
         this.follower = follower;
     }
 
-    /// Returns the event that the node must get before this one, or null.
-    public Event.@Nullable ChangesPending before(Event.Stored stored) {
+    public void stored(Event.Stored stored) {
         Origin origin = stored.origin();
         long upTo = Math.min(stored.upTo().number(), follower.available(origin)); // a branch can have moved records
         if (applied(origin) >= upTo) {
-            return null;
+            return;
         }
         follower.extended(origin, upTo); // repeats a read that has failed
         Event.ChangesPending known = pending.get(origin);
         Event.ChangesPending event =
                 new Event.ChangesPending(origin, applied(origin), Math.max(upTo, known == null ? 0 : known.upTo()));
         pending.put(origin, event);
-        return event;
+        context.emit(new ReplicaEffect.Precede(event));
     }
 
     private long applied(Origin origin) {
@@ -66,7 +68,7 @@ public final class PendingChanges {
             unsaved.put(origin, new Skipped(readable, upTo));
             Event.ChangesPending event = new Event.ChangesPending(origin, applied, upTo);
             pending.put(origin, event);
-            host.post(event);
+            context.post(event);
         }
     }
 
@@ -75,16 +77,17 @@ public final class PendingChanges {
     }
 
     private void saveFilledGaps() {
-        Map<Origin, Skipped> filled = new TreeMap<>(unsaved);
-        filled.entrySet()
-                .removeIf(each -> map.applied(each.getKey()) < each.getValue().upTo());
-        if (!filled.isEmpty()) {
-            isSaving = true;
-            host.saveMap(() -> {
-                filled.forEach(unsaved::remove);
-                isSaving = false;
-                reportProgress();
-            });
+        if (saving.isEmpty()) {
+            saving.putAll(unsaved);
+            saving.entrySet()
+                    .removeIf(
+                            each -> map.applied(each.getKey()) < each.getValue().upTo());
+            commit = saving.isEmpty() ? 0 : commits.request();
+        }
+        if (!saving.isEmpty() && commits.isDurable(commit)) {
+            saving.forEach(unsaved::remove);
+            saving.clear();
+            saveFilledGaps();
         }
     }
 
@@ -104,7 +107,7 @@ public final class PendingChanges {
     }
 
     public void reportProgress() {
-        if (!unsaved.isEmpty() && !isSaving) {
+        if (!unsaved.isEmpty()) {
             saveFilledGaps();
         }
         if (pending.isEmpty()) {
@@ -113,7 +116,7 @@ public final class PendingChanges {
         pending.replaceAll((origin, known) -> {
             long applied = applied(origin);
             if (applied > known.applied()) {
-                host.post(new Event.ChangesApplied(origin, applied));
+                context.post(new Event.ChangesApplied(origin, applied));
             }
             return new Event.ChangesPending(origin, applied, known.upTo());
         });

@@ -1,6 +1,6 @@
 package dev.rumor.state.cluster;
 
-import dev.rumor.state.Replica;
+import dev.rumor.state.apply.ReplicaContext;
 import dev.rumor.state.map.ExpiryTime;
 import dev.rumor.state.sync.SyncMessage;
 import java.time.Duration;
@@ -72,7 +72,7 @@ public final class ClusterClock {
         }
     }
 
-    private final Replica.Host host;
+    private final ReplicaContext context;
     private final TreeMap<Long, Peer> peers = new TreeMap<>();
 
     /// The wall clock of this node minus its monotonic clock.
@@ -97,15 +97,15 @@ public final class ClusterClock {
     /// See [#alarm].
     private long waitUntil = Long.MAX_VALUE;
 
-    public ClusterClock(Replica.Host host, ClusterNotes saved) {
-        this.host = host;
-        this.correction = startCorrection(saved, host.wallMillis());
-        this.ownBase = host.wallMillis() - monotonic();
+    public ClusterClock(ReplicaContext context, ClusterNotes saved) {
+        this.context = context;
+        this.correction = startCorrection(saved, context.wallMillis());
+        this.ownBase = context.wallMillis() - monotonic();
         this.savedBase = saved.reachedMillis() - monotonic();
-        this.startMillis = host.wallMillis() + Math.max(0, correction);
+        this.startMillis = context.wallMillis() + Math.max(0, correction);
         this.isConfirmed = saved.reachedMillis() == 0;
         if (saved.clockCorrectionMillis() != 0) {
-            waitUntil = host.nanos() + START_MILLIS * 1_000_000;
+            waitUntil = context.nanos() + START_MILLIS * 1_000_000;
         }
     }
 
@@ -117,12 +117,12 @@ public final class ClusterClock {
     }
 
     private long monotonic() {
-        return host.nanos() / 1_000_000;
+        return context.nanos() / 1_000_000;
     }
 
     /// Milliseconds since 1970.
     public long millis() {
-        long wall = host.wallMillis();
+        long wall = context.wallMillis();
         if (Math.abs(wall - monotonic() - ownBase) > TOLERANCE_MILLIS) {
             hasChanged = true;
             recompute();
@@ -137,7 +137,7 @@ public final class ClusterClock {
     /// The time for the lifetimes in the map.
     public ExpiryTime expiryTime() {
         long now = millis();
-        waitUntil = isConfirmed || host.nanos() >= waitUntil ? Long.MAX_VALUE : waitUntil;
+        waitUntil = isConfirmed || context.nanos() >= waitUntil ? Long.MAX_VALUE : waitUntil;
         return isConfirmed ? ExpiryTime.confirmed(now) : new ExpiryTime(now, certainMillis(), startMillis);
     }
 
@@ -172,7 +172,7 @@ public final class ClusterClock {
     }
 
     private void recompute() {
-        long step = host.wallMillis() - monotonic() - ownBase;
+        long step = context.wallMillis() - monotonic() - ownBase;
         ownBase += step;
         long next = nextCorrection(Math.abs(step) > TOLERANCE_MILLIS ? correction - step : correction);
         next = Math.abs(next) < TOLERANCE_MILLIS ? 0 : next;
@@ -213,7 +213,7 @@ public final class ClusterClock {
 
     /// How far the clock of each connected member is ahead of the clock of this node, in milliseconds.
     SortedMap<String, Long> offsets() {
-        long own = host.wallMillis() - monotonic();
+        long own = context.wallMillis() - monotonic();
         SortedMap<String, Long> offsets = new TreeMap<>();
         for (Peer peer : peers.values()) {
             if (peer.hasSample) {
@@ -269,7 +269,7 @@ public final class ClusterClock {
     }
 
     private void send(long link, long number, boolean isAnswer) {
-        host.send(link, new SyncMessage.Time(number, isAnswer, host.wallMillis(), correction).encode());
+        context.send(link, new SyncMessage.Time(number, isAnswer, context.wallMillis(), correction).encode());
     }
 
     /// @param isNew whether this node still waits for its first synchronisation
@@ -330,7 +330,7 @@ public final class ClusterClock {
             if (!peer.isMeasured && monotonic() >= peer.nextRetry) {
                 send(each.getKey(), monotonic(), false);
             } else if (peer.isMeasured && Math.abs(offset) >= WARN_MILLIS) {
-                host.warn("the clock of '" + peer.name + "' is " + Math.round(Math.abs(offset) / 1e3) + " s "
+                context.warn("the clock of '" + peer.name + "' is " + Math.round(Math.abs(offset) / 1e3) + " s "
                         + (offset > 0 ? "ahead of" : "behind") + " the clock of this node; synchronise the clocks");
             }
         }

@@ -28,7 +28,7 @@ public record ClusterNotes(
         SortedMap<Origin, Long> hidden,
         SortedSet<Origin> origins) {
 
-    /// The notes of a new directory, and of one from release 0.2.
+    /// The notes of a directory from release 0.2.
     public static final ClusterNotes NONE =
             new ClusterNotes(Synchronised.UNKNOWN, 0, 0, 0, new TreeMap<>(), new TreeSet<>());
 
@@ -36,7 +36,24 @@ public record ClusterNotes(
     public enum Synchronised {
         UNKNOWN,
         NO,
-        YES
+        YES,
+        /// The store has lost keys.
+        LOST
+    }
+
+    /// The notes of a new directory. They also replace damaged ones, so the node synchronises again.
+    public static final ClusterNotes NEW = NONE.with(Synchronised.NO);
+
+    public ClusterNotes with(Synchronised state) {
+        return new ClusterNotes(state, contactMillis, clockCorrectionMillis, reachedMillis, hidden, origins);
+    }
+
+    public static ClusterNotes decodeOrNew(byte[] bytes) {
+        try {
+            return decode(bytes);
+        } catch (InvalidStateException damaged) {
+            return NEW;
+        }
     }
 
     public byte[] encode() {
@@ -53,7 +70,7 @@ public record ClusterNotes(
 
     public static ClusterNotes decode(byte[] bytes) throws InvalidStateException {
         Decoder decoder = Decoder.begin(bytes);
-        Synchronised synchronised = Synchronised.values()[(int) decoder.number("state", Synchronised.YES.ordinal())];
+        Synchronised synchronised = Synchronised.values()[(int) decoder.number("state", Synchronised.LOST.ordinal())];
         long contactMillis = decoder.fixed();
         long clockCorrectionMillis = decoder.fixed();
         SortedMap<Origin, Long> hidden = new TreeMap<>();

@@ -4,7 +4,8 @@ import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.protocol.version.ClusterVersion;
-import dev.rumor.state.Replica;
+import dev.rumor.state.apply.CommitPlanner;
+import dev.rumor.state.apply.ReplicaContext;
 import dev.rumor.state.cluster.ClusterNotes.Synchronised;
 import dev.rumor.state.sync.SyncMessage;
 import java.time.Duration;
@@ -23,7 +24,8 @@ public final class Contact {
     /// After a crash, the time out of contact can be too long by this much.
     private static final long SAVE_MILLIS = Duration.ofMinutes(1).toMillis();
 
-    private final Replica.Host host;
+    private final ReplicaContext context;
+    private final CommitPlanner commits;
     private final ClusterClock clock;
     private final Members members;
     private final ReturningValues returning;
@@ -41,18 +43,27 @@ public final class Contact {
     private ClusterNotes saved;
     private boolean hasOtherMembers;
 
+    /// The number of the commit that completes the first synchronisation.
+    private long commit;
+
     /// When the last link has ended, in milliseconds since 1970.
     private long contactMillis;
 
     public Contact(
-            Replica.Host host, ClusterNotes saved, ClusterClock clock, Members members, ReturningValues returning) {
+            ReplicaContext context,
+            CommitPlanner commits,
+            ClusterNotes saved,
+            ClusterClock clock,
+            Members members,
+            ReturningValues returning) {
         this.returning = returning;
-        this.host = host;
-        this.synchronisation = new Synchronisation(host.mustJoin());
+        this.context = context;
+        this.synchronisation = new Synchronisation(context.options().mustJoin());
         this.saved = saved;
+        this.commits = commits;
         this.clock = clock;
         this.members = members;
-        this.contactMillis = saved.contactMillis() > 0 ? saved.contactMillis() : host.wallMillis();
+        this.contactMillis = saved.contactMillis() > 0 ? saved.contactMillis() : context.wallMillis();
     }
 
     /// See [Synchronisation].
@@ -63,6 +74,11 @@ public final class Contact {
     /// Whether the node still needs the keys of its cluster.
     public boolean isWaiting() {
         return synchronisation.isWaiting();
+    }
+
+    /// Whether the node waits because its store has lost keys.
+    public boolean hasLostKeys() {
+        return synchronisation.note() == Synchronised.LOST;
     }
 
     /// Since when no member is connected, in milliseconds since 1970; 0 if one is, or if the node is a cluster of
@@ -90,8 +106,9 @@ public final class Contact {
             case Event.Disconnected(long link) -> unlinked(link);
             case Event.Started started -> {
                 synchronisation.start(started, saved.synchronised());
-                if (isWaiting()) {
-                    save(() -> {});
+                if (synchronisation.note() != saved.synchronised()
+                        && (isWaiting() || saved.synchronised() == Synchronised.LOST)) {
+                    save();
                 }
             }
             default -> {}
@@ -104,10 +121,10 @@ public final class Contact {
 
     public void linked(long link, String member) {
         links.put(link, member);
-        if (isWaiting()) { // the peer must know this when it receives the time
-            host.send(link, Synchronisation.UNSYNCHRONISED.encode());
-        } else if (saved.synchronised() != Synchronised.YES) {
-            save(() -> {}); // the member list does not show this, for example after the node has left
+        if (synchronisation.note() == Synchronised.NO) { // the peer must know this when it receives the time
+            context.send(link, Synchronisation.UNSYNCHRONISED.encode());
+        } else if (saved.synchronised() != synchronisation.note()) {
+            save(); // the member list does not show this, for example after the node has left
         }
         if (newer.contains(link)) {
             clock.linked(link, member);
@@ -121,7 +138,7 @@ public final class Contact {
         clock.received(link, time, isWaiting(), member != null && synchronisation.isUnsynchronised(member));
         // Values expire by the corrected clock at once, and must not return after a restart.
         if (clock.correction() != saved.clockCorrectionMillis()) {
-            save(() -> {});
+            save();
         }
     }
 
@@ -130,7 +147,7 @@ public final class Contact {
         clock.unlinked(link);
         String member = links.remove(link);
         if (member != null) {
-            contactMillis = host.wallMillis();
+            contactMillis = context.wallMillis();
             if (!links.containsValue(member)) {
                 synchronisation.removeUnsynchronised(member);
             }
@@ -161,7 +178,9 @@ public final class Contact {
             return true;
         }
         knownAtRequest.clear();
-        host.status().members().forEach(each -> knownAtRequest.add(each.member().name()));
+        context.status()
+                .members()
+                .forEach(each -> knownAtRequest.add(each.member().name()));
         return links.values().stream().anyMatch(knownAtRequest::contains);
     }
 
@@ -184,19 +203,23 @@ public final class Contact {
     }
 
     public void checkForNewCluster(String own) {
-        if (isWaiting() && synchronisation.hasReachedSeeds() && synchronisation.isNewCluster(own, host.status())) {
+        if (isWaiting() && synchronisation.hasReachedSeeds() && synchronisation.isNewCluster(own, context.status())) {
             synchronise();
         }
     }
 
-    /// Saves the map before the notes, so that a crash cannot leave a synchronised directory without the keys.
+    /// The notes and the keys are in one commit, so a crash cannot leave a synchronised directory without the keys.
     private void synchronise() {
         if (isWaiting()) {
             synchronisation.saving();
-            host.saveMap(() -> {
-                synchronisation.mapSaved();
-                save(synchronisation::saved);
-            });
+            commit = save();
+            committed();
+        }
+    }
+
+    public void committed() {
+        if (synchronisation.isSaving() && commits.isDurable(commit)) {
+            synchronisation.saved();
         }
     }
 
@@ -209,7 +232,7 @@ public final class Contact {
         if (!hasOtherMembers) {
             clock.trustOwnTime();
         }
-        contactMillis = links.isEmpty() ? contactMillis : host.wallMillis();
+        contactMillis = links.isEmpty() ? contactMillis : context.wallMillis();
         ClusterNotes notes = notes();
         boolean hasChanged = notes.synchronised() != saved.synchronised()
                 || notes.clockCorrectionMillis() != saved.clockCorrectionMillis()
@@ -217,28 +240,33 @@ public final class Contact {
                 || !notes.hidden().equals(saved.hidden())
                 || Math.abs(notes.contactMillis() - saved.contactMillis()) >= (links.isEmpty() ? 1 : SAVE_MILLIS);
         if (hasOtherMembers && hasChanged) {
-            save(() -> {});
+            save();
         }
     }
 
     public void valuesExpired() {
         if (clock.correction() != saved.clockCorrectionMillis() || clock.isOutdated(saved.reachedMillis())) {
-            save(() -> {});
+            save();
         }
     }
 
     private ClusterNotes notes() {
         return new ClusterNotes(
-                synchronisation.hasSavedMap() ? Synchronised.YES : Synchronised.NO,
-                links.isEmpty() ? contactMillis : host.wallMillis(),
+                synchronisation.note(),
+                links.isEmpty() ? contactMillis : context.wallMillis(),
                 clock.correction(),
                 clock.reachedMillis(),
                 members.hidden(),
                 returning.origins());
     }
 
-    private void save(Runnable done) {
+    private long save() {
         saved = notes();
-        host.saveNotes(saved, done);
+        return commits.request();
+    }
+
+    /// The notes for the next commit.
+    public ClusterNotes savedNotes() {
+        return saved;
     }
 }

@@ -5,7 +5,7 @@ import dev.rumor.protocol.Status.LogStatus;
 import dev.rumor.protocol.Status.MemberStatus;
 import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Origin;
-import dev.rumor.state.Replica;
+import dev.rumor.state.apply.ReplicaContext;
 import dev.rumor.state.entry.Format;
 import dev.rumor.state.entry.StateEvent;
 import dev.rumor.state.map.StateMap;
@@ -31,7 +31,7 @@ public final class Members {
     /// A working disk has stored a removal long before this time has passed.
     private static final long UNSAVED_NANOS = Duration.ofMinutes(10).toNanos();
 
-    private final Replica.Host host;
+    private final ReplicaContext context;
     private final StateMap map;
     private final long hideNanos;
 
@@ -41,7 +41,7 @@ public final class Members {
     /// All members, and former members, that this node knows.
     private final TreeSet<Origin> known = new TreeSet<>();
 
-    /// The newest removals with their times, at most [Replica.Host#keptRemovals] after each update.
+    /// The newest removals with their times, at most [ReplicaOptions#keptRemovals] after each update.
     private final Map<Origin, Long> removals = new LinkedHashMap<>();
 
     /// The members whose values are hidden, with the version of their entry. They stay hidden until this node
@@ -51,11 +51,11 @@ public final class Members {
     /// When this node has noticed the removal of a member that is still [#hidden].
     private final TreeMap<Origin, Long> removedSince = new TreeMap<>();
 
-    public Members(Replica.Host host, StateMap map, Duration hideAfter, SortedMap<Origin, Long> hiddenBefore) {
+    public Members(ReplicaContext context, StateMap map, SortedMap<Origin, Long> hiddenBefore) {
         this.hidden = new TreeMap<>(hiddenBefore);
-        this.host = host;
+        this.context = context;
         this.map = map;
-        this.hideNanos = hideAfter.toNanos();
+        this.hideNanos = context.options().hideAfter().toNanos();
     }
 
     public void removed(Removal removal) {
@@ -71,7 +71,7 @@ public final class Members {
     /// The former members that have neither a log nor one of the newest removals.
     public Set<Origin> expired(Status status) {
         Set<Origin> expired = new TreeSet<>();
-        if (removals.size() >= host.keptRemovals()
+        if (removals.size() >= context.options().keptRemovals()
                 && status.clusterVersion().compareTo(Format.TAGGED.clusterVersion) >= 0) {
             expired.addAll(map.lifetimes().completeOrigins());
             // This map can have forgotten an origin before another member listed it.
@@ -99,10 +99,10 @@ public final class Members {
     }
 
     private void dropOldRemovals() {
-        if (removals.size() > host.keptRemovals()) {
+        if (removals.size() > context.options().keptRemovals()) {
             List<Origin> byAge = new ArrayList<>(removals.keySet());
             byAge.sort(Comparator.<Origin, Long>comparing(removals::get).thenComparing(Comparator.naturalOrder()));
-            byAge.subList(0, byAge.size() - host.keptRemovals()).forEach(removals::remove);
+            byAge.subList(0, byAge.size() - context.options().keptRemovals()).forEach(removals::remove);
         }
     }
 
@@ -158,7 +158,7 @@ public final class Members {
     private void keepRemoved(Map<Origin, Long> hiddenNow) {
         hidden.forEach((origin, version) -> {
             if (removals.containsKey(origin)
-                    && host.nanos() - removedSince.computeIfAbsent(origin, any -> host.nanos()) < UNSAVED_NANOS) {
+                    && context.nanos() - removedSince.computeIfAbsent(origin, any -> context.nanos()) < UNSAVED_NANOS) {
                 hiddenNow.putIfAbsent(origin, version);
             }
         });
@@ -166,7 +166,7 @@ public final class Members {
     }
 
     private long missingNanos(Origin origin) {
-        Long since = missingSince.putIfAbsent(origin, host.nanos());
-        return since == null ? 0 : host.nanos() - since;
+        Long since = missingSince.putIfAbsent(origin, context.nanos());
+        return since == null ? 0 : context.nanos() - since;
     }
 }

@@ -3,8 +3,9 @@ package dev.rumor.state.cluster;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.cluster.Details;
-import dev.rumor.state.Replica;
 import dev.rumor.state.apply.LogFollower;
+import dev.rumor.state.apply.Phase;
+import dev.rumor.state.apply.ReplicaContext;
 import dev.rumor.state.apply.WriteLimits;
 import dev.rumor.state.entry.Entries;
 import dev.rumor.state.entry.KeyUsage;
@@ -22,8 +23,8 @@ import org.jspecify.annotations.NullMarked;
 /// counts a change as applied that its map lacks, so no other member concludes that a key was deleted.
 ///
 /// The deletions that make the keys fit again follow the record at which a log has stopped. When another member
-/// states that its map is small enough, the node therefore empties its own map and copies that one. Until the new
-/// map is complete it is *unloaded*: the disk can have keys that the map lacks, so the map must not be saved.
+/// states that its map is small enough, the node therefore empties its own map and copies that one. See
+/// [Phase#EMPTIED].
 @NullMarked
 public final class MemoryShortage {
 
@@ -33,7 +34,7 @@ public final class MemoryShortage {
     /// The pause if the size of the other maps is unknown.
     private static final long BLIND_PAUSE_NANOS = Duration.ofMinutes(1).toNanos();
 
-    private final Replica.Host host;
+    private final ReplicaContext context;
     private final StateMap map;
     private final Limits limits;
     private final LogFollower follower;
@@ -41,74 +42,55 @@ public final class MemoryShortage {
 
     private MemberCapacities others = MemberCapacities.NONE;
     private Details stated = Details.NONE;
-    private boolean isTooSmall;
-    private boolean isUnloaded;
+
     private boolean hasCopyFailed;
     private long neededMemory;
     private long lastAttempt;
     private long pause = MIN_PAUSE_NANOS;
 
     public MemoryShortage(
-            Replica.Host host, StateMap map, Limits limits, LogFollower follower, WriteLimits writeLimits) {
-        this.host = host;
+            ReplicaContext context, StateMap map, LogFollower follower, WriteLimits writeLimits, long unloadedMemory) {
+        this.context = context;
         this.map = map;
-        this.limits = limits;
+        this.limits = context.options().limits();
         this.follower = follower;
         this.writeLimits = writeLimits;
-        neededMemory = host.unloadedMemory();
-        if (neededMemory > 0) {
-            isTooSmall = true;
-            isUnloaded = true;
-            hasCopyFailed = true;
-            follower.restartPaused();
-        }
-    }
-
-    public boolean isTooSmall() {
-        return isTooSmall;
-    }
-
-    public boolean isUnloaded() {
-        return isUnloaded;
+        this.neededMemory = unloadedMemory;
+        this.hasCopyFailed = unloadedMemory > 0;
     }
 
     /// Whether another member keeps the keys, so that this node can remove records that it has not applied.
     public boolean reliesOnOthers() {
-        return isTooSmall && others.hasHolder();
+        return isTooSmall() && others.hasHolder();
     }
 
     /// Whether a full log must accept this record of this node. If all members are too small, none can trim its log
     /// before keys are deleted and their tombstones are removed. The memory of the map limits the number of such
     /// records.
     public boolean isRelievedBy(StateRecord record) {
-        if (!isTooSmall && !others.hasTooSmall() || !record.hasNoValues()) {
+        if (!isTooSmall() && !others.hasTooSmall() || !record.hasNoValues()) {
             return false;
         }
         return record.changes().isEmpty()
                 ? !reliesOnOthers()
                 : record.changes().stream()
                         .map(change -> map.find(change.key()))
-                        .anyMatch(entry -> entry == null ? isTooSmall : !entry.isTombstone());
+                        .anyMatch(entry -> entry == null ? isTooSmall() : !entry.isTombstone());
     }
 
-    /// Whether other members may copy the map, although it is behind. It can have keys that no other member has.
-    public boolean allowsAnswers() {
-        return !isUnloaded && !reliesOnOthers();
-    }
-
-    /// Whether no copy can help at the moment.
-    public boolean blocksCopies() {
+    /// Whether a log or a copy has stopped. No copy can help until [#tryAgain].
+    public boolean lacksMemory() {
         return hasCopyFailed || follower.missingMemory() > 0;
     }
 
     /// Whether missing records can still be in a saved map, here or at another member.
     public boolean hasUnloadedMap() {
-        return isUnloaded || others.hasUnloaded();
+        return context.phase().isUnloaded() || others.hasUnloaded();
     }
 
     /// Whether all members have this multiple of the memory that the map needs.
     boolean hasRoomFor(int factor) {
-        return !isTooSmall
+        return !isTooSmall()
                 && !others.hasTooSmall()
                 && map.entries().memory() < writeLimits.smallest().getKey() / factor;
     }
@@ -123,45 +105,42 @@ public final class MemoryShortage {
                 entries.memory(),
                 smallest.getKey(),
                 smallest.getValue(),
-                isTooSmall ? Math.max(neededMemory, others.heldMemory()) : 0);
+                isTooSmall() ? Math.max(neededMemory, others.heldMemory()) : 0);
     }
 
-    /// Call this after each change of the map.
-    ///
-    /// @param excess the memory at which a copy has stopped, or 0
-    public void check(long excess) {
-        if (excess > 0) {
-            hasCopyFailed = true;
-            begin(excess);
-        } else if (follower.missingMemory() > 0) {
-            begin(map.entries().memory() + follower.missingMemory());
-        } else if (isTooSmall && !hasCopyFailed && !follower.isPaused() && follower.isCaughtUp(false)) {
-            isTooSmall = false;
-            isUnloaded = false;
-            pause = MIN_PAUSE_NANOS;
-            stateShortage();
+    /// @param memory that at which a copy has stopped, or 0
+    public void copyStopped(long memory) {
+        hasCopyFailed |= memory > 0;
+        if (memory > 0 || follower.missingMemory() > 0) {
+            neededMemory = memory > 0 ? memory : map.entries().memory() + follower.missingMemory();
         }
     }
 
-    private void begin(long memory) {
-        neededMemory = memory;
-        if (!isTooSmall) {
-            isTooSmall = true;
-            lastAttempt = host.nanos();
-            stateShortage();
-        }
+    /// The node has become too small, or is not too small any more.
+    public void changed() {
+        lastAttempt = context.nanos();
+        pause = MIN_PAUSE_NANOS;
+        stateShortage();
+    }
+
+    private boolean isTooSmall() {
+        return context.phase().isTooSmall();
+    }
+
+    public boolean isHeldElsewhere() {
+        return others.hasHolder();
     }
 
     /// @param isComplete whether the map has all keys that this node knows of
     public void update(Status status, boolean isComplete) {
         others = MemberCapacities.of(status, limits.ignoredMembers());
-        long capacity = Math.min(limits.capacity(), host.diskCapacity());
+        long capacity = Math.min(limits.capacity(), context.diskCapacity());
         writeLimits.setCapacities(capacity, others.byCapacity());
         state(MemberCapacities.CAPACITY, capacity == Limits.UNLIMITED ? "" : Long.toString(capacity));
         writeLimits.setMaxMemories(others.byMaxMemory());
         boolean hasLittleRoom = capacity < Limits.UNLIMITED && limits.maxMemory() < 2 * capacity;
         state(MemberCapacities.MAX_MEMORY, hasLittleRoom ? Long.toString(limits.maxMemory()) : "");
-        boolean statesMemory = isComplete && !isTooSmall && others.mustStateMemory();
+        boolean statesMemory = isComplete && !isTooSmall() && others.mustStateMemory();
         state(
                 MemberCapacities.MEMORY,
                 statesMemory ? Long.toString(roundUp(map.entries().memory())) : "");
@@ -175,17 +154,17 @@ public final class MemoryShortage {
     }
 
     private void stateShortage() {
-        if (isTooSmall) {
+        if (isTooSmall()) {
             state(MemberCapacities.MEMORY, "");
         }
-        String kind = isUnloaded ? MemberCapacities.UNLOADED : MemberCapacities.LOADED;
-        state(Details.TOO_SMALL, isTooSmall ? kind : "");
+        String kind = context.phase().isUnloaded() ? MemberCapacities.UNLOADED : MemberCapacities.LOADED;
+        state(Details.TOO_SMALL, isTooSmall() ? kind : "");
     }
 
     private void state(String name, String value) {
         if (!stated.get(name).equals(value)) {
             stated = stated.with(name, value);
-            host.post(new Event.DetailChanged(name, value));
+            context.post(new Event.DetailChanged(name, value));
         }
     }
 
@@ -193,19 +172,19 @@ public final class MemoryShortage {
     /// copies that map.
     public boolean tryAgain() {
         boolean isBlind = others.heldMemory() == MemberCapacities.UNKNOWN;
-        if (!blocksCopies() || host.nanos() - lastAttempt < Math.max(pause, isBlind ? BLIND_PAUSE_NANOS : 0)) {
+        if (!lacksMemory() || context.nanos() - lastAttempt < Math.max(pause, isBlind ? BLIND_PAUSE_NANOS : 0)) {
             return false;
         }
         if (others.hasHolder() && fits(others.heldMemory())) {
             beginAttempt();
-            isUnloaded = true;
+            context.enter(Phase.EMPTIED);
             map.clear();
-            follower.restartPaused();
+            follower.cleared();
             stateShortage();
             return true;
         }
         if (hasCopyFailed
-                && !isUnloaded
+                && !context.phase().isUnloaded()
                 && !others.hasHolder()
                 && fits(map.entries().memory())) {
             beginAttempt(); // clients of this node have deleted keys
@@ -220,7 +199,7 @@ public final class MemoryShortage {
 
     private void beginAttempt() {
         hasCopyFailed = false;
-        lastAttempt = host.nanos();
+        lastAttempt = context.nanos();
         pause = Math.min(MAX_PAUSE_NANOS, 2 * pause);
     }
 }

@@ -7,12 +7,17 @@ import dev.rumor.protocol.cluster.Entry;
 import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.apply.LogFollower;
+import dev.rumor.state.apply.OwnRecords;
+import dev.rumor.state.apply.ReplicaContext;
+import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.Format;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.Lifetime;
+import dev.rumor.state.entry.Preparation;
 import dev.rumor.state.entry.SystemKeys;
 import dev.rumor.state.map.StateMap;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
@@ -26,6 +31,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class ReturningValues {
 
+    private static final long RESTORE_NANOS = Duration.ofSeconds(5).toNanos();
+
     private final StateMap map;
     private final LogFollower follower;
 
@@ -34,6 +41,8 @@ public final class ReturningValues {
 
     /// The members whose removal this node has undone, until it has written their [#noticeKey].
     private final SortedSet<Origin> readmitted = new TreeSet<>();
+
+    private long nextRestore;
 
     /// @param saved the result of [#origins] before the restart
     public ReturningValues(StateMap map, LogFollower follower, SortedSet<Origin> saved) {
@@ -117,13 +126,24 @@ public final class ReturningValues {
         return drafts;
     }
 
+    /// Writes the values of former origins again. A later call repeats a write that the node has refused.
+    public void restore(Origin own, ReplicaContext context, OwnRecords records) {
+        for (Draft draft : context.nanos() >= nextRestore ? drafts(own) : List.<Draft>of()) {
+            nextRestore = context.nanos() + RESTORE_NANOS;
+            if (!records.isWriting(draft.key())
+                    && records.write(List.of(draft), Attributes.NONE) instanceof Preparation.Rejected rejected) {
+                context.warn("cannot set '" + draft.key() + "' again after rejoining: " + rejected.reason());
+            }
+        }
+    }
+
     /// A copy of another map would skip these records, and contains only the tombstones of their values.
     public boolean isReadingOwnRecords() {
         return origins.stream().anyMatch(follower::isReading);
     }
 
     /// Returns the writes for the values of former origins, and forgets the origins that have no values any more.
-    public List<Draft> drafts(Origin own) {
+    private List<Draft> drafts(Origin own) {
         if (origins.size() < 2 || isReadingOwnRecords()) {
             return List.of();
         }

@@ -25,9 +25,10 @@ final class Synchronisation {
 
     private enum State {
         WAITING,
+        /// The store has lost keys. Only the map of a synchronised member ends this state.
+        LOST,
         /// The node has the keys, but would not have them after a restart yet.
-        SAVING_MAP,
-        SAVING_NOTES,
+        SAVING,
         SYNCHRONISED
     }
 
@@ -59,10 +60,34 @@ final class Synchronisation {
                         && member.origin().equals(started.origin().orElse(null)));
         boolean wasSynchronised = saved == Synchronised.YES || saved == Synchronised.UNKNOWN && wasActive;
         state = knowsOthers && wasSynchronised ? State.SYNCHRONISED : state;
+        state = saved == Synchronised.LOST && !hasAllKeysInLog(started) ? State.LOST : state;
+    }
+
+    /// Whether the node has written all its keys itself, and still has their records.
+    private static boolean hasAllKeysInLog(Event.Started started) {
+        return started.entries().stream()
+                        .allMatch(each ->
+                                started.origin().filter(each.origin()::equals).isPresent())
+                && started.logs().stream()
+                        .allMatch(log -> log.begin().number() == 0
+                                && log.skipped().isEmpty()
+                                && log.damaged().isEmpty());
+    }
+
+    Synchronised note() {
+        return switch (state) {
+            case WAITING -> Synchronised.NO;
+            case LOST -> Synchronised.LOST;
+            case SAVING, SYNCHRONISED -> Synchronised.YES;
+        };
+    }
+
+    boolean isSaving() {
+        return state == State.SAVING;
     }
 
     boolean isWaiting() {
-        return state == State.WAITING;
+        return state == State.WAITING || state == State.LOST;
     }
 
     boolean isSynchronised() {
@@ -70,15 +95,7 @@ final class Synchronisation {
     }
 
     void saving() {
-        state = State.SAVING_MAP;
-    }
-
-    void mapSaved() {
-        state = State.SAVING_NOTES;
-    }
-
-    boolean hasSavedMap() {
-        return state == State.SAVING_NOTES || state == State.SYNCHRONISED;
+        state = State.SAVING;
     }
 
     void saved() {
@@ -118,7 +135,8 @@ final class Synchronisation {
 
     /// Whether this node and its seeds form a new cluster. It must know their entries, so that it waits for them.
     boolean isNewCluster(String own, Status status) {
-        return seeds != null
+        return state == State.WAITING
+                && seeds != null
                 && seeds.stream()
                         .allMatch(seed -> seed.equals(own)
                                 ? !refusing.contains(own)

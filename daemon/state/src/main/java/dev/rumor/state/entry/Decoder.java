@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 
 /// Reads the values of an [Encoder]. Never allocates more memory than the input has.
@@ -16,15 +17,25 @@ public final class Decoder {
     private Format format = Format.POSITIONAL;
 
     /// Entries share their origins, because an origin needs more memory than a small value.
-    private final TreeMap<Origin, Origin> origins = new TreeMap<>();
+    private final Map<Origin, Origin> origins;
 
     public Decoder(byte[] bytes) {
+        this(bytes, new TreeMap<>());
+    }
+
+    private Decoder(byte[] bytes, Map<Origin, Origin> origins) {
         this.bytes = bytes;
+        this.origins = origins;
     }
 
     /// Returns a decoder that has read the number of the format.
     public static Decoder begin(byte[] bytes) throws InvalidStateException {
-        Decoder decoder = new Decoder(bytes);
+        return begin(bytes, new TreeMap<>());
+    }
+
+    /// @param origins those that earlier decoders have found
+    public static Decoder begin(byte[] bytes, Map<Origin, Origin> origins) throws InvalidStateException {
+        Decoder decoder = new Decoder(bytes, origins);
         decoder.format = Format.of(decoder.number());
         return decoder;
     }
@@ -69,7 +80,7 @@ public final class Decoder {
         return value;
     }
 
-    private byte[] raw(long length) throws InvalidStateException {
+    public byte[] raw(long length) throws InvalidStateException {
         if (length > bytes.length - position) {
             throw new InvalidStateException(
                     "a length of " + length + " bytes is more than the remaining " + (bytes.length - position));
@@ -123,7 +134,7 @@ public final class Decoder {
         return number("timestamp", StateRecord.MAX_TIMESTAMP);
     }
 
-    WriteVersion version() throws InvalidStateException {
+    public WriteVersion version() throws InvalidStateException {
         return new WriteVersion(timestamp(), id());
     }
 
@@ -137,7 +148,7 @@ public final class Decoder {
         return new Writes(upTo, writes);
     }
 
-    Lifetime lifetime() throws InvalidStateException {
+    public Lifetime lifetime() throws InvalidStateException {
         long flags = number("lifetime", Encoder.WHILE_UP | Encoder.EXPIRES);
         long expires = (flags & Encoder.EXPIRES) == 0 ? Lifetime.NEVER : number();
         return new Lifetime((flags & Encoder.WHILE_UP) != 0, expires);
@@ -151,7 +162,11 @@ public final class Decoder {
     }
 
     public KeyEntry entry() throws InvalidStateException {
-        return new KeyEntry(key(), version(), number(), value(), lifetime(), false, writes(), attributes());
+        return entry(key());
+    }
+
+    public KeyEntry entry(String key) throws InvalidStateException {
+        return new KeyEntry(key, version(), number(), value(), lifetime(), false, writes(), attributes());
     }
 
     /// Returns null for a deleted key.

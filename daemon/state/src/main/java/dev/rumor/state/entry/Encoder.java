@@ -83,7 +83,7 @@ public final class Encoder {
         return origin(id.origin()).number(id.number());
     }
 
-    Encoder version(WriteVersion version) {
+    public Encoder version(WriteVersion version) {
         return number(version.timestamp()).id(version.id());
     }
 
@@ -93,7 +93,7 @@ public final class Encoder {
         return this;
     }
 
-    Encoder lifetime(Lifetime lifetime) {
+    public Encoder lifetime(Lifetime lifetime) {
         boolean expires = lifetime.expiresMillis() != Lifetime.NEVER;
         number((lifetime.isWhileUp() ? WHILE_UP : 0) | (expires ? EXPIRES : 0));
         return expires ? number(lifetime.expiresMillis()) : this;
@@ -104,8 +104,11 @@ public final class Encoder {
     }
 
     public Encoder entry(KeyEntry entry) {
-        return text(entry.key())
-                .version(entry.version())
+        return text(entry.key()).withoutKey(entry);
+    }
+
+    public Encoder withoutKey(KeyEntry entry) {
+        return version(entry.version())
                 .number(entry.wallMillis())
                 .value(entry.value())
                 .lifetime(entry.lifetime())

@@ -80,7 +80,8 @@ public final class Entries {
         return hash;
     }
 
-    private static long hash(KeyEntry entry) {
+    /// The part of [#hash()] that this entry contributes.
+    public static long hash(KeyEntry entry) {
         long version = Hash.combine(Hash.of(entry.key()), entry.version().timestamp());
         return Hash.combine(
                 Hash.combine(version, entry.version().id().hash()),

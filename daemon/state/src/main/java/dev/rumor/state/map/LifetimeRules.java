@@ -18,9 +18,6 @@ public final class LifetimeRules {
     private final TreeMap<Origin, WriterState> presences = new TreeMap<>();
     private ExpiryTime time = ExpiryTime.confirmed(0);
 
-    /// The latest expiry that has deleted a value since the time last went back, or 0.
-    private long latestExpiry;
-
     /// See [#keepValuesOf].
     private Predicate<Origin> isOwn = origin -> false;
 
@@ -30,7 +27,7 @@ public final class LifetimeRules {
             return entry;
         }
         if (time.deletes(entry)) {
-            latestExpiry = Math.max(latestExpiry, lifetime.expiresMillis());
+
             return entry.toTombstone();
         }
         if (!lifetime.isWhileUp() || time.hides(entry)) {
@@ -53,13 +50,8 @@ public final class LifetimeRules {
         return time;
     }
 
-    /// Returns whether the time has gone back before the expiry of a deleted value. A restart would then read the
-    /// value from the log, and show it again.
-    boolean setTime(ExpiryTime next) {
-        boolean isBack = latestExpiry > 0 && next.nowMillis() < latestExpiry;
-        latestExpiry = isBack ? 0 : latestExpiry;
+    void setTime(ExpiryTime next) {
         time = next;
-        return isBack;
     }
 
     // --- writers

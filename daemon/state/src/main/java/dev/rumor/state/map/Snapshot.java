@@ -1,36 +1,21 @@
 package dev.rumor.state.map;
 
 import dev.rumor.protocol.log.Origin;
-import dev.rumor.state.entry.Attributes;
-import dev.rumor.state.entry.Decoder;
-import dev.rumor.state.entry.Encoder;
 import dev.rumor.state.entry.Entries;
-import dev.rumor.state.entry.Format;
-import dev.rumor.state.entry.InvalidStateException;
 import dev.rumor.state.entry.KeyEntry;
-import dev.rumor.state.entry.OriginProgress;
 import dev.rumor.state.entry.StateRecordId;
 import dev.rumor.state.entry.SystemKeys;
-import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// The content of a [StateMap] at one moment. Equal content has equal bytes.
+/// The content of a [StateMap] at one moment.
 public final class Snapshot {
-
-    // The kinds of items in a chunk.
-    private static final int ORIGIN = 1;
-    private static final int ENTRY = 2;
-    private static final int END = 3;
-    private static final int FORGOTTEN = 4;
 
     private final ProgressTable origins;
     private final long removedTimestamp;
@@ -38,7 +23,7 @@ public final class Snapshot {
     private final UnloggedChanges unlogged;
     private final RetiredOrigins retired;
 
-    /// Null if the snapshot was decoded.
+    /// Null if the snapshot was loaded.
     private final ViewSummary view;
 
     /// The last applied record that has changed a key, or null. It often saves a search of all entries.
@@ -69,7 +54,7 @@ public final class Snapshot {
         return view == null ? new StateMap(this).snapshot().view : view;
     }
 
-    MapProgress progress() {
+    public MapProgress progress() {
         return new MapProgress(origins.toMap(), removedTimestamp, origins.forgotten(), unlogged.lost());
     }
 
@@ -199,150 +184,5 @@ public final class Snapshot {
                         || decoded.isAffectedByLifetime(entry)
                         || unlogged.isRepaired(entry.key()))
                 .toList();
-    }
-
-    // --- encoding
-
-    /// Encodes the content as chunks. Only a chunk with a single large item can have more than `maxBytes`.
-    public Iterator<byte[]> encode(int maxBytes) {
-        return new Chunks(maxBytes);
-    }
-
-    private final class Chunks implements Iterator<byte[]> {
-
-        private final int maxBytes;
-        private final MapProgress progress = progress();
-        private final Iterator<Origin> origins = progress.origins().keySet().iterator();
-        private final List<KeyEntry> all = entries.list("");
-        private final Attributes endFields = Attributes.NONE.withUnloggedChanges(unlogged.encode(progress));
-        private final Format format = endFields.isEmpty() ? Format.neededFor(all) : Format.TAGGED;
-        private final Iterator<KeyEntry> rest = all.iterator();
-        private byte[] next = progress.forgotten().isEmpty()
-                ? nextItem()
-                : progress.forgotten()
-                        .encode(new Encoder(format).number(FORGOTTEN))
-                        .toBytes();
-
-        Chunks(int maxBytes) {
-            this.maxBytes = maxBytes;
-        }
-
-        @Override
-        public boolean hasNext() {
-            return next != null;
-        }
-
-        @Override
-        public byte[] next() {
-            if (next == null) {
-                throw new NoSuchElementException();
-            }
-            Encoder chunk = Encoder.begin(format);
-            do {
-                chunk.raw(next);
-                boolean isEnd = next[0] == END;
-                next = isEnd ? null : nextItem();
-            } while (next != null && chunk.size() + next.length <= maxBytes);
-            return chunk.toBytes();
-        }
-
-        private byte[] nextItem() {
-            if (origins.hasNext()) {
-                Origin origin = origins.next();
-                return new Encoder(format)
-                        .number(ORIGIN)
-                        .origin(origin)
-                        .progress(progress.origins().get(origin))
-                        .attributes(Attributes.NONE)
-                        .toBytes();
-            }
-            return rest.hasNext()
-                    ? new Encoder(format).number(ENTRY).entry(rest.next()).toBytes()
-                    : new Encoder(format)
-                            .number(END)
-                            .number(progress.removedTimestamp())
-                            .attributes(endFields)
-                            .toBytes();
-        }
-    }
-
-    // --- decoding
-
-    /// Decodes the chunks of a snapshot in order.
-    public static final class Reader {
-
-        private final TreeMap<Origin, OriginProgress> progress = new TreeMap<>();
-        private final List<KeyEntry> entries = new ArrayList<>();
-        private final long maxMemory;
-        private ForgottenOrigins forgotten = ForgottenOrigins.NONE;
-        private long memory;
-        private boolean isComplete;
-
-        public Reader() {
-            this(Long.MAX_VALUE);
-        }
-
-        /// @param maxMemory if the entries need more, the reader only counts them, and never returns a snapshot
-        public Reader(long maxMemory) {
-            this.maxMemory = maxMemory;
-        }
-
-        /// The heap that the entries need, including those that were only counted.
-        public long memory() {
-            return memory;
-        }
-
-        public boolean isComplete() {
-            return isComplete;
-        }
-
-        /// Returns the snapshot after its last chunk, and null before that.
-        public Snapshot read(byte[] chunk) throws InvalidStateException {
-            Decoder decoder = Decoder.begin(chunk);
-            Snapshot snapshot = null;
-            while (decoder.hasMore()) {
-                if (isComplete) {
-                    throw new InvalidStateException("there is more data after the end of the snapshot");
-                }
-                long kind = decoder.number();
-                if (kind == ORIGIN) {
-                    progress.put(decoder.origin(), decoder.progress());
-                    decoder.attributes();
-                } else if (kind == ENTRY) {
-                    add(decoder.entry());
-                } else if (kind == FORGOTTEN) {
-                    forgotten = ForgottenOrigins.decode(decoder);
-                } else if (kind == END) {
-                    isComplete = true;
-                    MapProgress all = new MapProgress(progress, decoder.timestamp(), forgotten, LostRecords.NONE);
-                    UnloggedChanges unlogged =
-                            UnloggedChanges.decode(decoder.attributes().unloggedChanges(), all);
-                    Entries sorted = Entries.of(entries);
-                    snapshot = new Snapshot(
-                            new ProgressTable(progress, forgotten),
-                            all.removedTimestamp(),
-                            sorted,
-                            unlogged,
-                            null,
-                            null,
-                            RetiredOrigins.NONE.in(sorted));
-                } else {
-                    throw new InvalidStateException("an item has the unknown kind " + kind);
-                }
-            }
-            return memory > maxMemory ? null : snapshot;
-        }
-
-        private void add(KeyEntry entry) throws InvalidStateException {
-            memory += entry.memory();
-            if (memory > maxMemory) {
-                entries.clear();
-                return;
-            }
-            if (!entries.isEmpty() && entry.key().compareTo(entries.getLast().key()) <= 0) {
-                throw new InvalidStateException("the keys are not sorted");
-            }
-            entries.add(entry);
-        }
     }
 }

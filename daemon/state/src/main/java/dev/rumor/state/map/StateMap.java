@@ -58,10 +58,12 @@ public final class StateMap {
     /// the value, and not that of the deletion.
     private boolean hasCopiedDeletion;
 
-    private long repairs;
+    private UnsavedKeys unsaved = new UnsavedKeys();
 
     /// See [#takeMissedValue].
     private boolean hasMissedValue;
+
+    private boolean hasPassedDeletions;
 
     public StateMap() {
         unlogged = new UnloggedChanges();
@@ -258,9 +260,22 @@ public final class StateMap {
         return taken && unlogged.isSaved();
     }
 
-    /// Increases with each change that the records of the log would not repeat after a restart.
-    public long repairs() {
-        return repairs;
+    /// Whether a copy has passed the records of deleted and forgotten keys since the last call. No event shows them.
+    public boolean takePassedDeletions() {
+        boolean taken = hasPassedDeletions;
+        hasPassedDeletions = false;
+        return taken;
+    }
+
+    public UnsavedKeys unsavedKeys() {
+        return unsaved;
+    }
+
+    /// Call this when a commit begins.
+    public UnsavedKeys takeUnsavedKeys() {
+        UnsavedKeys taken = unsaved;
+        unsaved = new UnsavedKeys();
+        return taken;
     }
 
     /// The records of this origin up to this number contain no changes of the map.
@@ -368,20 +383,8 @@ public final class StateMap {
             if (!progress.includes(after.version())) {
                 unlogged.copiedAhead(id);
             } else if (isNew) {
-                repairs++;
                 unlogged.repaired(after, latestTimestamp());
                 hasMissedValue |= after.isForClients() && after.lifetime().isPermanent();
-            }
-            noteEnd(before, after);
-        }
-
-        /// Another map has ended this value. The clock of this node may not end it again after a restart.
-        void noteEnd(KeyEntry before, KeyEntry after) {
-            if (before != null
-                    && before.isVisible()
-                    && after.isTombstone()
-                    && before.version().equals(after.version())) {
-                repairs++;
             }
         }
 
@@ -401,17 +404,24 @@ public final class StateMap {
                 unlogged.replaced(valid.key());
             } else if (wasVisible && valid.isTombstone() && before.lifetime().isPermanent()) {
                 hasCopiedDeletion = true;
-                repairs++;
                 unlogged.repaired(valid, latestTimestamp());
             }
-            index.replace(before, valid);
-            changed = changed.with(valid);
+            store(before, valid);
+        }
+
+        void store(KeyEntry before, KeyEntry after) {
+            if (before != after) {
+                unsaved.add(after.key(), Math.max(after.memory(), before == null ? 0 : before.memory()));
+            }
+            index.replace(before, after);
+            changed = changed.with(after);
         }
 
         void remove(KeyEntry entry) {
             if (entry.isVisible()) {
                 events.add(new StateEvent.Changed(entry, entry.toTombstone()));
             }
+            unsaved.add(entry.key(), entry.memory());
             index.replace(entry, null);
             changed = changed.without(entry.key());
         }
@@ -451,9 +461,7 @@ public final class StateMap {
 
     public List<StateEvent> expire(ExpiryTime next) {
         List<String> keys = index.affectedBy(lifetimes.time(), next);
-        if (lifetimes.setTime(next)) {
-            repairs++;
-        }
+        lifetimes.setTime(next);
         return applyLifetimes(keys);
     }
 
@@ -581,9 +589,7 @@ public final class StateMap {
         Update update = new Update();
         for (KeyEntry own : update.changed.list(from, to)) {
             if (!theirs.containsKey(own.key()) && !lifetimes.isReturning(own) && other.mayHaveRemoved(own.version())) {
-                KeyEntry deleted = own.toCopiedDeletion();
-                update.replace(own, deleted);
-                update.noteEnd(own, deleted);
+                update.replace(own, own.toCopiedDeletion());
             }
         }
         for (KeyEntry entry : content) {
@@ -623,6 +629,10 @@ public final class StateMap {
         List<Origin> missed = other.origins().keySet().stream()
                 .filter(origin -> other.of(origin).removed() > applied(origin))
                 .toList();
+        hasPassedDeletions |= !missed.isEmpty()
+                || other.removedTimestamp() > removedTimestamp
+                        && other.origins().keySet().stream()
+                                .anyMatch(origin -> other.of(origin).number() > applied(origin));
         unlogged.tombstonesMissed(
                 missed,
                 missed.stream()
@@ -682,6 +692,7 @@ public final class StateMap {
     /// Forgets all entries and all applied records, so that another map can be copied into the free memory. The
     /// timestamps remain, because later writes need higher ones.
     public void clear() {
+        unsaved.cleared(entries.get().memory());
         entries.set(Entries.EMPTY);
         index = new EntryIndex();
         progress.clear();
@@ -707,8 +718,7 @@ public final class StateMap {
         for (KeyEntry entry : update.changed.list("")) {
             KeyEntry renamed = entry.rename(
                     id -> id.origin().equals(from) && id.number() > after ? new StateRecordId(to, id.number()) : id);
-            index.replace(entry, renamed);
-            update.changed = update.changed.with(renamed);
+            update.store(entry, renamed.hasSameContent(entry) ? entry : renamed);
             StateRecordId id = renamed.version().id();
             if (!progress.includes(renamed.version())) {
                 unlogged.copiedAhead(id);

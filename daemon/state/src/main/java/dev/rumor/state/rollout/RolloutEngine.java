@@ -2,7 +2,11 @@ package dev.rumor.state.rollout;
 
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.log.Origin;
-import dev.rumor.state.Replica;
+import dev.rumor.state.apply.Commit;
+import dev.rumor.state.apply.CommitPlanner;
+import dev.rumor.state.apply.OwnRecords;
+import dev.rumor.state.apply.Phase;
+import dev.rumor.state.apply.ReplicaContext;
 import dev.rumor.state.cluster.ClusterClock;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Draft;
@@ -17,6 +21,7 @@ import dev.rumor.state.entry.StateEvent;
 import dev.rumor.state.entry.StateRecord;
 import dev.rumor.state.entry.SystemKeys;
 import dev.rumor.state.map.StagedValues;
+import dev.rumor.state.map.StateMap;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -31,11 +36,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// The rollouts of a [Replica]. A rollout shows new values on more and more members, and changes the stable values
+/// The rollouts of a replica. A rollout shows new values on more and more members, and changes the stable values
 /// only at its end.
 ///
-/// All methods belong to the thread of the replica, and can change [Replica#alarm]. The host treats the result of a
-/// request like that of [Replica#prepare].
+/// All methods belong to the thread of the replica, and can change its alarm. The host treats the result of a
+/// request like that of [OwnRecords#prepare].
 @NullMarked
 public final class RolloutEngine {
 
@@ -46,9 +51,11 @@ public final class RolloutEngine {
     /// A count of the reports takes time for each member, so the advancer collects them first.
     private static final long COLLECT_NANOS_PER_MEMBER = 200_000;
 
-    private final Replica.Host host;
+    private final ReplicaContext context;
     private final RolloutHost local;
-    private final Replica replica;
+    private final StateMap map;
+    private final OwnRecords records;
+    private final RolloutNotes notes;
     private final RolloutIndex index;
     private final RolloutParticipant participant;
     private final RolloutWriter writer;
@@ -60,19 +67,28 @@ public final class RolloutEngine {
     private @Nullable Origin own;
 
     private StagedValues staged = StagedValues.NONE;
-    private StagedValues announced = StagedValues.NONE;
+
     private long alarm = Long.MAX_VALUE;
 
     /// 0 unless this member advances a rollout.
     private long collectNanos;
 
-    public RolloutEngine(Replica.Host host, Replica replica, ClusterClock clock) {
-        this.host = host;
-        this.local = host.rollouts();
-        this.replica = replica;
-        this.index = new RolloutIndex(host, replica.map());
-        this.participant = new RolloutParticipant(host, local, clock, () -> wakeAfter(0));
-        this.writer = new RolloutWriter(host, replica, index, participant);
+    public RolloutEngine(
+            ReplicaContext context,
+            RolloutHost local,
+            StateMap map,
+            OwnRecords records,
+            ClusterClock clock,
+            CommitPlanner commits,
+            Commit.Notes saved) {
+        this.context = context;
+        this.local = local;
+        this.map = map;
+        this.records = records;
+        this.notes = new RolloutNotes(commits, saved);
+        this.index = new RolloutIndex(context, map);
+        this.participant = new RolloutParticipant(context, local, clock, notes);
+        this.writer = new RolloutWriter(context, records, index, participant);
     }
 
     // --- questions
@@ -82,7 +98,6 @@ public final class RolloutEngine {
         return SystemKeys.contains(key) && (RolloutKeys.contains(key) || RolloutKeys.isReports(key));
     }
 
-    /// Already matches the map during [Replica.Host#changed].
     public StagedValues staged() {
         return staged;
     }
@@ -129,8 +144,8 @@ public final class RolloutEngine {
 
     /// @param id new in the cluster: 1 to 40 letters, digits, `-` and `_`
     public Preparation start(String id, RolloutRequest request) {
-        Status status = host.status();
-        if (!replica.isReady() || status.origin() == null) {
+        Status status = context.status();
+        if (!context.may(Phase.Action.READ) || status.origin() == null) {
             return invalid("this node does not have the keys of its cluster yet");
         }
         List<String> keys = request.changes().stream().map(Draft::key).toList();
@@ -140,7 +155,7 @@ public final class RolloutEngine {
         }
         byte[] encoded;
         try {
-            encoded = RolloutPlanner.plan(request, replica.map(), status, local).encode();
+            encoded = RolloutPlanner.plan(request, map, status, local).encode();
         } catch (IllegalArgumentException e) {
             return invalid(String.valueOf(e.getMessage()));
         }
@@ -153,25 +168,25 @@ public final class RolloutEngine {
         // The conditions and limits of a plain write apply now, with room for the largest rank.
         Rank largest = new Rank(StateRecord.MAX_TIMESTAMP, Integer.MAX_VALUE, id);
         Preparation trial =
-                replica.prepare(request.changes(), request.attributes().withRank(largest));
+                records.prepare(request.changes(), request.attributes().withRank(largest));
         if (!(trial instanceof Preparation.Ready(StateRecord unused))) {
             return trial;
         }
-        replica.rejected(unused);
+        records.rejected(unused);
         List<Draft> definition = List.of(Draft.put(RolloutKeys.definition(id), encoded));
-        String problem = replica.findProblemOfCapacity(definition);
+        String problem = records.limits().findProblemOfCapacity(definition);
         if (!problem.isEmpty()) {
             return new Preparation.Rejected(Kind.FULL, problem);
         }
         starting.put(id, keys);
-        return replica.prepare(definition, request.attributes());
+        return records.prepare(definition, request.attributes());
     }
 
     private @Nullable Preparation findObstacle(String id, List<String> keys) {
-        starting.keySet().removeIf(each -> !replica.isWriting(RolloutKeys.definition(each)));
+        starting.keySet().removeIf(each -> !records.isWriting(RolloutKeys.definition(each)));
         SortedMap<String, List<String>> running = new TreeMap<>(starting);
         index.running().forEach(each -> running.put(each.id, each.keys));
-        if (!Rollout.isId(id) || running.containsKey(id) || replica.map().find(RolloutKeys.definition(id)) != null) {
+        if (!Rollout.isId(id) || running.containsKey(id) || map.find(RolloutKeys.definition(id)) != null) {
             return invalid("'" + id + "' cannot be the id of a new rollout");
         }
         Set<String> wanted = new TreeSet<>(keys);
@@ -193,7 +208,7 @@ public final class RolloutEngine {
     public Preparation abort(String id, Attributes by) {
         return ifRunning(id, rollout -> {
             Draft end = writer.tally(rollout).end(RolloutEnd.Cause.ABORTED, describe("aborted", by));
-            return replica.prepare(List.of(end), by);
+            return records.prepare(List.of(end), by);
         });
     }
 
@@ -203,7 +218,7 @@ public final class RolloutEngine {
     public Preparation resume(String id, int tolerated) {
         return ifRunning(id, rollout -> {
             Encoder value = new Encoder().number(tolerated < 0 ? rollout.tolerated() : tolerated);
-            return replica.prepare(List.of(Draft.put(RolloutKeys.takeover(id), value.toBytes())));
+            return records.prepare(List.of(Draft.put(RolloutKeys.takeover(id), value.toBytes())), Attributes.NONE);
         });
     }
 
@@ -216,7 +231,7 @@ public final class RolloutEngine {
             } else if (writer.isEnding(rollout) || !rollout.hasAllBases()) {
                 return invalid("this node has not applied all changes of the rollout " + id + " yet; try again");
             }
-            return replica.prepare(tally.finalWrite(describe("promoted", by)), rollout.entry.attributes());
+            return records.prepare(tally.finalWrite(describe("promoted", by)), rollout.entry.attributes());
         });
     }
 
@@ -242,14 +257,26 @@ public final class RolloutEngine {
 
     // --- events
 
-    /// Call this when a gate has a new result. If it fails, the member leaves the staged values during the call.
+    /// If a gate fails, the member leaves the staged values during the call.
     public void gatesChanged() {
         if (!staged.isEmpty()) {
             index.running().forEach(participant::checkGates);
             wakeAfter(0);
             refresh();
-            announce();
         }
+    }
+
+    public void committed() {
+        wakeAfter(0);
+    }
+
+    /// The steps of this member for the next commit.
+    public byte[] encodeNotes() {
+        return notes.encode();
+    }
+
+    public boolean showsRollout() {
+        return notes.copy().values().stream().anyMatch(note -> !note.hasLeft());
     }
 
     public void contactChanged() {
@@ -275,10 +302,8 @@ public final class RolloutEngine {
             wakeAfter(0);
         }
         refresh();
-        announce();
     }
 
-    /// Call [#announce] after the host has received these events.
     public void changed(List<StateEvent> events) {
         boolean needsReload = false;
         boolean isAffected = false;
@@ -316,14 +341,6 @@ public final class RolloutEngine {
         }
     }
 
-    public void announce() {
-        if (announced != staged) {
-            StagedValues before = announced;
-            announced = staged;
-            local.stagedChanged(before, staged);
-        }
-    }
-
     // --- time
 
     /// Call this every few seconds.
@@ -336,7 +353,7 @@ public final class RolloutEngine {
 
     private void wakeAfter(long nanos) {
         if (own != null && !index.isEmpty()) {
-            alarm = Math.min(alarm, host.nanos() + nanos);
+            alarm = Math.min(alarm, context.nanos() + nanos);
         }
     }
 
@@ -347,14 +364,14 @@ public final class RolloutEngine {
     /// Does nothing if the alarm is not due.
     public void wake() {
         Origin origin = own;
-        long now = host.nanos();
+        long now = context.nanos();
         if (origin == null || now < alarm) {
             return;
         }
         List<Rollout> running = index.running();
         collectNanos = 0;
         for (Rollout each : running) {
-            if (replica.isReady()) { // a soak proves nothing while clients cannot read
+            if (context.may(Phase.Action.READ)) { // a soak proves nothing while clients cannot read
                 participant.proceed(each, index.all(), origin);
             }
             if (each.advancer().equals(origin.name())) {
@@ -363,8 +380,7 @@ public final class RolloutEngine {
         }
         alarm = participant.alarm(now);
         refresh();
-        announce();
-        if (replica.acceptsWrites()) {
+        if (context.may(Phase.Action.WRITE)) {
             writer.proceed(origin);
         }
         if (!running.isEmpty() || writer.isWaiting()) {

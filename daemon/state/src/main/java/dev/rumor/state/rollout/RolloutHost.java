@@ -1,12 +1,10 @@
 package dev.rumor.state.rollout;
 
 import dev.rumor.protocol.cluster.Member;
-import dev.rumor.state.map.StagedValues;
 import java.util.List;
-import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
-/// What the rollouts need from their node. The defaults describe a node without gates and without a disk.
+/// What the rollouts ask their node. No call has an effect. The defaults describe a node without gates.
 @NullMarked
 public interface RolloutHost {
 
@@ -39,24 +37,4 @@ public interface RolloutHost {
     default boolean hasTag(Member member, String tag) {
         return false;
     }
-
-    /// @param bytes those of the last [#save] that has reached the disk, or none
-    /// @param isComplete whether no later save was lost or has failed. It is false after each crash
-    record Saved(byte[] bytes, boolean isComplete) {}
-
-    /// The content of the disk at the start of this process.
-    default Saved saved() {
-        return new Saved(new byte[0], false);
-    }
-
-    /// Saves in the order of the calls, and does not wait for the disk.
-    ///
-    /// @param done receives whether the bytes are durable, on the thread of the replica, during the call or later.
-    ///     It can change [Replica#alarm]
-    default void save(byte[] bytes, Consumer<Boolean> done) {
-        done.accept(true);
-    }
-
-    /// If a change of the map is the cause, this call directly follows [Replica.Host#changed].
-    default void stagedChanged(StagedValues before, StagedValues after) {}
 }

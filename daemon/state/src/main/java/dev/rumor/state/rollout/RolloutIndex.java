@@ -1,6 +1,6 @@
 package dev.rumor.state.rollout;
 
-import dev.rumor.state.Replica;
+import dev.rumor.state.apply.ReplicaContext;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.InvalidStateException;
 import dev.rumor.state.entry.KeyEntry;
@@ -23,7 +23,7 @@ final class RolloutIndex {
 
     static final int MAX_ENDED = 32;
 
-    private final Replica.Host host;
+    private final ReplicaContext context;
     private final StateMap map;
     private SortedMap<String, Rollout> byId = new TreeMap<>();
     private List<KeyEntry> entries = List.of();
@@ -31,8 +31,8 @@ final class RolloutIndex {
     /// The keys of the rollouts that a member can still show.
     private final Set<String> keys = new TreeSet<>();
 
-    RolloutIndex(Replica.Host host, StateMap map) {
-        this.host = host;
+    RolloutIndex(ReplicaContext context, StateMap map) {
+        this.context = context;
         this.map = map;
     }
 
@@ -47,17 +47,17 @@ final class RolloutIndex {
                 Rollout known = before.remove(id);
                 try {
                     if (known == null || !known.entry.version().equals(entry.version())) {
-                        known = new Rollout(entry, map, host.nanos());
+                        known = new Rollout(entry, map, context.nanos());
                     }
                     byId.put(id, known);
                 } catch (InvalidStateException e) {
-                    host.warn("cannot decode the rollout " + id + ": " + e.getMessage());
+                    context.warn("cannot decode the rollout " + id + ": " + e.getMessage());
                 }
             }
         }
         keys.clear();
         for (Rollout each : all()) {
-            each.update(all(), host.nanos());
+            each.update(all(), context.nanos());
             if (each.cause() == null || each.isCompleting()) {
                 keys.addAll(each.keys);
             }

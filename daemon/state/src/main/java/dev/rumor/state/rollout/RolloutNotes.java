@@ -1,14 +1,15 @@
 package dev.rumor.state.rollout;
 
+import dev.rumor.state.apply.Commit;
+import dev.rumor.state.apply.CommitPlanner;
 import dev.rumor.state.entry.InvalidStateException;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps the [RolloutNote]s of this member, and saves them in the background.
+/// Keeps the [RolloutNote]s of this member, for the commits.
 ///
 /// A member shows the values of a rollout for at most one period, although it leaves them without waiting for its
 /// disk. Two rules ensure this: the disk names a rollout before the member shows its values, and a member
@@ -26,26 +27,24 @@ final class RolloutNotes {
     /// More than the rollouts that a map keeps. After a restart, a map can lack a rollout for a moment.
     private static final int MAX_NOTES = 128;
 
-    private final RolloutHost local;
-    private final Runnable saveEnded;
+    private final CommitPlanner commits;
     private final SortedMap<String, RolloutNote> notes = new TreeMap<>();
-    private final SortedMap<String, Reservation> reservations = new TreeMap<>();
-    private int unfinishedSaves;
-    private boolean hasSaveFailed;
+
+    /// The number of the commit that names each rollout without a note.
+    private final SortedMap<String, Long> reservations = new TreeMap<>();
+
     private boolean wereDamaged;
 
-    RolloutNotes(RolloutHost local, Runnable saveEnded) {
-        this.local = local;
-        this.saveEnded = saveEnded;
-        RolloutHost.Saved saved = local.saved();
+    RolloutNotes(CommitPlanner commits, Commit.Notes saved) {
+        this.commits = commits;
         try {
-            if (saved.bytes().length > 0) {
-                notes.putAll(RolloutNote.decode(saved.bytes()));
+            if (saved.rollouts().length > 0) {
+                notes.putAll(RolloutNote.decode(saved.rollouts()));
             }
         } catch (InvalidStateException damaged) {
             wereDamaged = true;
         }
-        notes.replaceAll((id, note) -> afterRestart(note, saved.isComplete()));
+        notes.replaceAll((id, note) -> afterRestart(note, saved.areFinal()));
     }
 
     private static RolloutNote afterRestart(RolloutNote note, boolean isComplete) {
@@ -72,41 +71,31 @@ final class RolloutNotes {
 
     /// Names a rollout on the disk. Repeat the call after each save, until the result is known.
     Reservation reserve(String id) {
-        if (!reservations.containsKey(id) && unfinishedSaves == 0) { // limits the saves that wait for the disk
-            reservations.put(id, Reservation.WAITING);
-            save(isDurable -> reservations.replace(id, isDurable ? Reservation.DURABLE : Reservation.FAILED));
-        }
-        return reservations.getOrDefault(id, Reservation.WAITING);
+        long commit = reservations.computeIfAbsent(id, any -> commits.request());
+        return commits.isDurable(commit)
+                ? Reservation.DURABLE
+                : commits.hasEnded(commit) ? Reservation.FAILED : Reservation.WAITING;
     }
 
     void put(String id, RolloutNote note) {
         notes.put(id, note);
         reservations.remove(id);
         if (note.step() != RolloutNote.Step.SOAKING) { // the reservation has saved that step
-            save(isDurable -> {});
+            commits.request();
         }
     }
 
-    /// Forgets old rollouts, and repeats a failed save.
+    /// Forgets old rollouts.
     void update(Set<String> known) {
         reservations.keySet().retainAll(known);
         if (notes.size() > MAX_NOTES) {
             notes.keySet().retainAll(known);
         }
-        if (hasSaveFailed && unfinishedSaves == 0) {
-            save(isDurable -> {});
-        }
     }
 
-    private void save(Consumer<Boolean> done) {
+    byte[] encode() {
         SortedMap<String, RolloutNote> all = copy();
         reservations.keySet().forEach(id -> all.put(id, RolloutNote.of(RolloutNote.Step.SOAKING, "")));
-        unfinishedSaves++;
-        local.save(RolloutNote.encode(all), isDurable -> {
-            unfinishedSaves--;
-            hasSaveFailed = !isDurable;
-            done.accept(isDurable);
-            saveEnded.run();
-        });
+        return RolloutNote.encode(all);
     }
 }

@@ -2,7 +2,7 @@ package dev.rumor.state.rollout;
 
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.log.Origin;
-import dev.rumor.state.Replica;
+import dev.rumor.state.apply.ReplicaContext;
 import dev.rumor.state.cluster.ClusterClock;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.KeyEntry;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class RolloutParticipant {
 
-    private final Replica.Host host;
+    private final ReplicaContext context;
     private final RolloutHost local;
     private final ClusterClock clock;
     private final RolloutNotes notes;
@@ -32,11 +32,11 @@ final class RolloutParticipant {
 
     private boolean hasLostNotes;
 
-    RolloutParticipant(Replica.Host host, RolloutHost local, ClusterClock clock, Runnable saveEnded) {
-        this.host = host;
+    RolloutParticipant(ReplicaContext context, RolloutHost local, ClusterClock clock, RolloutNotes notes) {
+        this.context = context;
         this.local = local;
         this.clock = clock;
-        this.notes = new RolloutNotes(local, saveEnded);
+        this.notes = notes;
         this.hasLostNotes = notes.wereDamaged();
     }
 
@@ -104,8 +104,8 @@ final class RolloutParticipant {
         boolean areGatesPassing = checkGates(rollout);
         RolloutSoak soak = soaks.get(rollout.id);
         if (soak != null && note.step() == RolloutNote.Step.SOAKING) {
-            soak.proceed(host.nanos(), areGatesPassing);
-            if (soak.hasLostContact(host.nanos())) {
+            soak.proceed(context.nanos(), areGatesPassing);
+            if (soak.hasLostContact(context.nanos())) {
                 withdraw(rollout, "the member lost contact with the cluster during the soak time");
             } else if (soak.isComplete()) {
                 boolean hasGates = !note.checks().isEmpty()
@@ -128,7 +128,7 @@ final class RolloutParticipant {
     }
 
     private void begin(Rollout rollout, Origin own) {
-        Status status = host.status();
+        Status status = context.status();
         // A member that returns can still lack the end of the rollout.
         if (!own.equals(status.origin())
                 || !status.isCaughtUp()
@@ -153,7 +153,7 @@ final class RolloutParticipant {
                 .map(RolloutHost.Gate::name)
                 .toList();
         put(rollout.id, new RolloutNote(RolloutNote.Step.SOAKING, "", checks));
-        soaks.put(rollout.id, new RolloutSoak(rollout, clock, status, host.nanos()));
+        soaks.put(rollout.id, new RolloutSoak(rollout, clock, status, context.nanos()));
     }
 
     /// Leaves the rollout if a gate fails. Returns whether all gates pass; one that has disappeared does not.
@@ -185,7 +185,7 @@ final class RolloutParticipant {
 
     private void fail(Rollout rollout, RolloutNote note) {
         put(rollout.id, note);
-        host.warn("this member has left the rollout " + rollout.id + " and shows the stable values: "
+        context.warn("this member has left the rollout " + rollout.id + " and shows the stable values: "
                 + note.reason().replaceAll("[\\p{Cc}\\p{Cf}]", " "));
     }
 

@@ -1,7 +1,8 @@
 package dev.rumor.state.rollout;
 
 import dev.rumor.protocol.log.Origin;
-import dev.rumor.state.Replica;
+import dev.rumor.state.apply.OwnRecords;
+import dev.rumor.state.apply.ReplicaContext;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.KeyEntry;
@@ -10,7 +11,6 @@ import dev.rumor.state.entry.Rank;
 import dev.rumor.state.entry.RolloutEnd;
 import dev.rumor.state.entry.RolloutKeys;
 import dev.rumor.state.entry.StateEvent;
-import dev.rumor.state.entry.StateRecord;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -31,8 +31,8 @@ final class RolloutWriter {
 
     private static final String CLEANUP = "";
 
-    private final Replica.Host host;
-    private final Replica replica;
+    private final ReplicaContext context;
+    private final OwnRecords records;
     private final RolloutIndex index;
     private final RolloutParticipant participant;
 
@@ -45,9 +45,9 @@ final class RolloutWriter {
     /// The keys of [#turns] that the current round has asked for.
     private final Set<String> needed = new TreeSet<>();
 
-    RolloutWriter(Replica.Host host, Replica replica, RolloutIndex index, RolloutParticipant participant) {
-        this.host = host;
-        this.replica = replica;
+    RolloutWriter(ReplicaContext context, OwnRecords records, RolloutIndex index, RolloutParticipant participant) {
+        this.context = context;
+        this.records = records;
         this.index = index;
         this.participant = participant;
     }
@@ -95,7 +95,7 @@ final class RolloutWriter {
     /// Whether this member is writing an end.
     boolean isEnding(Rollout rollout) {
         return Stream.of(RolloutEnd.Cause.values())
-                .anyMatch(each -> replica.isWriting(RolloutKeys.end(rollout.id, each)));
+                .anyMatch(each -> records.isWriting(RolloutKeys.end(rollout.id, each)));
     }
 
     private void proceed(Rollout rollout, Origin own) {
@@ -130,7 +130,7 @@ final class RolloutWriter {
             write(tally.end(RolloutEnd.Cause.FAILED, tally.failure()));
         } else if (tally.isStageHealthy()
                 && rollout.hasAllBases()
-                && host.status().isCaughtUp()) {
+                && context.status().isCaughtUp()) {
             if (rollout.stage() + 1 < rollout.definition.stages().size()) {
                 write(Draft.put(RolloutKeys.stage(rollout.id, rollout.stage() + 1), new byte[0]));
                 return;
@@ -143,16 +143,16 @@ final class RolloutWriter {
     }
 
     RolloutTally tally(Rollout rollout) {
-        return new RolloutTally(rollout, host.status(), host.nanos(), participant.note(rollout));
+        return new RolloutTally(rollout, context.status(), context.nanos(), participant.note(rollout));
     }
 
     private boolean hasTurn(String task, Origin own) {
         needed.add(task);
-        return host.nanos() >= turns.computeIfAbsent(task, any -> host.nanos() + delay(own));
+        return context.nanos() >= turns.computeIfAbsent(task, any -> context.nanos() + delay(own));
     }
 
     private long delay(Origin own) {
-        long before = Rollout.presentMembers(host.status()).stream()
+        long before = Rollout.presentMembers(context.status()).stream()
                 .filter(each -> each.compareTo(own) < 0)
                 .count();
         return (before + 1) * TURN_NANOS;
@@ -164,13 +164,9 @@ final class RolloutWriter {
 
     /// Returns why the write is refused, or an empty string.
     private String write(List<Draft> drafts, Attributes attributes) {
-        if (drafts.stream().anyMatch(each -> replica.isWriting(each.key()))) {
+        if (drafts.stream().anyMatch(each -> records.isWriting(each.key()))) {
             return "";
         }
-        Preparation result = replica.prepare(drafts, attributes);
-        if (result instanceof Preparation.Ready(StateRecord record)) {
-            host.append(record);
-        }
-        return result instanceof Preparation.Rejected rejected ? rejected.reason() : "";
+        return records.write(drafts, attributes) instanceof Preparation.Rejected rejected ? rejected.reason() : "";
     }
 }

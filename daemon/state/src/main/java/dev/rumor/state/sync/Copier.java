@@ -1,6 +1,8 @@
 package dev.rumor.state.sync;
 
-import dev.rumor.state.Replica;
+import dev.rumor.state.apply.ReplicaContext;
+import dev.rumor.state.apply.ReplicaEffect;
+import dev.rumor.state.apply.ReplicaEffect.Warn.Kind;
 import dev.rumor.state.entry.InvalidStateException;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.KeyRange;
@@ -27,7 +29,7 @@ public final class Copier {
     /// The approximate memory for a range, without its keys.
     private static final int RANGE_BYTES = 100;
 
-    private final Replica.Host host;
+    private final ReplicaContext context;
     private final StateMap map;
     private final CopyVerifier verifier;
     private final long maxReportedBytes;
@@ -58,12 +60,13 @@ public final class Copier {
     private long deadline;
     private long lastNumber;
 
-    public Copier(Replica.Host host, StateMap map, CopyVerifier verifier, Limits limits) {
+    public Copier(ReplicaContext context, StateMap map, CopyVerifier verifier) {
+        Limits limits = context.options().limits();
         this.verifier = verifier;
         // Concurrent writes can exceed the limit of a map, and the ranges need memory too.
         this.maxReportedBytes = 2 * limits.maxBytes();
         this.maxMemory = limits.maxMemory();
-        this.host = host;
+        this.context = context;
         this.map = map;
     }
 
@@ -110,7 +113,7 @@ public final class Copier {
     /// Like [#restart], but begins with another member if the last round has asked all of them. Only consecutive
     /// maps are compared, so the same order would never compare the first one with the last one.
     public void restartInAnotherOrder() {
-        if (host.verifiesCopies() && asked.size() > 2 && asked.size() == links.size()) {
+        if (context.options().verifiesCopies() && asked.size() > 2 && asked.size() == links.size()) {
             source = Objects.requireNonNullElse(links.higherKey(source), links.firstKey());
         }
         restart();
@@ -134,26 +137,26 @@ public final class Copier {
         source = next;
         asked.add(source);
         boolean needsConfirmation =
-                host.verifiesCopies() && host.status().members().size() > 2;
+                context.options().verifiesCopies() && context.status().members().size() > 2;
         reported = needsConfirmation ? new ReportedMap(links.get(source), map) : null;
         if (reported != null && verifier.previous() != null) {
             reported.shareWith(verifier.previous().entries());
         }
         reportedBytes = 0;
-        startedAt = host.nanos();
+        startedAt = context.nanos();
         sync = needsConfirmation ? new MapSync(reported, ++lastNumber) : new MapSync(map, ++lastNumber);
         send(sync.start(mode));
         return true;
     }
 
     private void send(SyncMessage.Request request) {
-        deadline = host.nanos() + TIMEOUT_NANOS;
-        host.request(source, request.encode());
+        deadline = context.nanos() + TIMEOUT_NANOS;
+        context.request(new ReplicaEffect.Send(source, request.encode()));
     }
 
     /// Ends the copy if the member does not answer.
     public void expire() {
-        sync = host.nanos() >= deadline ? null : sync;
+        sync = context.nanos() >= deadline ? null : sync;
     }
 
     /// @return whether this map now contains everything that the other one had
@@ -190,7 +193,9 @@ public final class Copier {
     private void stopForMemory() {
         if (reported != null) {
             oversized.put(reported.member(), memory());
-            host.copyRefused("stopped copying the keys of " + reported.member() + ": this node has too little memory");
+            context.warn(
+                    Kind.COPY_REFUSED,
+                    "stopped copying the keys of " + reported.member() + ": this node has too little memory");
         }
         excess = reported == null || oversized.size() > 1 ? memory() : 0;
         sync = null;
@@ -233,12 +238,14 @@ public final class Copier {
         for (KeyRange range : answer.differing()) {
             reportedBytes += RANGE_BYTES + range.from().length() + range.to().length();
         }
-        boolean isSlow = host.nanos() - startedAt > REPORT_NANOS + reportedBytes * NANOS_PER_BYTE;
+        boolean isSlow = context.nanos() - startedAt > REPORT_NANOS + reportedBytes * NANOS_PER_BYTE;
         if (isSlow || reportedBytes > maxReportedBytes) {
-            host.copyRefused("stopped copying the keys of " + reported.member() + ": "
-                    + (isSlow
-                            ? "it sends less than 20 KB/s"
-                            : "they need more than twice the size of --max-keys-bytes"));
+            context.warn(
+                    Kind.COPY_REFUSED,
+                    "stopped copying the keys of " + reported.member() + ": "
+                            + (isSlow
+                                    ? "it sends less than 20 KB/s"
+                                    : "they need more than twice the size of --max-keys-bytes"));
             return false;
         }
         return true;

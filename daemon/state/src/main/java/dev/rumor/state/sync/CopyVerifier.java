@@ -1,8 +1,10 @@
 package dev.rumor.state.sync;
 
 import dev.rumor.protocol.log.Origin;
-import dev.rumor.state.Replica;
 import dev.rumor.state.apply.LogFollower;
+import dev.rumor.state.apply.Phase;
+import dev.rumor.state.apply.ReplicaContext;
+import dev.rumor.state.apply.ReplicaEffect.Warn.Kind;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.OriginProgress;
@@ -33,7 +35,7 @@ public final class CopyVerifier {
     /// A write that other members have lacked since this time.
     private record Suspected(KeyEntry entry, long since) {}
 
-    private final Replica.Host host;
+    private final ReplicaContext context;
     private final StateMap map;
     private final LogFollower follower;
 
@@ -59,8 +61,8 @@ public final class CopyVerifier {
 
     private long deadline;
 
-    public CopyVerifier(Replica.Host host, StateMap map, LogFollower follower) {
-        this.host = host;
+    public CopyVerifier(ReplicaContext context, StateMap map, LogFollower follower) {
+        this.context = context;
         this.map = map;
         this.follower = follower;
     }
@@ -77,7 +79,7 @@ public final class CopyVerifier {
         TreeSet<Origin> trusted = new TreeSet<>(onlySources.keySet());
         trusted.removeIf(origin -> !onlySources.remove(origin, reported.member()));
         if (!trusted.isEmpty()) {
-            host.warn("copying the keys of " + trusted + " from " + reported.member()
+            context.warn("copying the keys of " + trusted + " from " + reported.member()
                     + " without confirmation, because no other connected member has them");
             events.addAll(apply(reported, new ReportedMap("this node", map), trusted));
         } else if (previous != null && !previous.member().equals(reported.member())) {
@@ -106,14 +108,15 @@ public final class CopyVerifier {
         MapAgreement agreement = new MapAgreement(map, first, second, trusted, follower::available, isStalled);
         needsAnotherMap = agreement.disputedKey() != null;
         if (needsAnotherMap) {
-            host.copyRefused(
+            context.warn(
+                    Kind.COPY_REFUSED,
                     "did not copy the key '" + agreement.disputedKey() + "', because " + first.member() + " and "
                             + second.member()
                             + " report different values; if this continues, set the key again or evict the"
                             + " member with the wrong value");
         }
         waiting = agreement.isComplete() ? agreement : null;
-        deadline = host.nanos() + AWAIT_NANOS;
+        deadline = context.nanos() + AWAIT_NANOS;
         List<StateEvent> events = map.write(agreement.accepted());
         if (first != second) {
             findLostWrites(agreement.unshared(), first.progress(), second.progress());
@@ -127,7 +130,7 @@ public final class CopyVerifier {
     private void findLostWrites(List<KeyEntry> unshared, MapProgress first, MapProgress second) {
 
         Set<Origin> members = new TreeSet<>();
-        host.status().members().forEach(each -> members.add(each.member().origin()));
+        context.status().members().forEach(each -> members.add(each.member().origin()));
         for (KeyEntry entry : unshared) {
             StateRecordId id = entry.version().id();
             if (first.includes(entry.version()) && second.includes(entry.version()) && members.size() <= 3) {
@@ -168,8 +171,8 @@ public final class CopyVerifier {
     }
 
     private void suspect(KeyEntry entry) {
-        long since = suspected.computeIfAbsent(entry.key(), any -> new Suspected(entry, host.nanos())).since;
-        if (host.nanos() - since >= LOST_NANOS) {
+        long since = suspected.computeIfAbsent(entry.key(), any -> new Suspected(entry, context.nanos())).since;
+        if (context.nanos() - since >= LOST_NANOS) {
             lost.add(entry);
         }
     }
@@ -229,7 +232,7 @@ public final class CopyVerifier {
             waiting = null;
             return true;
         }
-        waiting = host.nanos() >= deadline ? null : waiting;
+        waiting = context.nanos() >= deadline ? null : waiting;
         return false;
     }
 
@@ -246,13 +249,13 @@ public final class CopyVerifier {
 
     /// Whether equal entries do not suffice, because the map was emptied and must skip the records of its log.
     boolean needsProgress() {
-        return follower.isPaused();
+        return context.phase() == Phase.EMPTIED;
     }
 
     /// The map must apply an awaited record first if it can. Otherwise it would skip an older write of the same
     /// key, and the node would confirm that write without having either of them.
     private long position(Origin origin) {
-        if (follower.isPaused()
+        if (context.phase() == Phase.EMPTIED
                 || follower.isStopped(origin)
                 || ignoresGaps && follower.gaps().contains(origin)) {
             return follower.available(origin);
@@ -297,14 +300,14 @@ public final class CopyVerifier {
 
     /// Empty while this node replaces its origin.
     private String ownName() {
-        Origin own = host.status().origin();
+        Origin own = context.status().origin();
         return own == null ? "" : own.name();
     }
 
     /// One member alone can never report values under the name of another member.
     private boolean speaksFor(String member, Origin origin) {
         return member.equals(origin.name())
-                || host.status().members().stream()
+                || context.status().members().stream()
                         .noneMatch(each -> each.member().name().equals(origin.name()));
     }
 

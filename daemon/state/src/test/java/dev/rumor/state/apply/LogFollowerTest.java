@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
-import dev.rumor.state.IdleHost;
 import dev.rumor.state.TestNode;
+import dev.rumor.state.TestReplicaHost;
 import dev.rumor.state.entry.Change;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.Lifetime;
@@ -16,6 +16,7 @@ import dev.rumor.state.entry.Writes;
 import dev.rumor.state.map.StateMap;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,20 +27,19 @@ class LogFollowerTest {
     private static final Origin WRITER = new Origin("writer", 1);
 
     private final StateMap map = new StateMap();
-    private final LogFollower follower = new LogFollower(new Host(), map, TestNode.LIMITS);
+    private final Host host = new Host();
     private final List<LoggedRecord> log = new ArrayList<>();
     private final List<Long> reads = new ArrayList<>();
 
-    private final class Host extends IdleHost {
+    private final class Host extends TestReplicaHost {
 
         @Override
         public void read(long read, Origin origin, long after, long upTo) {
             reads.add(after);
-            follower.received(
+            recordsRead(
                     read,
                     upTo,
-                    log.stream().filter(each -> each.number() > after).toList(),
-                    events -> {});
+                    log.stream().filter(each -> each.number() > after).toList());
         }
     }
 
@@ -50,7 +50,9 @@ class LogFollowerTest {
         }
         List<Position> ends =
                 log.stream().map(each -> new Position(each.number(), 1)).toList();
-        follower.start(new Event.StoredLog(WRITER, Position.START, ends, List.of(), List.of()), true);
+        host.start(map.snapshot(), TestNode.LIMITS);
+        Event.StoredLog stored = new Event.StoredLog(WRITER, Position.START, ends, List.of(), List.of());
+        host.occurred(new Event.Started(Optional.empty(), 0, List.of(stored), 0, List.of(), 1));
     }
 
     /// The saved map has this number from a copy, whose source had followed another continuation of the log.
@@ -59,7 +61,7 @@ class LogFollowerTest {
     void a_number_that_the_log_lacks_hides_no_record(long copied) {
         map.skip(WRITER, copied);
         start(10, 20);
-        assertThat(map.list("")).extracting(KeyEntry::key).containsExactly("k10", "k20");
+        assertThat(host.replica.map().list("")).extracting(KeyEntry::key).containsExactly("k10", "k20");
     }
 
     @Test

@@ -12,6 +12,8 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.Replica;
+import dev.rumor.state.TestReplicaHost;
+import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.Limits;
@@ -44,16 +46,15 @@ class MemoryShortageTest {
     private int maxMemoryEighths = 16;
     private long nanos;
 
-    private final class Node implements Replica.Host {
+    private final class Node extends TestReplicaHost {
         final Origin origin;
         final long link = nodes.size() + 1;
         final List<LoggedRecord> log = new ArrayList<>();
         final List<String> warnings = new ArrayList<>();
-        Replica replica;
         Details details = Details.NONE;
         boolean isAbsent;
         String software = "0.3.0";
-        long unloadedMemory;
+
         long maxMemory;
 
         /// All members have removed the records of this node up to this number.
@@ -69,13 +70,13 @@ class MemoryShortageTest {
             long memory = capacity * maxMemoryEighths / 8;
             Limits limits = new Limits(100_000, 1 << 30, 10_000, capacity, memory, List.of(ignored));
             details = Details.NONE;
-            replica = new Replica(this, map, limits, Duration.ofSeconds(30));
-            nodes.forEach(each -> replica.effectPerformed(new Effect.Deliver(each.origin, 0, each.log.size())));
-            replica.effectPerformed(new Effect.Ready(origin));
+            start(map.snapshot(), limits);
+            nodes.forEach(each -> performed(new Effect.Deliver(each.origin, 0, each.log.size())));
+            performed(new Effect.Ready(origin));
             for (Node other : nodes) {
                 if (other != this) {
-                    replica.effectPerformed(new Effect.Accept(other.link, other.origin.name()));
-                    other.replica.effectPerformed(new Effect.Accept(link, origin.name()));
+                    performed(new Effect.Accept(other.link, other.origin.name()));
+                    other.performed(new Effect.Accept(link, origin.name()));
                 }
             }
             run(6);
@@ -84,7 +85,7 @@ class MemoryShortageTest {
         /// Returns the reason of a refusal, or an empty string.
         String write(Draft draft) {
             assertThat(replica.acceptsWrites()).isTrue();
-            Preparation result = replica.prepare(List.of(draft));
+            Preparation result = replica.prepare(List.of(draft), Attributes.NONE);
             if (result instanceof Preparation.Ready(StateRecord record)) {
                 append(record);
                 run(0);
@@ -105,6 +106,13 @@ class MemoryShortageTest {
             }
         }
 
+        /// Whether the node removes records that it has not applied.
+        boolean reliesOnOthers() {
+            Effect.Trim trim = new Effect.Trim(List.of(new Effect.Removable(origin, Long.MAX_VALUE)), 0, 0);
+            performed(trim);
+            return trims.removeLast().equals(trim);
+        }
+
         List<String> keys() {
             return replica.map().list("").stream().map(KeyEntry::key).toList();
         }
@@ -118,10 +126,13 @@ class MemoryShortageTest {
             Replica reader = replica;
             long end = Math.min(upTo, after + 10);
             tasks.add(() -> {
+                if (reader != replica) {
+                    return;
+                }
                 if (after < writer.trimmed) {
-                    reader.recordsMissing(read, writer.trimmed);
+                    recordsMissing(read, writer.trimmed);
                 } else {
-                    reader.recordsRead(read, end, List.copyOf(writer.log.subList((int) after, (int) end)));
+                    recordsRead(read, end, List.copyOf(writer.log.subList((int) after, (int) end)));
                 }
             });
         }
@@ -134,7 +145,7 @@ class MemoryShortageTest {
 
         void deliver() {
             for (Node each : isPartitioned ? List.of(this) : nodes) {
-                each.replica.effectPerformed(new Effect.Deliver(origin, 0, log.size()));
+                each.performed(new Effect.Deliver(origin, 0, log.size()));
             }
         }
 
@@ -142,7 +153,7 @@ class MemoryShortageTest {
         public void send(long to, byte[] message) {
             if (!isPartitioned) {
                 Effect received = new Effect.ReceiveState(link, new Message.StateSync(message));
-                tasks.add(() -> nodes.get((int) to - 1).replica.effectPerformed(received));
+                tasks.add(() -> nodes.get((int) to - 1).performed(received));
             }
         }
 
@@ -168,12 +179,7 @@ class MemoryShortageTest {
 
         @Override
         public void changed(List<StateEvent> events) {
-            maxMemory = Math.max(maxMemory, replica.memory());
-        }
-
-        @Override
-        public long unloadedMemory() {
-            return unloadedMemory;
+            maxMemory = Math.max(maxMemory, replica.map().entries().memory());
         }
 
         @Override
@@ -201,7 +207,7 @@ class MemoryShortageTest {
         for (int k = 0; k <= seconds; k++) {
             if (k > 0) {
                 nanos += Duration.ofSeconds(1).toNanos();
-                nodes.forEach(each -> each.replica.wake());
+                nodes.forEach(each -> each.wake());
             }
             while (!tasks.isEmpty()) {
                 tasks.remove().run();
@@ -237,8 +243,9 @@ class MemoryShortageTest {
         assertThat(small.replica.map().applied(large.origin))
                 .isEqualTo(small.keys().size());
         assertThat(small.details.has(Details.TOO_SMALL)).isTrue();
-        assertThat(small.replica.usage().neededMemory()).isGreaterThanOrEqualTo(large.replica.memory());
-        assertThat(small.replica.reliesOnOthers()).isTrue();
+        assertThat(small.replica.usage().neededMemory())
+                .isGreaterThanOrEqualTo(large.replica.map().entries().memory());
+        assertThat(small.reliesOnOthers()).isTrue();
         assertThat(other.write(Draft.put("not limited", new byte[bytes]))).isEmpty();
         assertThat(large.keys()).hasSize(301);
 
@@ -246,7 +253,7 @@ class MemoryShortageTest {
         large.delete("k", 295);
         run(60);
         assertThat(small.replica.isReady()).isTrue();
-        assertThat(small.replica.isUnloaded()).isFalse();
+        assertThat(small.replica.phase().isUnloaded()).isFalse();
         assertThat(small.details.has(Details.TOO_SMALL)).isFalse();
         run(100);
         assertThat(nodes).allSatisfy(each -> assertThat(each.keys()).hasSize(6));
@@ -290,8 +297,8 @@ class MemoryShortageTest {
         nodes.forEach(Node::deliver);
         run(200);
         assertThat(nodes).allSatisfy(each -> {
-            assertThat(each.replica.isTooSmall()).isTrue();
-            assertThat(each.replica.reliesOnOthers()).isFalse();
+            assertThat(each.replica.phase().isTooSmall()).isTrue();
+            assertThat(each.reliesOnOthers()).isFalse();
             assertThat(each.keys()).contains(each.origin.name() + 13);
         });
     }
@@ -308,7 +315,7 @@ class MemoryShortageTest {
         String refusal = "";
         for (int k = 0; k < 100 && refusal.isEmpty(); k++) {
             refusal = writer.write(Draft.delete("unknown" + k));
-            assertThat(nodes).noneMatch(each -> each.replica.isTooSmall());
+            assertThat(nodes).noneMatch(each -> each.replica.phase().isTooSmall());
         }
         assertThat(refusal).contains(isWriterLarge ? "the member small" : "this node", "does not exist");
         writer.delete("k", 14);
@@ -325,7 +332,7 @@ class MemoryShortageTest {
         large.trimmed = large.log.size();
         Node small = new Node("small", 200_000);
         run(100);
-        assertThat(small.replica.isTooSmall()).isTrue();
+        assertThat(small.replica.phase().isTooSmall()).isTrue();
         assertThat(small.maxMemory).isLessThan(400_000 + 270_000);
         assertThat(small.warnings).noneMatch(each -> each.contains("lost"));
         assertThat(large.keys()).hasSize(1_000);
@@ -342,16 +349,14 @@ class MemoryShortageTest {
         first.put("k", 100, 1_000);
         first.trimmed = first.log.size();
         Snapshot saved = first.replica.map().snapshot();
-        first.unloadedMemory = first.replica.memory();
-        first.start(new StateMap(), SMALL);
+        first.start(first.replica.map(), SMALL);
         Node second = new Node("second", LARGE);
         run(200);
-        assertThat(first.replica.isUnloaded()).isTrue();
-        assertThat(first.replica.reliesOnOthers()).isFalse();
+        assertThat(first.replica.phase().isUnloaded()).isTrue();
+        assertThat(first.reliesOnOthers()).isFalse();
         assertThat(first.replica.acceptsWrites()).isFalse();
         assertThat(second.replica.isReady()).isFalse();
 
-        first.unloadedMemory = 0;
         first.start(new StateMap(saved), LARGE);
         run(100);
         assertThat(nodes).allSatisfy(each -> assertThat(each.keys()).hasSize(100));
@@ -365,7 +370,7 @@ class MemoryShortageTest {
         isPartitioned = false;
         nodes.forEach(Node::deliver);
         run(6);
-        assertThat(nodes).allMatch(each -> each.replica.memory() == 2 * SMALL);
+        assertThat(nodes).allMatch(each -> each.replica.map().entries().memory() == 2 * SMALL);
         for (int k = 0; k < 20; k++) {
             nodes.getFirst().delete("unknown" + k, 1);
             assertThat(nodes).allMatch(each -> each.replica.isReady());
@@ -397,7 +402,7 @@ class MemoryShortageTest {
     @Test
     void clients_can_delete_keys_if_all_members_are_too_small() {
         makeThreeMembersTooSmall();
-        assertThat(nodes).noneMatch(each -> each.replica.isReady() || each.replica.reliesOnOthers());
+        assertThat(nodes).noneMatch(each -> each.replica.isReady() || each.reliesOnOthers());
 
         nodes.getFirst().delete("a", 14);
         nodes.getFirst().delete("b", 14);

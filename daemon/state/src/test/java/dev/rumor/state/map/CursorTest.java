@@ -10,7 +10,6 @@ import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.TestNode;
 import dev.rumor.state.TestNode.Logged;
 import dev.rumor.state.entry.Draft;
-import dev.rumor.state.entry.Format;
 import dev.rumor.state.entry.InvalidStateException;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.KeyRange;
@@ -118,12 +117,7 @@ public class CursorTest {
     }
 
     public static StateMap restart(StateMap map) throws InvalidStateException {
-        Snapshot.Reader reader = new Snapshot.Reader();
-        Snapshot saved = null;
-        for (var chunks = map.snapshot().encode(1 << 20); chunks.hasNext(); ) {
-            saved = reader.read(chunks.next());
-        }
-        return new StateMap(saved);
+        return TestNode.restart(map);
     }
 
     // --- values that end without a record
@@ -188,7 +182,7 @@ public class CursorTest {
         a.removeTombstones(a);
         Watcher watcher = Watcher.of(a.map);
         a.write(put("new", Lifetime.until(6_000)));
-        assertThat(a.snapshot(1 << 20).getFirst()[0]).isEqualTo((byte) Format.POSITIONAL.number);
+        assertThat(a.map.snapshot().unlogged().encode(a.map.progress())).isEmpty();
 
         a.map.setClusterVersion(ClusterVersion.V0_3);
         watcher.assertResumesAt(restart(restart(a.map)));

@@ -27,7 +27,7 @@ class LateWritesTest {
     }
 
     private StateMap restarted() throws InvalidStateException {
-        return new StateMap(new Snapshot.Reader().read(member.snapshot(1 << 20).getFirst()));
+        return TestNode.restart(member.map);
     }
 
     private static long losses(StateMap map) {

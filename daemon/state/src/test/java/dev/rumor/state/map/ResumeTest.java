@@ -10,6 +10,7 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.state.Replica;
 import dev.rumor.state.TestNode;
+import dev.rumor.state.TestReplicaHost;
 import dev.rumor.state.entry.InvalidStateException;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.Limits;
@@ -36,16 +37,17 @@ class ResumeTest {
     private final List<TestNode> members = List.of(writer, other, own);
     private final ArrayDeque<Effect> answers = new ArrayDeque<>();
     private final List<String> problems = new ArrayList<>();
+    private final Host host = new Host();
     private Replica replica;
     private Map<Origin, Long> cursor;
     private boolean isSecure;
     private long nanos;
 
-    private final class Host implements Replica.Host {
+    private final class Host extends TestReplicaHost {
 
         @Override
         public void read(long read, Origin origin, long after, long upTo) {
-            replica.recordsMissing(read, upTo);
+            recordsMissing(read, upTo);
         }
 
         @Override
@@ -121,18 +123,21 @@ class ResumeTest {
     }
 
     private void start(StateMap map, Limits limits) {
-        replica = new Replica(new Host(), map, limits, Duration.ofSeconds(30));
-        replica.effectPerformed(new Effect.Accept(0, writer.origin.name()));
-        replica.effectPerformed(new Effect.Accept(1, other.origin.name()));
-        replica.effectPerformed(new Effect.Ready(own.origin));
+        replica = host.start(map.snapshot(), limits);
+        if (map == own.map) {
+            own.use(replica.map());
+        }
+        host.performed(new Effect.Accept(0, writer.origin.name()));
+        host.performed(new Effect.Accept(1, other.origin.name()));
+        host.performed(new Effect.Ready(own.origin));
     }
 
     private void run(int seconds) {
         for (int k = 0; k < seconds; k++) {
             nanos += Duration.ofSeconds(1).toNanos();
-            replica.wake();
+            host.wake();
             while (!answers.isEmpty()) {
-                replica.effectPerformed(answers.remove());
+                host.performed(answers.remove());
             }
         }
     }

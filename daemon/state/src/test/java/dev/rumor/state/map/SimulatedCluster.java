@@ -10,7 +10,6 @@ import dev.rumor.state.TestNode.Logged;
 import dev.rumor.state.apply.LocalWrites;
 import dev.rumor.state.entry.Change;
 import dev.rumor.state.entry.Draft;
-import dev.rumor.state.entry.InvalidStateException;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.Lifetime;
 import dev.rumor.state.entry.Limits;
@@ -55,7 +54,7 @@ final class SimulatedCluster {
         /// Records that are not on disk yet.
         final ArrayDeque<StateRecord> unwritten = new ArrayDeque<>();
 
-        List<byte[]> savedSnapshot = List.of();
+        Snapshot savedSnapshot = new StateMap().snapshot();
         TreeMap<Origin, Integer> savedReceived = new TreeMap<>();
 
         long now() {
@@ -75,13 +74,13 @@ final class SimulatedCluster {
         }
 
         void save() {
-            savedSnapshot = encode(map, 1 + random.nextInt(500));
+            savedSnapshot = map.snapshot();
             savedReceived = new TreeMap<>(received);
         }
 
         void restart() {
             unwritten.clear();
-            map = savedSnapshot.isEmpty() ? new StateMap() : new StateMap(decode(savedSnapshot));
+            map = TestNode.restart(new StateMap(savedSnapshot));
             describeMembers(this);
             TreeMap<Origin, Integer> stored = received;
             received = new TreeMap<>(savedReceived);
@@ -153,24 +152,6 @@ final class SimulatedCluster {
 
     private Origin newOrigin() {
         return new Origin("n" + random.nextInt(10), ++lastOrigin);
-    }
-
-    private static List<byte[]> encode(StateMap map, int maxBytes) {
-        List<byte[]> chunks = new ArrayList<>();
-        map.snapshot().encode(maxBytes).forEachRemaining(chunks::add);
-        return chunks;
-    }
-
-    private static Snapshot decode(List<byte[]> chunks) {
-        try {
-            Snapshot.Reader reader = new Snapshot.Reader();
-            for (byte[] chunk : chunks.subList(0, chunks.size() - 1)) {
-                assertThat(reader.read(chunk)).isNull();
-            }
-            return reader.read(chunks.getLast());
-        } catch (InvalidStateException e) {
-            throw new AssertionError(e);
-        }
     }
 
     /// Each reported conflict must be one: the winner did not know the lost write.

@@ -22,7 +22,6 @@ import dev.rumor.state.sync.MapSync;
 import dev.rumor.state.sync.SyncMessage;
 import java.util.ArrayList;
 import java.util.HexFormat;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
@@ -49,26 +48,10 @@ class TaggedFormatTest {
             + "016b" + "0276" + "00" + "0000" + "0a" + "0808feffffffffffffff"
             + "0a" + "02036f7073" + "0603776879";
 
-    private static final String SNAPSHOT_BYTES = "02"
-            + "01" + "016101" + "010500" + "00"
-            + "02" + "020173" + "0501610101" + "00" + "0278" + "00" + "00010501610101" + "0a02036f70730603776879"
-            + "02" + "016b" + "0501610101" + "00" + "0276" + "00" + "00010501610101"
-            + "1402036f70730603776879" + "0808feffffffffffffff"
-            + "03" + "00" + "00";
-
     private static StateMap apply(byte[] record) throws InvalidStateException {
         StateMap map = new StateMap();
         map.apply(ID, 0, StateRecord.decode(record));
         return map;
-    }
-
-    private static StateMap saveAndLoad(StateMap map) throws InvalidStateException {
-        Snapshot.Reader reader = new Snapshot.Reader();
-        Snapshot snapshot = null;
-        for (Iterator<byte[]> chunks = map.snapshot().encode(1); chunks.hasNext(); ) {
-            snapshot = reader.read(chunks.next());
-        }
-        return new StateMap(snapshot);
     }
 
     private static StateMap copy(StateMap source) throws InvalidStateException {
@@ -84,15 +67,11 @@ class TaggedFormatTest {
     @Test
     void the_format_does_not_change() throws InvalidStateException {
         assertThat(HexFormat.of().formatHex(RECORD.encode())).isEqualTo(RECORD_BYTES);
-        assertThat(HexFormat.of()
-                        .formatHex(
-                                apply(RECORD.encode()).snapshot().encode(1_000).next()))
-                .isEqualTo(SNAPSHOT_BYTES);
     }
 
     @Test
     void attributes_and_system_keys_survive_a_restart_and_a_copy() throws InvalidStateException {
-        StateMap map = copy(saveAndLoad(apply(RECORD.encode())));
+        StateMap map = copy(TestNode.restart(apply(RECORD.encode())));
         Attributes attributes = map.get("k").attributes();
         assertThat(attributes.author()).contains(AUTHOR);
         assertThat(attributes.message()).isEqualTo("why");
@@ -105,7 +84,10 @@ class TaggedFormatTest {
         String unknownField = "6402abcd";
         StateMap map = apply(HexFormat.of().parseHex("020501" + "016b0276000000" + "04" + unknownField + "00"));
         assertThat(HexFormat.of()
-                        .formatHex(copy(saveAndLoad(map)).get("k").attributes().bytes()))
+                        .formatHex(copy(TestNode.restart(map))
+                                .get("k")
+                                .attributes()
+                                .bytes()))
                 .isEqualTo(unknownField);
     }
 
@@ -157,7 +139,7 @@ class TaggedFormatTest {
             } catch (InvalidStateException refused) {
                 continue;
             }
-            assertThat(saveAndLoad(map).hash()).isEqualTo(map.hash());
+            assertThat(TestNode.restart(map).hash()).isEqualTo(map.hash());
             decoded++;
         }
         assertThat(decoded).isBetween(1_000, 19_000);

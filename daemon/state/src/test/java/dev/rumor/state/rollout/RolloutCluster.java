@@ -11,8 +11,10 @@ import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.protocol.version.ClusterVersion;
-import dev.rumor.state.Replica;
+import dev.rumor.state.ReplicaEvent;
 import dev.rumor.state.TestNode;
+import dev.rumor.state.TestReplicaHost;
+import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.Limits;
@@ -21,14 +23,11 @@ import dev.rumor.state.entry.Preparation;
 import dev.rumor.state.entry.StateEvent;
 import dev.rumor.state.entry.StateRecord;
 import dev.rumor.state.entry.SystemKeys;
-import dev.rumor.state.map.StagedValues;
 import dev.rumor.state.map.StateMap;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -45,7 +44,7 @@ final class RolloutCluster {
     /// Whether the hosts have noticed the partition.
     private boolean isDetected;
 
-    final class Host implements Replica.Host, RolloutHost {
+    final class Host extends TestReplicaHost {
 
         final Origin origin;
         final List<LoggedRecord> log = new ArrayList<>();
@@ -56,49 +55,39 @@ final class RolloutCluster {
 
         final List<String> conflicts = new ArrayList<>();
         Limits limits = TestNode.LIMITS;
-        byte[] disk = new byte[0];
-        boolean isDiskFull;
-        boolean isDiskHanging;
-        final ArrayDeque<Runnable> saves = new ArrayDeque<>();
-        private boolean isDiskComplete;
-        Replica replica;
+
         private int side;
 
         private Host(String name) {
             origin = new Origin(name, 1);
-            replica = new Replica(this, new StateMap(), limits, Duration.ofSeconds(30));
-        }
-
-        private void finishSaves() {
-            while (!isDiskHanging && !saves.isEmpty()) {
-                saves.remove().run();
-            }
+            start(new StateMap().snapshot(), limits);
         }
 
         void crash() {
-            saves.clear();
-            isDiskComplete = false;
-            restart();
+            begin();
         }
 
         void restart() {
-            finishSaves();
-            replica = new Replica(this, new StateMap(replica.map().snapshot()), limits, Duration.ofSeconds(30));
-            replica.eventOccurred(Event.Started.empty(millis));
+            stop();
+            begin();
+        }
+
+        private void begin() {
+            start(replica.map().snapshot(), limits);
+            occurred(Event.Started.empty(millis));
             receive(this);
-            replica.effectPerformed(new Effect.Ready(origin));
+            performed(new Effect.Ready(origin));
             hosts.stream().filter(each -> each != this && each.side == side).forEach(this::connect);
         }
 
         private void connect(Host peer) {
             long link = hosts.indexOf(peer) + 1;
-            replica.eventOccurred(
-                    new Event.Received(link, new Message.Hello("", 1, peer.origin, 1, 1, true, 0, "0.3.0")));
-            replica.effectPerformed(new Effect.Accept(link, peer.origin.name()));
+            occurred(new Event.Received(link, new Message.Hello("", 1, peer.origin, 1, 1, true, 0, "0.3.0")));
+            performed(new Effect.Accept(link, peer.origin.name()));
         }
 
         void receive(Host writer) {
-            replica.effectPerformed(new Effect.Deliver(writer.origin, 0, writer.log.size()));
+            performed(new Effect.Deliver(writer.origin, 0, writer.log.size()));
         }
 
         RolloutEngine engine() {
@@ -112,13 +101,13 @@ final class RolloutCluster {
         }
 
         void write(Draft... drafts) {
-            submit(replica.prepare(List.of(drafts)));
+            submit(replica.prepare(List.of(drafts), Attributes.NONE));
         }
 
         void check(RolloutHost.Verdict verdict) {
             gates.clear();
             gates.add(new Gate("check web", false, verdict, "500"));
-            engine().gatesChanged();
+            handle(ReplicaEvent.Signal.GATES_CHANGED);
         }
 
         String get(String key) {
@@ -145,15 +134,10 @@ final class RolloutCluster {
         }
 
         @Override
-        public void stagedChanged(StagedValues before, StagedValues after) {
-            observe();
-        }
-
-        @Override
         public void read(long read, Origin writer, long after, long upTo) {
             hosts.stream()
                     .filter(each -> each.origin.equals(writer))
-                    .forEach(each -> replica.recordsRead(read, upTo, each.log.subList((int) after, (int) upTo)));
+                    .forEach(each -> recordsRead(read, upTo, each.log.subList((int) after, (int) upTo)));
         }
 
         @Override
@@ -166,7 +150,7 @@ final class RolloutCluster {
             Host peer = hosts.get((int) link - 1);
             if (peer.side == side) {
                 Effect received = new Effect.ReceiveState(hosts.indexOf(this) + 1, new Message.StateSync(message));
-                messages.add(() -> peer.replica.effectPerformed(received));
+                messages.add(() -> peer.performed(received));
             }
         }
 
@@ -196,25 +180,6 @@ final class RolloutCluster {
         }
 
         @Override
-        public Saved saved() {
-            return new Saved(disk, isDiskComplete);
-        }
-
-        @Override
-        public void save(byte[] bytes, Consumer<Boolean> done) {
-            saves.add(() -> {
-                disk = isDiskFull ? disk : bytes;
-                isDiskComplete = !isDiskFull;
-                done.accept(!isDiskFull);
-            });
-        }
-
-        @Override
-        public RolloutHost rollouts() {
-            return this;
-        }
-
-        @Override
         public void post(Event event) {}
 
         @Override
@@ -241,9 +206,9 @@ final class RolloutCluster {
         for (long end = millis + seconds * 1_000L; millis < end; millis += STEP_MILLIS) {
             for (Host host : hosts) {
                 hosts.stream().filter(each -> each.side == host.side).forEach(host::receive);
-                host.finishSaves();
+                host.finishCommits();
                 if (host.replica.alarm() <= host.nanos()) {
-                    host.replica.wake();
+                    host.wake();
                 }
             }
             while (!messages.isEmpty()) {
@@ -262,7 +227,7 @@ final class RolloutCluster {
         for (Host host : hosts) {
             hosts.stream()
                     .filter(each -> each.side != host.side)
-                    .forEach(each -> host.replica.eventOccurred(new Event.Disconnected(hosts.indexOf(each) + 1)));
+                    .forEach(each -> host.occurred(new Event.Disconnected(hosts.indexOf(each) + 1)));
         }
     }
 

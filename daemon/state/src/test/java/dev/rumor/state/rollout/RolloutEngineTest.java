@@ -19,6 +19,7 @@ import dev.rumor.state.rollout.RolloutHost.Verdict;
 import dev.rumor.state.rollout.RolloutProgress.HostPhase;
 import dev.rumor.state.rollout.RolloutProgress.HostProgress;
 import dev.rumor.state.rollout.RolloutProgress.Phase;
+import dev.rumor.state.store.RowStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -139,8 +140,8 @@ class RolloutEngineTest {
     @Test
     void a_member_with_damaged_notes_withdraws() {
         start("1,all");
-        canary.disk = new byte[] {99};
-        canary.restart();
+        canary.store.put(RowStore.Table.NOTES, "rollouts", new byte[] {99});
+        canary.crash();
         cluster.run(1);
         assertEnded(Phase.FAILED, "old");
     }
@@ -160,7 +161,7 @@ class RolloutEngineTest {
         cluster.run(40);
         assertThat(status(starter).reason()).isEqualTo("no report from a");
         assertThat(canary.seen).containsExactly("old");
-        assertThat(canary.saves).hasSize(1);
+        assertThat(canary.commits).hasSize(1);
         canary.isDiskHanging = false;
         cluster.run(4);
         assertThat(cluster.values("k")).containsExactly("new", "old", "old", "old");
@@ -277,7 +278,8 @@ class RolloutEngineTest {
     void a_plain_write_ends_the_rollout_unless_it_names_the_staged_id() {
         start("all");
         String staged = status(canary).values().getFirst().version().id().toString();
-        assertRejected(canary.replica.prepare(List.of(put("k", "fix").ifMatch(staged))), "the rollout r");
+        assertRejected(
+                canary.replica.prepare(List.of(put("k", "fix").ifMatch(staged)), Attributes.NONE), "the rollout r");
         canary.write(put("k", "fix"));
         assertThat(canary.get("added")).isEqualTo("-");
         cluster.run(1);

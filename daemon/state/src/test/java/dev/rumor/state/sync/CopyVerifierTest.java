@@ -10,13 +10,13 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.state.Replica;
 import dev.rumor.state.TestNode;
+import dev.rumor.state.TestReplicaHost;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.InvalidStateException;
 import dev.rumor.state.entry.Lifetime;
 import dev.rumor.state.entry.StateEvent;
 import dev.rumor.state.entry.StateRecord;
 import dev.rumor.state.map.WriterState;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,8 +31,10 @@ class CopyVerifierTest {
     private final TestNode honest = new TestNode("honest");
     private final TestNode attacker = new TestNode("attacker");
     private final TestNode victim = new TestNode("victim");
+    private final Host host = new Host();
+    private final Replica replica = host.start();
     private final List<TestNode> members = List.of(writer, honest, attacker, victim);
-    private final Replica replica = new Replica(new Host(), victim.map, TestNode.LIMITS, Duration.ofSeconds(30));
+
     private final ArrayDeque<Effect> answers = new ArrayDeque<>();
     private final List<String> refusals = new ArrayList<>();
     private final List<String> repeated = new ArrayList<>();
@@ -40,11 +42,11 @@ class CopyVerifierTest {
     private long nanos;
 
     /// All records of its log are trimmed.
-    private final class Host implements Replica.Host {
+    private final class Host extends TestReplicaHost {
 
         @Override
         public void read(long read, Origin origin, long after, long upTo) {
-            replica.recordsMissing(read, upTo);
+            recordsMissing(read, upTo);
         }
 
         @Override
@@ -107,26 +109,26 @@ class CopyVerifierTest {
 
     @BeforeEach
     void writeAValue() {
+        victim.use(replica.map());
         honest.receive(writer.put("key", "true"));
     }
 
     private void connect(TestNode... nodes) {
-        Stream.of(nodes)
-                .forEach(node -> replica.effectPerformed(new Effect.Accept(members.indexOf(node), node.origin.name())));
-        replica.effectPerformed(new Effect.Ready(victim.origin));
+        Stream.of(nodes).forEach(node -> host.performed(new Effect.Accept(members.indexOf(node), node.origin.name())));
+        host.performed(new Effect.Ready(victim.origin));
     }
 
     private void trim(TestNode node) {
-        replica.effectPerformed(new Effect.Deliver(node.origin, 0, node.map.applied(node.origin)));
+        host.performed(new Effect.Deliver(node.origin, 0, node.map.applied(node.origin)));
     }
 
     private void runSeconds(int seconds) {
         for (int second = 0; second < seconds; second++) {
             while (!answers.isEmpty()) {
-                replica.effectPerformed(answers.remove());
+                host.performed(answers.remove());
             }
             nanos += 1_000_000_000L;
-            replica.wake();
+            host.wake();
         }
     }
 

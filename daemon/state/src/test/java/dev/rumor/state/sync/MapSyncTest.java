@@ -45,8 +45,7 @@ class MapSyncTest {
         putAll(a, 5_000);
         a.delete("key-7");
         assertThat(b.syncFrom(a)).isBetween(5, 20);
-        assertThat(b.snapshot(Integer.MAX_VALUE).getFirst())
-                .isEqualTo(a.snapshot(Integer.MAX_VALUE).getFirst());
+        assertThat(TestNode.rows(b.map)).isEqualTo(TestNode.rows(a.map));
         assertThat(b.takeChanges()).hasSize(4_999);
         b.receiveAll(a);
         assertThat(b.events).isEmpty();

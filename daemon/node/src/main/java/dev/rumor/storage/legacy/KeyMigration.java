@@ -1,0 +1,245 @@
+package dev.rumor.storage.legacy;
+
+import dev.rumor.client.text.Quantity;
+import dev.rumor.protocol.version.ClusterVersion;
+import dev.rumor.state.apply.Commit;
+import dev.rumor.state.apply.StoredKeys;
+import dev.rumor.state.cluster.ClusterNotes;
+import dev.rumor.state.entry.Format;
+import dev.rumor.state.entry.InvalidStateException;
+import dev.rumor.state.history.HistoryBatch;
+import dev.rumor.state.history.HistoryState;
+import dev.rumor.state.history.Purges;
+import dev.rumor.state.history.StoredHistory;
+import dev.rumor.state.map.StateMap;
+import dev.rumor.state.map.StoredMap;
+import dev.rumor.state.map.UnsavedKeys;
+import dev.rumor.state.store.RowStore;
+import dev.rumor.state.store.RowStore.Table;
+import dev.rumor.state.store.StoreException;
+import dev.rumor.storage.DataDirectory;
+import dev.rumor.storage.DirectoryFormat;
+import dev.rumor.storage.Disk;
+import dev.rumor.storage.keys.SqliteRowStore;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.LongConsumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Moves the keys from the files of releases 0.2 and 0.3 into the store, and back.
+///
+/// The [DirectoryFormat] states which of the two counts. Each direction completes the other side, and then switches
+/// the format, so the next start repeats an interrupted one. A downgrade keeps the store, because only the store has
+/// the history.
+@NullMarked
+public final class KeyMigration {
+
+    /// The row in which a downgrade leaves its time, and what identifies the map on both sides.
+    private static final String DOWNGRADE = "downgrade";
+
+    private final Path path;
+    private final Disk disk;
+    private final DirectoryFormat format;
+    private final NoteFiles notes;
+    private final Logger log;
+
+    public KeyMigration(DataDirectory directory) {
+        this(directory.path(), directory.disk(), LoggerFactory.getLogger("rumor." + directory.name() + ".migration"));
+    }
+
+    KeyMigration(Path path, Disk disk, Logger log) {
+        this.path = path;
+        this.disk = disk;
+        this.format = new DirectoryFormat(disk);
+        this.notes = new NoteFiles(disk);
+        this.log = log;
+    }
+
+    /// Also creates the store of a new directory.
+    ///
+    /// @param joins whether the cluster can be older than this node
+    /// @throws IOException with a message for the user; a later call can succeed
+    public void upgrade(StoredHistory.Options history, boolean joins) throws IOException {
+        if (!format.hasStore()) {
+            try (RowStore rows = new SqliteRowStore(path)) {
+                try {
+                    importAll(rows, history, joins);
+                } catch (StoreException failed) {
+                    if (!failed.isDamage()) {
+                        throw failed;
+                    }
+                    rows.salvage();
+                    rows.put(Table.ENTRIES, RowStore.SUMMARY, null);
+                    importAll(rows, history, joins);
+                }
+                format.switchToStore();
+            } catch (IOException | StoreException e) {
+                throw new IOException(
+                        "cannot move the keys into their store, and the old files are unchanged: " + reason(e), e);
+            }
+        }
+        deleteOldFiles();
+    }
+
+    private static @Nullable String reason(Exception failure) {
+        return failure instanceof IOException error ? DataDirectory.reason(error) : failure.getMessage();
+    }
+
+    private void deleteOldFiles() throws IOException {
+        for (String name : disk.fileNames()) {
+            if (name.matches("(state|notes|history|rollouts|rollouts\\.complete)(\\.new)?")
+                    || HistoryFiles.isFile(name)) {
+                disk.delete(name);
+            }
+        }
+    }
+
+    private void importAll(RowStore rows, StoredHistory.Options history, boolean joins) throws IOException {
+        boolean isNew = disk.fileNames().stream().noneMatch(name -> name.endsWith(".seg"));
+        if (rows.get(Table.NOTES, DOWNGRADE) == null) {
+            Stream.of(Table.values()).forEach(rows::clear);
+            StoredHistory.create(rows, 0);
+        }
+        ByteBuffer downgrade =
+                ByteBuffer.wrap(Objects.requireNonNullElse(rows.get(Table.NOTES, DOWNGRADE), new byte[3 * Long.BYTES]));
+        long downgradedMillis = downgrade.getLong();
+        long checkpoint = downgrade.getLong();
+        long fingerprint = downgrade.getLong();
+        if (fingerprint == 0 || fingerprint != fingerprint(rows)) {
+            checkpoint = importMap(rows);
+        }
+        StoredKeys.write(rows, notes.readNotes(isNew));
+        rows.commit();
+        if (history.values() > 0) {
+            importHistory(rows, history, checkpoint, joins, downgradedMillis);
+        }
+    }
+
+    /// Differs if the file or the store has changed; 0 without an intact file.
+    private long fingerprint(RowStore rows) throws IOException {
+        if (!disk.fileNames().contains(StateFile.NAME)) {
+            return 0;
+        }
+        try (Disk.File file = disk.open(StateFile.NAME)) {
+            return new StateFile(file).fingerprint()
+                    * (2L * Arrays.hashCode(rows.get(Table.ENTRIES, RowStore.SUMMARY)) + 1);
+        }
+    }
+
+    /// Returns the checkpoint of the map.
+    private long importMap(RowStore rows) throws IOException {
+        StoredMap map = new StoredMap(rows);
+        map.clear();
+        if (!disk.fileNames().contains(StateFile.NAME)) {
+            map.finish(StoredMap.Head.EMPTY);
+            return 0;
+        }
+        try (Disk.File file = disk.open(StateFile.NAME)) {
+            log.info("moving {} of keys into {}", Quantity.bytes(file.size()), SqliteRowStore.NAME);
+            StoredMap.Head head = new StateFile(file).read(map::add);
+            map.finish(head);
+            if (map.read(any -> {}).isEmpty()) {
+                throw new IOException("the store returns other keys than it has received");
+            }
+            return HistoryFiles.checkpoint(head.progress());
+        } catch (InvalidStateException e) {
+            log.warn("the file '{}' is damaged: {}; keeping its intact keys", StateFile.NAME, e.getMessage());
+            return -1; // without a summary, the replica knows that it has lost keys
+        }
+    }
+
+    /// Revisions can be added more than once.
+    private void importHistory(
+            RowStore rows, StoredHistory.Options options, long checkpoint, boolean joins, long downgradedMillis)
+            throws IOException {
+        Optional<HistoryFiles.Manifest> manifest =
+                notes.read(HistoryFiles.MANIFEST).map(HistoryFiles::decodeManifest);
+        List<String> files = manifest.map(HistoryFiles.Manifest::files)
+                .orElse(disk.fileNames().stream().filter(HistoryFiles::isFile).toList());
+        boolean isComplete = manifest.map(
+                        each -> checkpoint == 0 || each.checkpoints().contains(checkpoint))
+                .orElse(checkpoint == 0 && !joins && files.isEmpty());
+        StoredKeys keys = new StoredKeys(rows, false, options, log::warn);
+        HistoryBatch[] batch = {new HistoryBatch(options.values())};
+        LongConsumer commit = horizon -> {
+            HistoryState state = new HistoryState(
+                    new StateMap().snapshot(), batch[0], Purges.NONE, horizon, System.currentTimeMillis());
+            Commit.Result result =
+                    keys.commit(new Commit(state, new UnsavedKeys(), StoredKeys.notes(rows)), () -> false);
+            if (!result.isDurable()) {
+                throw new StoreException(result.problem(), false);
+            }
+            batch[0] = new HistoryBatch(options.values());
+        };
+        for (String name : files) {
+            boolean isIntact = HistoryFiles.read(path.resolve(name), (key, revision) -> {
+                batch[0].add(key, null, revision);
+                if (batch[0].memory() > options.batchMemory()) {
+                    commit.accept(0);
+                }
+            });
+            if (!isIntact) {
+                log.warn("the history of the keys has a gap: the file '{}' is damaged or missing", name);
+                isComplete = false;
+            }
+        }
+        // The store has the writes before a downgrade.
+        long stated = manifest.map(HistoryFiles.Manifest::horizon)
+                .filter(each -> each != downgradedMillis)
+                .orElse(0L);
+        if (!isComplete || stated > 0 || !files.isEmpty()) {
+            commit.accept(isComplete ? stated : System.currentTimeMillis());
+        }
+    }
+
+    /// Lets the release of the cluster version open the directory.
+    ///
+    /// @return the cluster version. If it is 0.4 or higher, nothing has changed
+    public ClusterVersion downgrade() throws IOException {
+        ClusterVersion version = format.load(ClusterVersion.V0_2);
+        if (version.isBefore(ClusterVersion.V0_4) && format.hasStore()) {
+            try (RowStore rows = new SqliteRowStore(path)) {
+                deleteOldFiles();
+                export(rows, version.isBefore(Format.TAGGED.clusterVersion) ? Format.POSITIONAL : Format.TAGGED);
+            } catch (IOException | StoreException e) {
+                deleteOldFiles();
+                throw new IOException("cannot write the keys for release " + version + ": " + reason(e), e);
+            }
+            format.switchToOldFiles();
+        }
+        return version;
+    }
+
+    private void export(RowStore rows, Format encoding) throws IOException {
+        Commit.Notes saved = StoredKeys.notes(rows);
+        if (ClusterNotes.decodeOrNew(saved.cluster()).synchronised() == ClusterNotes.Synchronised.LOST) {
+            throw new IOException("the store has lost keys");
+        }
+        long now = System.currentTimeMillis();
+        long checkpoint;
+        try (Disk.File file = disk.create(StateFile.NAME)) {
+            checkpoint = HistoryFiles.checkpoint(
+                    new StateFile(file).write(new StoredMap(rows), encoding).progress());
+        }
+        notes.write(saved);
+        disk.replace(HistoryFiles.MANIFEST, NoteFiles.withChecksum(HistoryFiles.encodeManifest(now, checkpoint)));
+        rows.put(
+                Table.NOTES,
+                DOWNGRADE,
+                ByteBuffer.allocate(3 * Long.BYTES)
+                        .putLong(now)
+                        .putLong(checkpoint)
+                        .putLong(fingerprint(rows))
+                        .array());
+        rows.commit();
+    }
+}

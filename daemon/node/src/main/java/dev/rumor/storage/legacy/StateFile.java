@@ -1,0 +1,154 @@
+package dev.rumor.storage.legacy;
+
+import dev.rumor.protocol.log.Hash;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.state.entry.Attributes;
+import dev.rumor.state.entry.Decoder;
+import dev.rumor.state.entry.Encoder;
+import dev.rumor.state.entry.Format;
+import dev.rumor.state.entry.InvalidStateException;
+import dev.rumor.state.entry.KeyEntry;
+import dev.rumor.state.entry.OriginProgress;
+import dev.rumor.state.map.ForgottenOrigins;
+import dev.rumor.state.map.LostRecords;
+import dev.rumor.state.map.MapProgress;
+import dev.rumor.state.map.StoredMap;
+import dev.rumor.storage.Disk;
+import dev.rumor.storage.log.Block;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.NullMarked;
+
+/// The file `state` of releases 0.2 and 0.3: the map in chunks, each with its length and checksum.
+@NullMarked
+final class StateFile {
+
+    static final String NAME = "state";
+
+    private static final int CHUNK_BYTES = 256 << 10;
+    private static final int HEADER_BYTES = 8;
+
+    // The kinds of items in a chunk.
+    private static final int ORIGIN = 1;
+    private static final int ENTRY = 2;
+    private static final int END = 3;
+    private static final int FORGOTTEN = 4;
+
+    private final Disk.File file;
+    private long position;
+
+    /// A hash of the checksums of all chunks so far.
+    private long fingerprint;
+
+    StateFile(Disk.File file) {
+        this.file = file;
+    }
+
+    /// Reads the rest of the file; 0 if it is damaged.
+    long fingerprint() throws IOException {
+        try {
+            while (position < file.size()) {
+                readChunk();
+            }
+            return fingerprint;
+        } catch (InvalidStateException damaged) {
+            return 0;
+        }
+    }
+
+    /// Passes the entries before a damage to the visitor.
+    StoredMap.Head read(Consumer<KeyEntry> visitor) throws IOException, InvalidStateException {
+        TreeMap<Origin, OriginProgress> origins = new TreeMap<>();
+        ForgottenOrigins forgotten = ForgottenOrigins.NONE;
+        while (true) {
+            for (Decoder chunk = Decoder.begin(readChunk()); chunk.hasMore(); ) {
+                switch ((int) chunk.number("kind of an item", FORGOTTEN)) {
+                    case ORIGIN -> {
+                        origins.put(chunk.origin(), chunk.progress());
+                        chunk.attributes();
+                    }
+                    case ENTRY -> visitor.accept(chunk.entry());
+                    case FORGOTTEN -> forgotten = ForgottenOrigins.decode(chunk);
+                    case END -> {
+                        MapProgress progress = new MapProgress(origins, chunk.timestamp(), forgotten, LostRecords.NONE);
+                        return new StoredMap.Head(progress, chunk.attributes().unloggedChanges());
+                    }
+                    default -> throw new InvalidStateException("an item has the kind 0");
+                }
+            }
+        }
+    }
+
+    private byte[] readChunk() throws IOException, InvalidStateException {
+        ByteBuffer header = read(HEADER_BYTES);
+        ByteBuffer chunk = read(header.getInt());
+        int checksum = header.getInt();
+        if (Block.checksum(chunk) != checksum) {
+            throw new InvalidStateException("checksum mismatch before byte " + position);
+        }
+        fingerprint = Hash.combine(fingerprint, checksum);
+        return chunk.array();
+    }
+
+    private ByteBuffer read(int length) throws IOException, InvalidStateException {
+        if (length < 0 || length > file.size() - position) {
+            throw new InvalidStateException("the file ends at byte " + file.size());
+        }
+        ByteBuffer buffer = ByteBuffer.allocate(length);
+        file.read(buffer, position);
+        position += length;
+        return buffer.flip();
+    }
+
+    /// Writes the rows of a map, with one chunk in memory.
+    StoredMap.Head write(StoredMap map, Format format) throws IOException {
+        Encoder[] chunk = {Encoder.begin(format)};
+        Function<Integer, Encoder> item = kind -> {
+            if (chunk[0].size() >= CHUNK_BYTES) {
+                writeChunk(chunk[0].toBytes());
+                chunk[0] = Encoder.begin(format);
+            }
+            return chunk[0].number(kind);
+        };
+        try {
+            StoredMap.Head head = map.read(entry -> item.apply(ENTRY).entry(entry))
+                    .orElseThrow(() -> new IOException("the store has lost keys"));
+            MapProgress progress = head.progress();
+            progress.origins()
+                    .forEach((origin, each) ->
+                            item.apply(ORIGIN).origin(origin).progress(each).attributes(Attributes.NONE));
+            if (!progress.forgotten().isEmpty()) {
+                progress.forgotten().encode(item.apply(FORGOTTEN));
+            }
+            writeChunk(item.apply(END)
+                    .number(progress.removedTimestamp())
+                    .attributes(Attributes.NONE.withUnloggedChanges(head.unlogged()))
+                    .toBytes());
+            file.sync();
+            return head;
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+    }
+
+    private void writeChunk(byte[] chunk) {
+        int checksum = Block.checksum(ByteBuffer.wrap(chunk));
+        try {
+            file.write(
+                    ByteBuffer.allocate(HEADER_BYTES + chunk.length)
+                            .putInt(chunk.length)
+                            .putInt(checksum)
+                            .put(chunk)
+                            .flip(),
+                    position);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        position += HEADER_BYTES + chunk.length;
+        fingerprint = Hash.combine(fingerprint, checksum);
+    }
+}

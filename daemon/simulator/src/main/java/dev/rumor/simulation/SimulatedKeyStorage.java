@@ -1,0 +1,115 @@
+package dev.rumor.simulation;
+
+import dev.rumor.simulation.disk.SimulatedKeyStore;
+import dev.rumor.state.apply.Commit;
+import dev.rumor.state.apply.ReplicaOptions;
+import dev.rumor.state.apply.StoredKeys;
+import dev.rumor.state.cluster.ClusterNotes;
+import java.util.ArrayDeque;
+import java.util.Objects;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+
+/// Performs the commits of a process. Each takes time, and fails while the disk is full or refuses commits. A crash
+/// can precede a commit, or only its answer.
+@NullMarked
+final class SimulatedKeyStorage {
+
+    private static final long PAUSE_CHECK_NANOS = 100_000_000;
+
+    private final Simulation simulation;
+    private final SimulatedHost host;
+    private final SimulatedProcess process;
+    private final SimulatedKeyStore store;
+    private final StoredKeys keys;
+    private final Consumer<Commit.Result> results;
+    private final SplittableRandom random;
+    private final ArrayDeque<Commit> commits = new ArrayDeque<>();
+    private boolean isBusy;
+
+    SimulatedKeyStorage(
+            Simulation simulation,
+            SimulatedHost host,
+            SimulatedProcess process,
+            ReplicaOptions options,
+            Consumer<Commit.Result> results) {
+        this.simulation = simulation;
+        this.host = host;
+        this.process = process;
+        this.store = host.disk().keyStore();
+        this.keys = new StoredKeys(
+                store, true, options.history(), text -> simulation.observers().faultInjected(host + ": " + text));
+        this.results = results;
+        // A generator of its own leaves the random numbers of the other components unchanged.
+        this.random = new SplittableRandom(Objects.hash(simulation.options().seed(), host.number(), simulation.now()));
+    }
+
+    /// Release 0.2 has no notes.
+    StoredKeys.Saved load(ReplicaOptions options) {
+        store.refuseCommitsWhile(() -> false);
+        if (store.isEmpty()) {
+            ClusterNotes notes =
+                    host.disk().origin() == null && !host.runsRelease02() ? ClusterNotes.NEW : ClusterNotes.NONE;
+            StoredKeys.create(store, notes.encode(), options.mustJoin() ? host.wallMillis() : 0);
+            store.commit();
+        }
+        StoredKeys.Saved saved = keys.load(options.limits().maxOwnMemory());
+        store.refuseCommitsWhile(() -> process.store().isFull() || host.refusesCommits());
+        Commit.Notes none = new Commit.Notes(ClusterNotes.NONE.encode(), new byte[0], false);
+        return host.runsRelease02() ? new StoredKeys.Saved(saved.map(), none) : saved;
+    }
+
+    StoredKeys keys() {
+        return keys;
+    }
+
+    boolean isBusy() {
+        return isBusy;
+    }
+
+    void add(Commit commit) {
+        commits.add(host.runsRelease02() ? new Commit(commit.state(), commit.keys(), StoredKeys.notes(store)) : commit);
+        isBusy = true;
+        afterSync(() -> {
+            Commit.Result result = commit(commits.remove());
+            afterSync(() -> {
+                isBusy = false;
+                results.accept(result);
+            });
+        });
+    }
+
+    /// Whether a query of the history would have to wait for a commit.
+    boolean hasWaitingCommit() {
+        return !commits.isEmpty();
+    }
+
+    private Commit.Result commit(Commit commit) {
+        Commit.Result result = keys.commit(commit, () -> false);
+        if (result.isDurable()) {
+            simulation.observers().mapSaved(host, commit.state().map());
+        }
+        return result;
+    }
+
+    private void afterSync(Runnable step) {
+        simulation.queue().scheduleAfter(host.commitDelay().sample(random), () -> runInProcess(step));
+    }
+
+    private void runInProcess(Runnable step) {
+        if (process.hasEnded()) {
+            return;
+        }
+        if (process.isPaused()) {
+            simulation.queue().scheduleAfter(PAUSE_CHECK_NANOS, () -> runInProcess(step));
+        } else {
+            step.run();
+        }
+    }
+
+    /// A process that stops without a crash waits for its commits.
+    void closeCleanly() {
+        commits.forEach(this::commit);
+    }
+}

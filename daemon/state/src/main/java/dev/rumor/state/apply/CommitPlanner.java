@@ -1,0 +1,161 @@
+package dev.rumor.state.apply;
+
+import dev.rumor.protocol.Effect;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.state.history.HistoryRecorder;
+import dev.rumor.state.history.Purges;
+import dev.rumor.state.map.MapProgress;
+import dev.rumor.state.map.StateMap;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// Decides when the replica commits, and which records the log may remove.
+///
+/// A commit follows each periodic update that has found changes. It begins at once if it is large, or if a part of
+/// the replica waits for it. One commit runs at a time.
+@NullMarked
+public final class CommitPlanner {
+
+    /// The map waits for the store when the next commit has reached this multiple of its normal size.
+    private static final int MAX_BATCHES = 3;
+
+    private final ReplicaContext context;
+    private final StateMap map;
+    private final HistoryRecorder history;
+
+    /// The numbers of the last commits that have begun, that have ended, and that are durable.
+    private long begun;
+
+    private long ended;
+    private long durable;
+
+    /// The highest number for which a part of the replica waits.
+    private long requested;
+
+    /// After a failure, only the next periodic update tries again.
+    private boolean isPaused;
+
+    /// Whether the store needs a commit without any change. At the start, its limits can be new.
+    private boolean hasProblem;
+
+    private MapProgress begunProgress;
+    private MapProgress durableProgress;
+    private Purges begunPurges;
+
+    /// The trim that waits for the commit with this number.
+    private Effect.@Nullable Trim trim;
+
+    private long trimNumber;
+
+    public CommitPlanner(ReplicaContext context, StateMap map, HistoryRecorder history) {
+        this.context = context;
+        this.map = map;
+        this.history = history;
+        this.begunProgress = map.progress();
+        this.durableProgress = begunProgress;
+        this.begunPurges = Purges.NONE;
+        this.hasProblem = context.options().isDurable();
+    }
+
+    /// Requests a commit of the current state, and returns its number. A store in memory needs none.
+    public long request() {
+        return context.options().isDurable() ? requestAlways() : 0;
+    }
+
+    public long requestAlways() {
+        requested = begun + 1;
+        return requested;
+    }
+
+    /// Returns the number of the commit that contains the current map.
+    public long requestIfChanged() {
+        return map.unsavedKeys().isEmpty()
+                        && history.memory() == 0
+                        && map.progress().equals(begunProgress)
+                ? begun
+                : request();
+    }
+
+    public boolean isDurable(long number) {
+        return number <= durable;
+    }
+
+    public boolean hasEnded(long number) {
+        return number <= ended;
+    }
+
+    /// Call this every few seconds.
+    public void update() {
+        isPaused = false;
+        requestIfChanged();
+        if (hasProblem && ended == begun) {
+            requestAlways();
+        }
+    }
+
+    private long unsavedMemory() {
+        return map.unsavedKeys().memory() + history.memory();
+    }
+
+    public boolean isDue() {
+        if (!context.may(Phase.Action.COMMIT)) {
+            return false;
+        }
+        boolean isUrgent = requested > begun || history.purges() != begunPurges;
+        return ended == begun
+                && (isUrgent && !isPaused
+                        || unsavedMemory() > context.options().history().batchMemory());
+    }
+
+    /// Whether the map must not change until the current commit has ended, because their memory is limited.
+    private boolean isBehind() {
+        return ended < begun
+                && unsavedMemory() > MAX_BATCHES * context.options().history().batchMemory();
+    }
+
+    public void begin(Commit.Notes notes) {
+        begun++;
+        begunProgress = map.progress();
+        begunPurges = history.purges();
+        context.emit(new ReplicaEffect.Save(new Commit(history.take(), map.takeUnsavedKeys(), notes)));
+    }
+
+    public void ended(Commit.Result result) {
+        ended++;
+        hasProblem = !result.problem().isEmpty();
+        isPaused = !result.isDurable();
+        if (result.isDurable()) {
+            durable = ended;
+            durableProgress = begunProgress;
+        }
+    }
+
+    /// The log removes these records when the store has their changes.
+    ///
+    /// @param applied contains only records that the map has applied
+    public void trim(Effect.Trim applied) {
+        trim = applied;
+        trimNumber = context.options().isDurable() ? requestIfChanged() : 0;
+    }
+
+    /// Emits the effects that have waited for the store. If the commit has failed, the log removes what an earlier
+    /// one contains, because the disk may be full.
+    public void releaseEffects() {
+        if (!isBehind()) {
+            context.releaseRequests();
+        }
+        Effect.Trim waiting = trim;
+        if (waiting != null && (hasEnded(trimNumber) || isPaused || !context.may(Phase.Action.COMMIT))) {
+            trim = null;
+            context.emit(
+                    new ReplicaEffect.Trim(isDurable(trimNumber) ? waiting : waiting.limitedTo(this::lastDurable)));
+        }
+    }
+
+    /// The saved number of a divided log can belong to the other continuation.
+    private long lastDurable(Origin origin) {
+        return map.dividedOrigins().contains(origin)
+                ? 0
+                : durableProgress.of(origin).number();
+    }
+}

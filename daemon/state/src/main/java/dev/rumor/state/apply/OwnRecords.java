@@ -1,0 +1,120 @@
+package dev.rumor.state.apply;
+
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.state.entry.Attributes;
+import dev.rumor.state.entry.Draft;
+import dev.rumor.state.entry.Preparation;
+import dev.rumor.state.entry.StateRecord;
+import dev.rumor.state.map.StateMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// The records of this node, from their creation until the map has applied them.
+@NullMarked
+public final class OwnRecords {
+
+    private final ReplicaContext context;
+    private final StateMap map;
+    private final LocalWrites writes;
+
+    /// By timestamp.
+    private final TreeMap<Long, StateRecord> unapplied = new TreeMap<>();
+
+    /// The first of these timestamps at the last announcement, or 0.
+    private long oldestUnapplied;
+
+    /// Null until the node accepts records.
+    private @Nullable Origin origin;
+
+    public OwnRecords(ReplicaContext context, StateMap map) {
+        this.context = context;
+        this.map = map;
+        this.writes = new LocalWrites(map, context.options().limits());
+    }
+
+    public @Nullable Origin origin() {
+        return origin;
+    }
+
+    public void opened(Origin own) {
+        origin = own;
+        if (!unapplied.isEmpty()) {
+            // Each of these records can be in the log of either origin. This one follows all of them.
+            append(writes.announcement(context.wallMillis()));
+        }
+    }
+
+    public WriteLimits limits() {
+        return writes.limits();
+    }
+
+    /// Creates a record. The caller appends it to the log, or calls [#rejected].
+    ///
+    /// @param attributes those of all changes
+    public Preparation prepare(List<Draft> drafts, Attributes attributes) {
+        Preparation result = writes.prepare(drafts, attributes, context.wallMillis());
+        if (result instanceof Preparation.Ready(StateRecord record)) {
+            unapplied.put(record.timestamp(), record);
+        }
+        return result;
+    }
+
+    /// Creates a record and appends it.
+    public Preparation write(List<Draft> drafts, Attributes attributes) {
+        Preparation result = prepare(drafts, attributes);
+        if (result instanceof Preparation.Ready(StateRecord record)) {
+            append(record);
+        }
+        return result;
+    }
+
+    /// Writes each draft as a record of its own.
+    public void repeat(List<Draft> drafts) {
+        drafts.forEach(draft -> write(List.of(draft), Attributes.NONE));
+    }
+
+    public void repeatUnlessWriting(List<Draft> drafts) {
+        repeat(drafts.stream().filter(draft -> !isWriting(draft.key())).toList());
+    }
+
+    private void append(StateRecord record) {
+        unapplied.put(record.timestamp(), record);
+        context.emit(new ReplicaEffect.Append(record));
+    }
+
+    public boolean isWriting(String key) {
+        return writes.isWriting(key);
+    }
+
+    /// The record was not written to the log.
+    public void rejected(StateRecord record) {
+        if (unapplied.remove(record.timestamp()) != null) {
+            writes.finish(record);
+        }
+    }
+
+    /// Call this after each change of the map.
+    public void finishApplied() {
+        Map<Long, StateRecord> applied = unapplied.headMap(origin == null ? 0 : map.timestamp(origin), true);
+        applied.values().forEach(writes::finish);
+        applied.clear();
+    }
+
+    /// Lets the members remove their tombstones. Does nothing while a record with a later timestamp is on its way.
+    /// If the oldest one has not arrived since the last call, it was lost.
+    public void announce(Origin own) {
+        long oldest = unapplied.isEmpty() ? 0 : unapplied.firstKey();
+        if (oldest == 0 || oldest == oldestUnapplied) {
+            writes.announce(own, context.wallMillis()).ifPresent(this::append);
+        }
+        oldestUnapplied = oldest;
+    }
+
+    /// Like [#announce], for a map that sees neither the tombstones of the others nor this record.
+    public void announceAlways() {
+        context.emit(new ReplicaEffect.Append(writes.announcement(context.wallMillis())));
+    }
+}

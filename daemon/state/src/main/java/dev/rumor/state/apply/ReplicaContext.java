@@ -1,0 +1,100 @@
+package dev.rumor.state.apply;
+
+import dev.rumor.protocol.Event;
+import dev.rumor.protocol.Status;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/// What the parts of a replica share: its options, its inputs, its phase, and the effects of the current event.
+@NullMarked
+public final class ReplicaContext {
+
+    private final ReplicaOptions options;
+    private final ReplicaInputs inputs;
+    private final Phase.Conditions conditions;
+    private Phase phase = Phase.STARTING;
+    private List<ReplicaEffect> effects = new ArrayList<>();
+
+    /// The effects whose answers would change the map, while the store is behind.
+    private final List<ReplicaEffect> requests = new ArrayList<>();
+
+    public ReplicaContext(ReplicaOptions options, ReplicaInputs inputs, Phase.Conditions conditions) {
+        this.options = options;
+        this.inputs = inputs;
+        this.conditions = conditions;
+    }
+
+    public ReplicaOptions options() {
+        return options;
+    }
+
+    public Status status() {
+        return inputs.status();
+    }
+
+    public long nanos() {
+        return inputs.nanos();
+    }
+
+    public long wallMillis() {
+        return inputs.wallMillis();
+    }
+
+    public long diskCapacity() {
+        return inputs.diskCapacity();
+    }
+
+    public Phase phase() {
+        return phase;
+    }
+
+    public void enter(Phase next) {
+        phase = next;
+    }
+
+    public boolean may(Phase.Action action) {
+        return phase.allows(action, conditions);
+    }
+
+    // --- effects
+
+    public void emit(ReplicaEffect effect) {
+        effects.add(effect);
+    }
+
+    /// Like [#emit], for an effect whose answer changes the map.
+    public void request(ReplicaEffect effect) {
+        requests.add(effect);
+    }
+
+    public void send(long link, byte[] message) {
+        emit(new ReplicaEffect.Send(link, message));
+    }
+
+    public void post(Event event) {
+        emit(new ReplicaEffect.Post(event));
+    }
+
+    public void warn(String text) {
+        warn(ReplicaEffect.Warn.Kind.GENERAL, text);
+    }
+
+    public void warn(ReplicaEffect.Warn.Kind kind, String text) {
+        emit(new ReplicaEffect.Warn(kind, text));
+    }
+
+    public void releaseRequests() {
+        effects.addAll(requests);
+        requests.clear();
+    }
+
+    public List<ReplicaEffect> takeEffects() {
+        if (effects.isEmpty()) {
+            return List.of();
+        }
+        List<ReplicaEffect> taken = effects;
+        effects = new ArrayList<>();
+        return taken;
+    }
+}

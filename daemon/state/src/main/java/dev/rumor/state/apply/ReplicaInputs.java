@@ -1,0 +1,23 @@
+package dev.rumor.state.apply;
+
+import dev.rumor.protocol.Status;
+import dev.rumor.state.entry.Limits;
+import org.jspecify.annotations.NullMarked;
+
+/// The facts that a replica asks for, because they would be too expensive in each event. No call has an effect.
+@NullMarked
+public interface ReplicaInputs {
+
+    Status status();
+
+    /// Monotonic nanoseconds.
+    long nanos();
+
+    /// Milliseconds since 1970.
+    long wallMillis();
+
+    /// The capacity that the disk allows, see [Limits#capacity].
+    default long diskCapacity() {
+        return Limits.UNLIMITED;
+    }
+}

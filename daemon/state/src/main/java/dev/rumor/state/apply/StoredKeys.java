@@ -1,0 +1,181 @@
+package dev.rumor.state.apply;
+
+import dev.rumor.state.history.HistoryState;
+import dev.rumor.state.history.HistoryView;
+import dev.rumor.state.history.StoredHistory;
+import dev.rumor.state.map.MapProgress;
+import dev.rumor.state.map.Snapshot;
+import dev.rumor.state.map.StoredMap;
+import dev.rumor.state.map.UnsavedKeys;
+import dev.rumor.state.store.RowStore;
+import dev.rumor.state.store.RowStore.Table;
+import dev.rumor.state.store.StoreException;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// Loads a replica from a [RowStore], and performs its commits. It belongs to the thread of the store.
+///
+/// The store is always at some commit. The changes of a failed commit become part of the next one.
+@NullMarked
+public final class StoredKeys {
+
+    private static final String CLUSTER = "cluster";
+    private static final String ROLLOUTS = "rollouts";
+    private static final String FINAL = "final";
+
+    public record Saved(StoredMap.Loaded map, Commit.Notes notes) {}
+
+    private final RowStore store;
+    private final boolean isDurable;
+    private final StoredHistory history;
+    private final Consumer<String> warnings;
+    private UnsavedKeys unsaved = new UnsavedKeys();
+    private MapProgress savedProgress = StoredMap.Head.EMPTY.progress();
+
+    public StoredKeys(RowStore store, boolean isDurable, StoredHistory.Options history, Consumer<String> warnings) {
+        this.store = store;
+        this.isDurable = isDurable;
+        this.history = new StoredHistory(store, history);
+        this.warnings = warnings;
+    }
+
+    /// Writes an empty map and an empty history, without a commit.
+    ///
+    /// @param horizonMillis see [StoredHistory#create]
+    public static void create(RowStore store, byte[] clusterNotes, long horizonMillis) {
+        new StoredMap(store).finish(StoredMap.Head.EMPTY);
+        StoredHistory.create(store, horizonMillis);
+        write(store, new Commit.Notes(clusterNotes, new byte[0], false));
+    }
+
+    /// Removes [Commit.Notes#areFinal] from the store, because this process can leave a rollout without a commit.
+    public Saved load(long maxMemory) {
+        Supplier<Saved> read = () -> salvaging(() -> new Saved(new StoredMap(store).load(maxMemory), notes(store)));
+        Saved saved = read.get();
+        if (!saved.map().isComplete() && store.get(Table.ENTRIES, RowStore.SUMMARY) != null) {
+            salvage("its keys do not match their number and hash");
+            saved = read.get();
+        }
+        savedProgress = saved.map().map().progress();
+        if (!saved.map().isComplete() || saved.map().unloadedMemory() > 0) {
+            unsaved = UnsavedKeys.all();
+        }
+        if (saved.notes().areFinal()) {
+            store.put(Table.NOTES, FINAL, null);
+            store.commit();
+        }
+        return saved;
+    }
+
+    /// Replaces lost notes. No decoder accepts it.
+    public static byte[] damaged() {
+        return new byte[] {-1};
+    }
+
+    public static Commit.Notes notes(RowStore store) {
+        return new Commit.Notes(
+                Objects.requireNonNullElse(store.get(Table.NOTES, CLUSTER), damaged()),
+                Objects.requireNonNullElse(store.get(Table.NOTES, ROLLOUTS), damaged()),
+                store.get(Table.NOTES, FINAL) != null);
+    }
+
+    /// Writes only what differs, so equal notes need no space.
+    public static void write(RowStore store, Commit.Notes notes) {
+        BiConsumer<String, byte @Nullable []> put = (key, value) -> {
+            if (!Arrays.equals(store.get(Table.NOTES, key), value)) {
+                store.put(Table.NOTES, key, value);
+            }
+        };
+        put.accept(CLUSTER, notes.cluster());
+        put.accept(ROLLOUTS, notes.rollouts());
+        put.accept(FINAL, notes.areFinal() ? new byte[0] : null);
+    }
+
+    /// Commits, and then erases purged values and shrinks the history.
+    ///
+    /// @param isStopping whether to leave the shrinking to the next process
+    public Commit.Result commit(Commit commit, BooleanSupplier isStopping) {
+        HistoryState state = commit.state();
+        add(commit);
+        boolean isCommitted = false;
+        try {
+            isCommitted = salvaging(() -> write(commit));
+            salvaging(() -> {
+                history.erase(state);
+                history.shrink(state.nowMillis(), isStopping);
+                return true;
+            });
+            return new Commit.Result(true, "");
+        } catch (StoreException failed) {
+            return new Commit.Result(isCommitted, String.valueOf(failed.getMessage()));
+        }
+    }
+
+    /// Leaves these changes to the next commit.
+    public void add(Commit commit) {
+        unsaved.addAll(commit.keys(), commit.state().map().entries().size());
+        if (history.add(commit.state())) {
+            warnings.accept(
+                    "the history of the keys has a gap: the disk has refused more writes than can wait in memory");
+        }
+    }
+
+    /// @param pause runs between two pages of keys, and can commit
+    public <T> T query(
+            HistoryState state, String key, boolean isPrefix, Runnable pause, Function<HistoryView, T> query) {
+        history.setQueried(state);
+        try {
+            return salvaging(() -> history.query(key, isPrefix, pause, query));
+        } finally {
+            history.setQueried(null);
+        }
+    }
+
+    private boolean write(Commit commit) {
+        Snapshot map = commit.state().map();
+        if (isDurable) {
+            new StoredMap(store).write(map, unsaved, savedProgress);
+            write(store, commit.notes());
+        }
+        history.write(commit.state());
+        store.commit();
+        history.committed();
+        unsaved = new UnsavedKeys();
+        savedProgress = map.progress();
+        return true;
+    }
+
+    /// Runs a task, and repeats it with the intact rows if it meets a damaged one. The next commit replaces lost
+    /// entries.
+    private <T> T salvaging(Supplier<T> task) {
+        for (boolean isFirst = true; ; isFirst = false) {
+            try {
+                return task.get();
+            } catch (StoreException failed) {
+                store.rollback();
+                if (!failed.isDamage() || !isFirst) {
+                    throw failed;
+                }
+                salvage(failed.getMessage());
+            }
+        }
+    }
+
+    private void salvage(@Nullable String damage) {
+        warnings.accept("the store of the keys is damaged: " + damage + "; keeping its intact rows");
+        store.salvage();
+        unsaved = UnsavedKeys.all();
+    }
+
+    /// Whether the store lacks entries until the next commit.
+    public boolean needsCommit() {
+        return !unsaved.isEmpty();
+    }
+}

@@ -1,0 +1,90 @@
+package dev.rumor.state.history;
+
+import dev.rumor.protocol.log.Run;
+import dev.rumor.state.entry.Entries;
+import dev.rumor.state.entry.KeyEntry;
+import dev.rumor.state.entry.SystemKeys;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// Joins the history of a key or a prefix with the map. It is valid during one query, and reads a page of keys at a
+/// time. The history and the entry of each key are of the same moment.
+public final class HistoryView {
+
+    private static final int PAGE_KEYS = 1_000;
+
+    private final StoredHistory history;
+    private final Predicate<String> selection;
+    private final Runnable pause;
+    private Iterator<KeyTimeline> page;
+
+    /// The first key of the next page, or null.
+    private @Nullable String next;
+
+    private long horizon;
+
+    HistoryView(StoredHistory history, String key, boolean isPrefix, Runnable pause) {
+        this.history = history;
+        this.selection = selection(key, isPrefix);
+        this.pause = pause;
+        this.page = read(key);
+    }
+
+    static Predicate<String> selection(String key, boolean isPrefix) {
+        return isPrefix ? each -> each.startsWith(key) : key::equals;
+    }
+
+    /// The view can lack keys that were deleted before this time; 0 if it lacks none.
+    public long horizon() {
+        return horizon;
+    }
+
+    /// Returns the keys in their order, and then null.
+    public @Nullable KeyTimeline next() {
+        while (!page.hasNext() && next != null) {
+            pause.run();
+            page = read(next);
+        }
+        return page.hasNext() ? page.next() : null;
+    }
+
+    private Iterator<KeyTimeline> read(String from) {
+        HistoryState state = history.queried();
+        Entries entries = state.map().entries();
+        long gapEnd = history.horizon();
+        // The map itself still has each key that was deleted later.
+        horizon = Math.min(gapEnd, state.map().removedTimestamp() >>> Run.CLOCK_COUNTER_BITS);
+
+        int end = entries.countBefore(from) + PAGE_KEYS;
+        next = end < entries.size() ? entries.at(end).key() : null;
+        List<Revisions> stored = history.rows().page(from, this::isInPage);
+        if (!stored.isEmpty()) { // further rows can precede the next entry
+            next = stored.getLast().key() + '\0';
+        }
+        HistoryBatch all = new HistoryBatch(Integer.MAX_VALUE);
+        stored.forEach(key -> all.keys().put(key.key(), key));
+        all.addAll(history.unsaved(), from, this::isInPage);
+        all.addAll(state.unsaved(), from, this::isInPage);
+        all.keys().values().forEach(state.purges()::applyTo);
+        entries.stream("", from)
+                .takeWhile(entry -> isInPage(entry.key()))
+                .filter(entry -> !SystemKeys.contains(entry.key()))
+                .forEach(entry -> all.add(entry.key(), null, Revision.of(entry)));
+        next = next != null && selection.test(next) ? next : null;
+
+        List<KeyTimeline> timelines = new ArrayList<>();
+        for (Revisions key : all.keys().values()) {
+            KeyEntry entry = entries.get(key.key());
+            key.keepNewest(history.values());
+            timelines.add(new KeyTimeline(key.key(), key.ranked(entry), entry, gapEnd, horizon));
+        }
+        return timelines.iterator();
+    }
+
+    private boolean isInPage(String key) {
+        return selection.test(key) && (next == null || key.compareTo(next) < 0);
+    }
+}

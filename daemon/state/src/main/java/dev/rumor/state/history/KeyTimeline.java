@@ -1,0 +1,144 @@
+package dev.rumor.state.history;
+
+import dev.rumor.protocol.log.Run;
+import dev.rumor.state.entry.KeyEntry;
+import dev.rumor.state.entry.WriteVersion;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// The writes of one key, and the gaps between them.
+///
+/// @param all the oldest first; not empty
+/// @param entry that of the map
+/// @param horizon the end of the last gap
+/// @param deletionsHorizon see [HistoryView#horizon]
+public record KeyTimeline(
+        String key, List<Revision> all, @Nullable KeyEntry entry, long horizon, long deletionsHorizon) {
+
+    /// Empty if readers do not see the key.
+    public Optional<Revision> current() {
+        return Optional.ofNullable(entry).filter(KeyEntry::isVisible).map(Revision::of);
+    }
+
+    /// The time until which the history can lack writes that precede this index, or 0.
+    ///
+    /// @param index the size of [#all] for the writes after the last one
+    long gapBefore(int index) {
+        Revision before = index == 0 ? null : all.get(index - 1);
+        boolean needsDeletion =
+                before != null && !before.isDeletion() && before.lifetime().isPermanent();
+        if (index == all.size()) {
+            if (entry != null && (entry.value() != null || !needsDeletion)) {
+                return latestDeletion(before);
+            }
+            long last = all.getLast().millis();
+            return needsDeletion || horizon > last ? Math.max(horizon, last + 1) : 0;
+        }
+        Revision write = all.get(index);
+        long known = before == null ? 0 : before.timestamp();
+        if (before != null && before.hasUnknownEnd() || lacksWriteBetween(known, write.timestamp())) {
+            return write.millis();
+        }
+        return switch (write.past()) {
+            case UNKNOWN, REMOVED -> write.millis();
+            case REPLACED ->
+                write.earlier() > known && !contains(write.earlier())
+                        ? write.millis()
+                        : Math.min(latestDeletion(before), write.millis());
+            case CREATED -> {
+                long forgotten = Math.min(horizon, write.earlier() >>> Run.CLOCK_COUNTER_BITS);
+                if (needsDeletion && write.earlier() >= known) {
+                    yield write.millis();
+                }
+                boolean mayFollowDeletion = before == null || write.earlier() >= known && forgotten > before.millis();
+                yield mayFollowDeletion ? Math.min(forgotten, write.millis()) : 0;
+            }
+        };
+    }
+
+    /// A copied tombstone can have the time of the deleted value, if the cluster has forgotten the deletion.
+    /// Returns 0 if the time of this revision is certain.
+    private long latestDeletion(@Nullable Revision revision) {
+        boolean isDoubtful = revision != null
+                && revision.isDeletion()
+                && revision.past() == Revision.Past.UNKNOWN
+                && revision.millis() < deletionsHorizon;
+        return isDoubtful ? deletionsHorizon : 0;
+    }
+
+    /// The map also names concurrent writes, which no other write names as its predecessor.
+    private boolean lacksWriteBetween(long after, long before) {
+        List<WriteVersion> writes = entry == null ? List.of() : entry.writes().newest();
+        for (WriteVersion each : writes) {
+            if (each.timestamp() > after && each.timestamp() < before && !contains(each.timestamp())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean contains(long timestamp) {
+        return all.stream().anyMatch(each -> each.timestamp() == timestamp);
+    }
+
+    /// Like [#gapBefore], but a write whose value is missing is a gap too.
+    public long unknownBefore(int index) {
+        boolean followsMissing = index > 0 && all.get(index - 1).isMissing();
+        long next = all.get(Math.min(index, all.size() - 1)).millis();
+        return Math.max(gapBefore(index), followsMissing ? next : 0);
+    }
+
+    /// The time after which no write is missing; 0 if the history is complete.
+    public long begins() {
+        long millis = 0;
+        for (int k = 0; k <= all.size(); k++) {
+            millis = Math.max(millis, unknownBefore(k));
+        }
+        return millis;
+    }
+
+    /// Empty if the key did not exist at this time.
+    public Optional<Revision> at(long millis) {
+        int next = all.size();
+        while (next > 0 && all.get(next - 1).millis() > millis) {
+            next--;
+        }
+        long gap = gapBefore(next);
+        if (gap > 0 && gap > millis) {
+            throw new GapException();
+        }
+        // A gap that ends before the next write ends with a deletion.
+        if (next == 0 || gap > 0 || all.get(next - 1).lifetime().expiresMillis() <= millis) {
+            return Optional.empty();
+        }
+        return valueOf(all.get(next - 1));
+    }
+
+    /// The last value before the current state; empty if there was none.
+    public Optional<Revision> previous() {
+        int next = all.size() - (current().isPresent() ? 1 : 0);
+        for (; next > 0 && gapBefore(next) == 0; next--) {
+            Optional<Revision> value = valueOf(all.get(next - 1));
+            if (value.isPresent()) {
+                return value;
+            }
+        }
+        if (gapBefore(next) > 0) {
+            throw new GapException();
+        }
+        return Optional.empty();
+    }
+
+    private Optional<Revision> valueOf(Revision write) {
+        if (write.isMissing()) {
+            throw new GapException();
+        }
+        return Optional.of(write).filter(Revision::hasValue);
+    }
+
+    /// The answer depends on a write that the history lacks, see [#begins].
+    public static final class GapException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+    }
+}

@@ -1,0 +1,90 @@
+package dev.rumor.state.history;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.rumor.state.entry.Decoder;
+import dev.rumor.state.entry.Draft;
+import dev.rumor.state.entry.Encoder;
+import dev.rumor.state.entry.Entries;
+import dev.rumor.state.entry.KeyEntry;
+import dev.rumor.state.entry.Lifetime;
+import dev.rumor.state.entry.SystemKeys;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// The keys whose earlier values an admin has removed. Each purge is a permanent system entry, so it also reaches
+/// absent members, and applies to records that arrive late or are read again.
+///
+/// @param byKey the entries of the purges, under the keys that they purge
+public record Purges(Entries byKey) {
+
+    public static final String NAMES = "purge/";
+    public static final Purges NONE = new Purges(Entries.EMPTY);
+
+    private static final String PREFIX = SystemKeys.of(NAMES);
+
+    /// The value is the timestamp of the write that remains, or 0, followed by the key.
+    ///
+    /// @param hash of the key, which alone can have the maximum length of a name
+    public static Draft draft(String key, String hash, @Nullable KeyEntry current) {
+        long kept =
+                current == null || current.isTombstone() ? 0 : current.version().timestamp();
+        return Draft.put(
+                PREFIX + hash,
+                new Encoder()
+                        .fixed(Long.reverseBytes(kept))
+                        .raw(key.getBytes(UTF_8))
+                        .toBytes());
+    }
+
+    /// Empty unless this entry is a purge.
+    public static Optional<String> purgedKey(String name, byte @Nullable [] value) {
+        return name.startsWith(PREFIX) && value != null && value.length > Long.BYTES
+                ? Optional.of(new String(value, Long.BYTES, value.length - Long.BYTES, UTF_8))
+                : Optional.empty();
+    }
+
+    /// Returns this object unless the entry is a purge.
+    Purges with(KeyEntry entry) {
+        return purgedKey(entry.key(), entry.value())
+                .map(key ->
+                        new KeyEntry(key, entry.version(), 0, entry.value(), Lifetime.PERMANENT, false, entry.writes()))
+                .map(purge -> new Purges(byKey.with(purge)))
+                .orElse(this);
+    }
+
+    public boolean covers(String key, long timestamp) {
+        KeyEntry purge = byKey.get(key);
+        return purge != null
+                && timestamp <= purge.version().timestamp()
+                && timestamp != Long.reverseBytes(Decoder.fixed(purge.value()));
+    }
+
+    public boolean covers(KeyEntry entry) {
+        return covers(entry.key(), entry.version().timestamp());
+    }
+
+    /// A hash of the purges whose values have left the map. A purge can arrive before the write that has replaced
+    /// the value.
+    long settledIn(Entries map) {
+        long hash = 0;
+        for (KeyEntry purge : byKey.list("")) {
+            KeyEntry current = map.get(purge.key());
+            hash += current != null && !current.isTombstone() && covers(current) ? 0 : Entries.hash(purge);
+        }
+        return hash;
+    }
+
+    /// Returns whether it has removed a value.
+    boolean applyTo(Revisions key) {
+        boolean hasRemoved = false;
+        for (int k = 0; byKey.size() > 0 && k < key.all().size(); k++) {
+            Revision each = key.all().get(k);
+            if (each.hasValue() && covers(key.key(), each.timestamp())) {
+                key.removeValue(k);
+                hasRemoved = true;
+            }
+        }
+        return hasRemoved;
+    }
+}

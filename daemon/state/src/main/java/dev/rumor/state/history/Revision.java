@@ -1,0 +1,184 @@
+package dev.rumor.state.history;
+
+import dev.rumor.state.entry.Attributes;
+import dev.rumor.state.entry.Change;
+import dev.rumor.state.entry.KeyEntry;
+import dev.rumor.state.entry.Lifetime;
+import dev.rumor.state.entry.WriteVersion;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// One write of a key.
+///
+/// @param author `+` and a verified name, `?` and a stated name, or empty
+/// @param isOfRollout whether the write loses against each plain write that it has not seen
+/// @param earlier a timestamp whose meaning depends on `past`
+/// @param hasUnknownEnd whether a comparison has deleted the value. It does not name the writes that have followed
+public record Revision(
+        WriteVersion version,
+        long millis,
+        OldValue value,
+        Lifetime lifetime,
+        long flags,
+        String author,
+        String message,
+        boolean isOfRollout,
+        Past past,
+        long earlier,
+        boolean hasUnknownEnd) {
+
+    /// The state of the key before the write. The store contains the ordinals, and the higher one wins in a merge.
+    public enum Past {
+        /// The revision comes from the map, and not from its record.
+        UNKNOWN,
+        /// `earlier` is the timestamp of the replaced write.
+        REPLACED,
+        /// The writer did not know the key. `earlier` is the newest deletion that it had forgotten, or 0.
+        CREATED,
+        /// The history has removed the previous write.
+        REMOVED
+    }
+
+    static Revision of(WriteVersion version, long millis, Change change, String topic, Attributes ofRecord) {
+        List<WriteVersion> seen = change.seen().newest();
+        return new Revision(
+                version,
+                millis,
+                content(change.value(), Lifetime.PERMANENT),
+                change.lifetime(),
+                flagsOf(change.attributes()),
+                authorOf(topic, ofRecord),
+                messageOf(ofRecord),
+                !change.attributes().rollout().isEmpty(),
+                seen.isEmpty() ? Past.CREATED : Past.REPLACED,
+                seen.isEmpty() ? change.seen().upTo() : seen.getFirst().timestamp(),
+                false);
+    }
+
+    static Revision of(KeyEntry entry) {
+        return new Revision(
+                entry.version(),
+                entry.wallMillis(),
+                content(entry.value(), entry.lifetime()),
+                entry.lifetime(),
+                flagsOf(entry.attributes()),
+                authorOf("", entry.attributes()),
+                messageOf(entry.attributes()),
+                !entry.attributes().rollout().isEmpty(),
+                Past.UNKNOWN,
+                0,
+                false);
+    }
+
+    /// A tombstone with a lifetime is a value that has ended.
+    private static OldValue content(byte @Nullable [] value, Lifetime lifetime) {
+        if (value != null) {
+            return new OldValue.InMemory(value);
+        }
+        return lifetime.isPermanent() ? OldValue.None.DELETED : OldValue.None.MISSING;
+    }
+
+    private static long flagsOf(Attributes attributes) {
+        return attributes.isEmpty() ? 0 : attributes.flags();
+    }
+
+    /// @param topic that of the record. It names the author, unless the attributes do
+    public static String authorOf(String topic, Attributes attributes) {
+        return attributes.isEmpty()
+                ? topic
+                : attributes
+                        .author()
+                        .map(each -> (each.isVerified() ? "+" : "?") + each.name())
+                        .orElse(topic);
+    }
+
+    private static String messageOf(Attributes attributes) {
+        return attributes.isEmpty() ? "" : attributes.message();
+    }
+
+    /// The bytes that count towards the size of the history.
+    public long size(String key) {
+        return 59L
+                + key.length()
+                + version.id().origin().name().length()
+                + author.length()
+                + message.length()
+                + value.length();
+    }
+
+    public long timestamp() {
+        return version.timestamp();
+    }
+
+    public boolean hasValue() {
+        return !(value instanceof OldValue.None);
+    }
+
+    boolean isDeletion() {
+        return value == OldValue.None.DELETED;
+    }
+
+    public boolean isMissing() {
+        return value == OldValue.None.MISSING;
+    }
+
+    boolean isWrite(WriteVersion other) {
+        return version.isSameWrite(other);
+    }
+
+    /// Combines two reports of the same write. A copy of the map can report a deleted value as a deletion.
+    Revision merge(Revision later) {
+        Revision informed = later.past.compareTo(past) > 0 ? later : this;
+        return new Revision(
+                later.version,
+                millis,
+                later.hasValue() || isDeletion() ? later.value : value,
+                lifetime,
+                flags,
+                author.isEmpty() ? later.author : author,
+                author.isEmpty() ? later.message : message,
+                isOfRollout,
+                informed.past,
+                informed.earlier,
+                hasUnknownEnd || later.hasUnknownEnd || isDeletion() != later.isDeletion());
+    }
+
+    Revision withoutValue() {
+        return hasValue() ? with(OldValue.None.MISSING, past) : this;
+    }
+
+    /// Only a creation needs a mark, because each other write names its predecessor.
+    Revision asOldest() {
+        return past == Past.CREATED ? with(value, Past.REMOVED) : this;
+    }
+
+    private Revision with(OldValue newValue, Past newPast) {
+        return new Revision(
+                version,
+                millis,
+                newValue,
+                lifetime,
+                flags,
+                author,
+                message,
+                isOfRollout,
+                newPast,
+                earlier,
+                hasUnknownEnd);
+    }
+
+    /// Whether the next write has replaced this one without knowing it. As for the conflicts of watchers, nothing
+    /// is lost if both have the same value, or if this value had expired.
+    public boolean isLostTo(Revision next) {
+        boolean isUnseen = (next.past == Past.REPLACED || next.past == Past.CREATED)
+                && next.earlier < timestamp()
+                && !next.version.id().origin().equals(version.id().origin());
+        if (!isUnseen || lifetime.expiresMillis() <= next.millis) {
+            return false;
+        }
+        return hasValue() && next.hasValue()
+                ? !Arrays.equals(value.read(), next.value.read())
+                : isDeletion() != next.isDeletion();
+    }
+}

@@ -1,0 +1,114 @@
+package dev.rumor.state.history;
+
+import dev.rumor.state.entry.KeyEntry;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The known writes of a key. They can be added in any order, and more than once.
+///
+/// @param all mutable, the oldest first
+record Revisions(String key, List<Revision> all) {
+
+    /// The heap for a revision and its share of the collections, without texts and value.
+    private static final int OVERHEAD_BYTES = 280;
+
+    Revisions(String key) {
+        this(key, new ArrayList<>(2));
+    }
+
+    Revisions copy() {
+        return new Revisions(key, new ArrayList<>(all));
+    }
+
+    /// Returns the added memory.
+    long add(Revision added) {
+        int index = all.size();
+        for (int k = index - 1; k >= 0 && all.get(k).timestamp() >= added.timestamp(); k--) {
+            Revision known = all.get(k);
+            if (known.isWrite(added.version())) {
+                all.set(k, known.merge(added));
+                return memory(all.get(k)) - memory(known);
+            }
+            index = known.version().compareTo(added.version()) > 0 ? k : index;
+        }
+        all.add(index, added);
+        return memory(added);
+    }
+
+    void addAll(Revisions other) {
+        for (Revision each : other.all) {
+            if (all.isEmpty() || each.timestamp() > all.getLast().timestamp()) {
+                all.add(each);
+            } else {
+                add(each);
+            }
+        }
+    }
+
+    /// Returns the freed memory.
+    long keepNewest(int count) {
+        long freed = 0;
+        while (all.size() > count) {
+            freed += memory(all.removeFirst());
+        }
+        if (freed > 0 && count > 0) {
+            all.set(0, all.getFirst().asOldest());
+        }
+        return freed;
+    }
+
+    /// The time of the last of these oldest revisions that has created the key again, or 0. If the history drops
+    /// it, and reads its record again after a restart, it looks like the first write of the key.
+    long lastRecreation(int oldest) {
+        long millis = 0;
+        for (int k = 0; k < oldest; k++) {
+            Revision each = all.get(k);
+            if (each.past() == Revision.Past.REMOVED || k > 0 && each.past() == Revision.Past.CREATED) {
+                millis = Math.max(millis, each.millis());
+            }
+        }
+        return millis;
+    }
+
+    /// The order in which the map ranks the writes: a rollout precedes the plain writes that it has not seen.
+    ///
+    /// @param current the entry of the map, which has won against all others
+    List<Revision> ranked(@Nullable KeyEntry current) {
+        List<Revision> ranked = new ArrayList<>(all.size());
+        for (Revision each : all) {
+            int index = ranked.size();
+            while (each.isOfRollout() && index > 0 && isUnseen(ranked.get(index - 1), each)) {
+                index--;
+            }
+            ranked.add(index, each);
+        }
+        for (int k = 0; current != null && k < ranked.size() - 1; k++) {
+            if (ranked.get(k).isWrite(current.version())) {
+                ranked.add(ranked.remove(k));
+            }
+        }
+        return ranked;
+    }
+
+    private static boolean isUnseen(Revision other, Revision ofRollout) {
+        return !other.isOfRollout()
+                && ofRollout.past() != Revision.Past.UNKNOWN
+                && other.timestamp() > ofRollout.earlier();
+    }
+
+    long size() {
+        return all.stream().mapToLong(each -> each.size(key)).sum();
+    }
+
+    void removeValue(int index) {
+        all.set(index, all.get(index).withoutValue());
+    }
+
+    private long memory(Revision revision) {
+
+        long texts =
+                key.length() + revision.author().length() + revision.message().length();
+        return OVERHEAD_BYTES + 2 * texts + revision.value().length();
+    }
+}
