@@ -166,6 +166,7 @@ class ResumeTest {
 
     @Test
     void the_minute_begins_again_after_a_restart() {
+        cursor = own.map.snapshot().cursor();
         deleteEverywhere();
         start(own.map, TestNode.LIMITS);
         run(50);
