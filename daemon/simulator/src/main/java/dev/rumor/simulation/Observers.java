@@ -146,4 +146,11 @@ final class Observers implements SimulationObserver {
             observer.faultInjected(description);
         }
     }
+
+    @Override
+    public void commitBegan(SimulatedHost host) {
+        for (SimulationObserver observer : observers) {
+            observer.commitBegan(host);
+        }
+    }
 }

@@ -71,6 +71,7 @@ final class SimulatedKeyStorage {
     void add(Commit commit) {
         commits.add(host.runsRelease02() ? new Commit(commit.state(), commit.keys(), StoredKeys.notes(store)) : commit);
         isBusy = true;
+        simulation.observers().commitBegan(host);
         afterSync(() -> {
             Commit.Result result = commit(commits.remove());
             afterSync(() -> {

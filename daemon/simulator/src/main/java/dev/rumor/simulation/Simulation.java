@@ -171,7 +171,7 @@ public final class Simulation {
         return gates;
     }
 
-    Limits keyLimits() {
+    public Limits keyLimits() {
         return keyLimits;
     }
 

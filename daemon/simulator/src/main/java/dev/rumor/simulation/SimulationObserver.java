@@ -54,6 +54,9 @@ public interface SimulationObserver {
     /// The disk of this host contains the current map.
     default void mapSaved(SimulatedHost host, Snapshot map) {}
 
+    /// The replica has passed its current state to the store.
+    default void commitBegan(SimulatedHost host) {}
+
     /// Called after this run was damaged on the disk of the host.
     default void diskCorrupted(SimulatedHost host, Run run) {}
 

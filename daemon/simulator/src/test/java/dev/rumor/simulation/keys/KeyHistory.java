@@ -40,14 +40,23 @@ final class KeyHistory implements SimulationObserver {
     private static final String ROLLOUTS = SystemKeys.of("rollout/");
 
     private final Simulation simulation;
+    private final boolean ofRollouts;
     private final List<KeyWrite> all = new ArrayList<>();
     private final Map<String, List<KeyWrite>> byKey = new TreeMap<>();
     private final Map<Long, List<KeyWrite>> byRequest = new HashMap<>();
     private final Map<Position, RunWrites> byRunEnd = new HashMap<>();
     private final Map<Prepared, Request> prepared = new HashMap<>();
 
-    KeyHistory(Simulation simulation) {
+    /// @param ofRollouts whether to collect the writes of the [RolloutWorkload], or those of the [KeyWriters]
+    KeyHistory(Simulation simulation, boolean ofRollouts) {
         this.simulation = simulation;
+        this.ofRollouts = ofRollouts;
+    }
+
+    boolean collects(String key) {
+        return SystemKeys.contains(key)
+                ? ofRollouts && key.startsWith(ROLLOUTS)
+                : key.startsWith(KeyWriters.PREFIX) != ofRollouts;
     }
 
     List<KeyWrite> all() {
@@ -106,7 +115,7 @@ final class KeyHistory implements SimulationObserver {
         Map<String, KeyWrite> replaced = new HashMap<>();
         for (Change change : record.changes()) {
             KeyEntry entry = host.replica().map().find(change.key());
-            if (entry != null) {
+            if (entry != null && collects(change.key())) {
                 Violation.unless(
                         record.timestamp() > entry.version().timestamp(),
                         "a write on %s cannot replace %s",
@@ -147,7 +156,7 @@ final class KeyHistory implements SimulationObserver {
     private void add(SimulatedHost host, StateRecordId id, StateRecord record) {
         Request request = prepared.remove(new Prepared(host, record.timestamp()));
         for (Change change : record.changes()) {
-            if (SystemKeys.contains(change.key()) && !change.key().startsWith(ROLLOUTS)) {
+            if (!collects(change.key())) {
                 continue;
             }
             KeyWrite write = new KeyWrite(all.size(), change, new WriteVersion(record.timestamp(), id), host);
@@ -180,7 +189,9 @@ final class KeyHistory implements SimulationObserver {
     @Override
     public void keysChanged(SimulatedHost host, List<StateEvent> events) {
         for (StateEvent event : events) {
-            if (event instanceof StateEvent.Conflict(KeyEntry lost, KeyEntry _) && !SystemKeys.contains(lost.key())) {
+            if (event instanceof StateEvent.Conflict(KeyEntry lost, KeyEntry _)
+                    && !SystemKeys.contains(lost.key())
+                    && collects(lost.key())) {
                 KeyWrite original = find(lost).original;
                 if (original != null) {
                     original.isReported = true;

@@ -25,6 +25,7 @@ public final class KeyWorkload {
     private final ReappearanceChecker reappearance;
     private final MapConvergence convergence;
     private final LostWriteCheck lostWrites;
+    private final HistoryCheck earlierValues;
 
     /// @param steps how often [#write] and [#step] are called
     public KeyWorkload(Simulation simulation, SplittableRandom random, int steps) {
@@ -39,7 +40,7 @@ public final class KeyWorkload {
             simulation.useKeys();
         }
         writers = new KeyWriters(random.split(), keys);
-        KeyHistory history = new KeyHistory(simulation);
+        KeyHistory history = new KeyHistory(simulation, false);
         Holders holders = new Holders(simulation, history);
         Strangers strangers = new Strangers(simulation, history, holders);
         Lifetimes lifetimes = new Lifetimes(simulation, history, holders, strangers);
@@ -61,6 +62,8 @@ public final class KeyWorkload {
             watchers.add(new RoamingWatcher(simulation, holders, random.split(), steps));
         }
         watchers.forEach(simulation::observe);
+        earlierValues = new HistoryCheck(simulation, history, holders, random.split());
+        simulation.observe(earlierValues);
     }
 
     /// See [KeyWriters#useNewerFormat].
@@ -74,6 +77,7 @@ public final class KeyWorkload {
 
     public void step() {
         watchers.forEach(RoamingWatcher::step);
+        earlierValues.step();
         readiness.step();
     }
 
@@ -85,6 +89,7 @@ public final class KeyWorkload {
     public void finish() {
         convergence.await();
         lostWrites.run();
+        earlierValues.finish();
         finishWatchers();
         readiness.step();
     }

@@ -17,6 +17,8 @@ import java.util.TreeMap;
 /// Clients that set and delete keys: alone or in batches, with lifetimes, with conditions, and with a quorum.
 final class KeyWriters {
 
+    static final String PREFIX = "k";
+
     private static final int MAX_TTL_MILLIS = 20_000;
 
     private final SplittableRandom random;
@@ -48,7 +50,7 @@ final class KeyWriters {
         }
         Map<String, Draft> drafts = new TreeMap<>();
         for (int k = random.nextInt(4) == 0 ? 3 : 1; k > 0; k--) {
-            String key = "k" + random.nextInt(keys);
+            String key = PREFIX + random.nextInt(keys);
             byte[] value = ("v" + ++lastValue).getBytes(UTF_8);
             drafts.put(
                     key,

@@ -91,7 +91,7 @@ final class ReappearanceChecker implements SimulationObserver {
     }
 
     private void check(SimulatedHost host, KeyEntry entry) {
-        if (entry != null && !host.runsRelease02()) {
+        if (entry != null && history.collects(entry.key()) && !host.runsRelease02()) {
             KeyWrite write = history.find(entry);
             Violation.unless(
                     !disappeared(host).remove(write) || isAliveByClockOfOtherHost(host, write),

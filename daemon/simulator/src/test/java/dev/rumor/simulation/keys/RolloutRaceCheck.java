@@ -36,7 +36,7 @@ final class RolloutRaceCheck {
 
     RolloutRaceCheck(Simulation simulation) {
         this.simulation = simulation;
-        this.history = new KeyHistory(simulation);
+        this.history = new KeyHistory(simulation, true);
         this.holders = new Holders(simulation, history);
         this.strangers = new Strangers(simulation, history, holders);
         List.of(history, holders, strangers).forEach(simulation::observe);

@@ -40,7 +40,7 @@ public final class RolloutWorkload {
     private final RolloutRaceCheck races;
     private final RolloutConvergence convergence;
     private final List<StagedWatcher> watchers = new ArrayList<>();
-    private final int maxKeys;
+
     private final int maxSoakMillis;
 
     /// One of this number of steps has a request.
@@ -59,7 +59,7 @@ public final class RolloutWorkload {
         this.random = random;
         this.keys = List.of("a", "b", "c").subList(0, 1 + random.nextInt(3));
         // A map near its limit forgets deletions at once.
-        this.maxKeys = random.nextInt(4) == 0 ? keys.size() + 1 : 100_000;
+        int maxKeys = random.nextInt(4) == 0 ? keys.size() + 1 : 100_000;
         simulation.useKeys(new Limits(maxKeys, 1L << 30, 1 << 20));
         this.applications = new Applications(simulation);
         this.races = new RolloutRaceCheck(simulation);
@@ -100,7 +100,7 @@ public final class RolloutWorkload {
     private Draft change(String key) {
         return deletes && random.nextInt(4) == 0
                 ? Draft.delete(key)
-                : Draft.put(key, ("v" + ++lastValue).getBytes(UTF_8));
+                : Draft.put(key, ("w" + ++lastValue).getBytes(UTF_8));
     }
 
     private void start(SimulatedHost host) {
@@ -179,7 +179,8 @@ public final class RolloutWorkload {
 
     /// A full map refuses new keys, also in a rollout.
     private boolean hasRoom() {
-        return simulation.host(0).replica().map().size() < maxKeys;
+        return simulation.host(0).replica().map().size()
+                < simulation.keyLimits().maxKeys();
     }
 
     private Map<String, Phase> settle() {

@@ -43,6 +43,10 @@ enum Feature {
     UNIFORM,
     /// Values reach all hosts at once. Without this feature, all clusters have connections and run rollouts.
     UNSTAGED,
+    /// Commits of the keys are slow, or fail.
+    COMMITS,
+    /// Members have too little memory for the keys.
+    SMALL,
     /// Broken links, gateways, slow members and the other [Outages].
     OUTAGES,
     /// The failure detector. Without this feature, all hosts run release 0.3, and the checks of the detector still

@@ -163,9 +163,14 @@ record Scenario(
         return usesConnections && (seed % 2 == 0 || without.contains(Feature.KEYLESS) || hasUpgrades());
     }
 
-    /// Whether operators run rollouts. They replace the other clients that write keys.
+    /// Whether operators run rollouts. In half of these scenarios, other clients write keys too.
     boolean hasRollouts() {
-        return without.contains(Feature.UNSTAGED);
+        return without.contains(Feature.UNSTAGED)
+                || usesConnections && seed % 16 == 4 && hasDetector() && !hasUpgrades();
+    }
+
+    boolean hasSmallMembers() {
+        return seed % 17 < 3 && !without.contains(Feature.SMALL);
     }
 
     /// Whether the hosts run different releases, see [Upgrades].
@@ -257,7 +262,8 @@ record Scenario(
                         + (existingCluster ? "existing cluster" : "joining") + ", "
                         + (usesConnections ? "connections" : "datagrams") + (hasSecurity() ? ", security" : "")
                         + (hasUpgrades() ? ", upgrades" : "") + (zone(hosts - 1).isEmpty() ? "" : ", zones")
-                        + (isTransient(1) ? ", transient members" : ""),
+                        + (isTransient(1) ? ", transient members" : "") + (hasRollouts() ? ", rollouts" : "")
+                        + (usesKeys() && hasSmallMembers() ? ", small members" : ""),
                 gossip + ", " + tree + ", delivery budget " + deliveryBudget + ", forget after " + forgetAfter,
                 retention.equals(Settings.Retention.DEFAULT) ? "unlimited retention" : retention.toString(),
                 network.toString(),

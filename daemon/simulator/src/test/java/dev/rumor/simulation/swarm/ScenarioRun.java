@@ -53,6 +53,9 @@ final class ScenarioRun {
     /// Null if the scenario has no rollouts.
     private final RolloutWorkload rollouts;
 
+    /// Null if the hosts have no keys.
+    private final StoreFaults storeFaults;
+
     /// Null if all hosts run the same release.
     private final Upgrades upgrades;
 
@@ -83,9 +86,8 @@ final class ScenarioRun {
         this.rollouts = scenario.hasRollouts()
                 ? new RolloutWorkload(simulation, keyRandom, scenario.steps(), scenario.maxStepMillis())
                 : null;
-        this.keys = scenario.usesKeys() && rollouts == null
-                ? new KeyWorkload(simulation, keyRandom, scenario.steps())
-                : null;
+        this.keys = scenario.usesKeys() ? new KeyWorkload(simulation, keyRandom.split(), scenario.steps()) : null;
+        this.storeFaults = keys == null && rollouts == null ? null : new StoreFaults(simulation, scenario);
         this.upgrades = scenario.hasUpgrades()
                 ? new Upgrades(simulation, new SplittableRandom(Long.reverseBytes(scenario.seed())), scenario.steps())
                 : null;
@@ -143,6 +145,9 @@ final class ScenarioRun {
             if (upgrades != null) {
                 upgrades.step();
             }
+            if (storeFaults != null) {
+                storeFaults.step();
+            }
             if (keys != null) {
                 keys.write(simulation.host(step % scenario.hosts()));
             }
@@ -161,6 +166,9 @@ final class ScenarioRun {
             upgrades.upgradeAll();
         }
         restartStoppedNodes();
+        if (storeFaults != null) {
+            storeFaults.repair();
+        }
         repairEverything();
         // Rollouts write records and cut hosts off, so the logs converge only after them.
         Map<String, Long> outcomes = rollouts == null ? Map.of() : rollouts.finish();

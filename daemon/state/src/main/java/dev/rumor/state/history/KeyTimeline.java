@@ -24,7 +24,7 @@ public record KeyTimeline(
     /// The time until which the history can lack writes that precede this index, or 0.
     ///
     /// @param index the size of [#all] for the writes after the last one
-    long gapBefore(int index) {
+    public long gapBefore(int index) {
         Revision before = index == 0 ? null : all.get(index - 1);
         boolean needsDeletion =
                 before != null && !before.isDeletion() && before.lifetime().isPermanent();
