@@ -8,6 +8,9 @@ import dev.rumor.client.KeyChange;
 import dev.rumor.client.Revert;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
+import dev.rumor.state.apply.Commit;
+import dev.rumor.state.apply.StoredKeys;
+import dev.rumor.state.cluster.ClusterNotes;
 import dev.rumor.state.entry.Change;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.KeyEntry;
@@ -17,72 +20,78 @@ import dev.rumor.state.entry.StateEvent;
 import dev.rumor.state.entry.StateRecord;
 import dev.rumor.state.entry.StateRecordId;
 import dev.rumor.state.entry.Writes;
-import dev.rumor.state.map.Snapshot;
+import dev.rumor.state.history.HistoryRecorder;
+import dev.rumor.state.history.HistoryView;
+import dev.rumor.state.history.StoredHistory;
 import dev.rumor.state.map.StateMap;
+import dev.rumor.state.map.StoredMap;
 import dev.rumor.state.map.WriterState;
-import java.io.IOException;
-import java.nio.ByteBuffer;
+import dev.rumor.storage.keys.FillableStore;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import org.slf4j.helpers.NOPLogger;
+import java.util.function.Function;
 
-/// A map, its record log and its history, on a disk that a test can fill.
-final class HistoryHost implements AutoCloseable {
+/// A map, its record log and its store, on a disk that a test can fill.
+public final class HistoryHost implements AutoCloseable {
 
     private static final Origin ORIGIN = new Origin("n1", 1);
+    private static final Commit.Notes NOTES = new Commit.Notes(ClusterNotes.NEW.encode(), new byte[0], false);
 
     private record Logged(StateRecordId id, long clock, StateRecord record) {}
 
-    private final ScheduledExecutorService loop = Executors.newSingleThreadScheduledExecutor();
     private final List<Logged> unsaved = new ArrayList<>();
-    private final Path directory;
-    private StateMap map = new StateMap();
-    private Snapshot saved = map.snapshot();
-    private KeyHistory history;
+    private final List<String> warnings = new ArrayList<>();
+    private final FillableStore rows;
+    private StoredKeys keys;
+    private StateMap map;
+    private HistoryRecorder history;
+    private boolean isComplete;
     private long timestamp;
     private long maxBytes = 1 << 20;
-    private volatile boolean isFull;
 
     /// The map at the beginning of a gap; null while the history gets the records.
     private StateMap beforeGap;
 
-    HistoryHost(Path directory) {
-        this.directory = directory;
+    /// Creates the store if the directory has none.
+    public HistoryHost(Path directory) {
+        rows = new FillableStore(directory);
+        if (!directory.resolve("keys.db").toFile().exists()) {
+            StoredKeys.create(rows, NOTES.cluster(), 0);
+            rows.commit();
+        }
         start(10);
     }
 
     private void start(int values) {
-        HistoryMedium disk = new DiskMedium(directory) {
-            @Override
-            public void append(String name, ByteBuffer bytes) throws IOException {
-                super.append(name, isFull ? bytes.slice().limit(bytes.remaining() / 2) : bytes);
-                if (isFull) {
-                    throw new IOException("No space left on device");
-                }
-            }
-        };
-        var options = new HistoryOptions(Optional.of(directory), values, maxBytes, false, NOPLogger.NOP_LOGGER);
-        history = new KeyHistory(disk, options, map, false, loop, () -> {});
+        keys = new StoredKeys(rows, true, new StoredHistory.Options(values, maxBytes, maxBytes / 4), warnings::add);
+        StoredMap.Loaded loaded = keys.load(Long.MAX_VALUE).map();
+        isComplete = loaded.isComplete();
+        map = new StateMap(loaded.map());
+        history = new HistoryRecorder(map, values, System::currentTimeMillis);
     }
 
-    private void onLoop(Runnable task) {
-        CompletableFuture.runAsync(task, loop).join();
+    public StateMap map() {
+        return map;
+    }
+
+    /// Whether the last start has found all keys.
+    public boolean isComplete() {
+        return isComplete;
+    }
+
+    public List<String> warnings() {
+        return warnings;
     }
 
     void setDiskFull(boolean full) {
-        page("a query waits for the earlier writes");
-        isFull = full;
+        rows.setFull(full);
     }
 
     /// @param value null deletes the key
-    void write(long millis, String key, String value) {
+    public void write(long millis, String key, String value) {
         write(millis, key, value, Lifetime.PERMANENT);
     }
 
@@ -114,10 +123,11 @@ final class HistoryHost implements AutoCloseable {
 
     private void apply(Logged next) {
         LoggedRecord logged = new LoggedRecord(next.id().number(), next.clock(), new byte[0], "", "");
-        onLoop(() -> {
-            history.applying(next.id(), logged, next.record());
-            history.changed(map.apply(next.id(), next.clock(), next.record()));
-        });
+        history.applying(next.id(), logged, next.record());
+        history.changed(map.apply(next.id(), next.clock(), next.record()), true);
+        if (history.memory() > maxBytes / 4) {
+            commit();
+        }
     }
 
     /// The history sees only the result of these writes, as in a copy of the map.
@@ -134,8 +144,8 @@ final class HistoryHost implements AutoCloseable {
             }
         }
         beforeGap = null;
-        onLoop(history::recordsMissed);
-        onLoop(() -> history.changed(events));
+        history.recordsMissed();
+        history.changed(events, false);
         if (readsLast) {
             apply(unsaved.getLast());
         }
@@ -145,7 +155,7 @@ final class HistoryHost implements AutoCloseable {
     /// A comparison deletes a value under its own version, which the next write names as its predecessor.
     void deleteByComparison(String key) {
         KeyEntry before = map.find(key);
-        onLoop(() -> history.changed(List.of(new StateEvent.Changed(before, tombstone(before)))));
+        history.changed(List.of(new StateEvent.Changed(before, tombstone(before))), false);
     }
 
     private static KeyEntry tombstone(KeyEntry of) {
@@ -157,8 +167,8 @@ final class HistoryHost implements AutoCloseable {
         map.expire(millis);
     }
 
-    void purge(long millis, String key) {
-        Draft purge = Purges.draft(key, map);
+    public void purge(long millis, String key) {
+        Draft purge = KeyHistory.purge(key, map);
         append(ORIGIN, millis, new Change(purge.key(), purge.value(), Lifetime.PERMANENT, new Writes(0, List.of())));
     }
 
@@ -167,41 +177,54 @@ final class HistoryHost implements AutoCloseable {
         restart(10);
     }
 
-    void forgetDeletions() {
+    public void forgetDeletions() {
         map.setPresence(ORIGIN, WriterState.REACHABLE);
         map.removeTombstones();
     }
 
-    /// Saves the map, and trims the whole log.
-    void save() {
-        saved = map.snapshot();
-        unsaved.clear();
-        onLoop(() -> history.mapIsSaved(saved));
+    /// Commits, and trims the whole log if that succeeds.
+    public Commit.Result save() {
+        Commit.Result result = commit();
+        if (result.isDurable()) {
+            unsaved.clear();
+        }
+        return result;
+    }
+
+    private Commit.Result commit() {
+        return keys.commit(new Commit(history.take(), map.takeUnsavedKeys(), NOTES), () -> false);
     }
 
     /// @param values the setting `history-values`
     void restart(int values) {
-        stop();
-        map = new StateMap(saved);
-        start(values);
-        unsaved.forEach(this::apply);
+        commit();
+        crash(values);
     }
 
-    HistoryPage page(String key) {
-        HistoryPager pager = new HistoryPager(HistoryQuery.ofKey(key));
-        CompletableFuture<HistoryPage> page = new CompletableFuture<>();
-        onLoop(() -> history.query(key, false, view -> pager.read(view, any -> true), page));
-        return page.join();
+    /// Starts with the last commit, and applies the later records of the log.
+    public void crash(int values) {
+        rows.close();
+        start(values);
+        unsaved.stream()
+                .filter(each -> each.id().number() > map.applied(each.id().origin()))
+                .toList()
+                .forEach(this::apply);
+    }
+
+    <T> T query(String key, boolean isPrefix, Function<HistoryView, T> query) {
+        return keys.query(history.select(key, isPrefix), key, isPrefix, () -> {}, query);
+    }
+
+    public HistoryPage page(String key) {
+        return query(key, false, view -> new HistoryPager(HistoryQuery.ofKey(key)).read(view, any -> true));
     }
 
     /// The values that the keys of the revert would have afterwards.
-    Map<String, String> after(Revert revert) {
-        CompletableFuture<RevertPlanner.Planned> planned = new CompletableFuture<>();
-        KeyHistory.Query<RevertPlanner.Planned> plan = view -> new RevertPlanner(revert, 1_000).plan(view);
-        onLoop(() -> history.query(revert.key(), revert.isPrefix(), plan, planned));
+    public Map<String, String> after(Revert revert) {
+        var planned = query(revert.key(), revert.isPrefix(), view -> new RevertPlanner(revert, 1_000).plan(view));
         Map<String, String> values = new TreeMap<>();
         map.list(revert.key()).forEach(each -> values.put(each.key(), new String(each.value(), UTF_8)));
-        for (RevertPlanner.Part part : planned.join().parts()) {
+        for (RevertPlanner.Part part : planned.parts()) {
             for (KeyChange each : part.changes()) {
                 values.compute(each.key(), (key, old) -> each.value() == null ? null : new String(each.value(), UTF_8));
             }
@@ -209,15 +232,8 @@ final class HistoryHost implements AutoCloseable {
         return values;
     }
 
-    private void stop() {
-        page("a stop waits only a few seconds for the earlier writes");
-        onLoop(history::close);
-        history.awaitEnd();
-    }
-
     @Override
     public void close() {
-        stop();
-        loop.shutdown();
+        rows.close();
     }
 }

@@ -20,6 +20,7 @@ import dev.rumor.client.Wait;
 import dev.rumor.client.security.Rights;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
+import dev.rumor.storage.Disk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -91,8 +92,10 @@ class HistoryOfNodesTest {
 
     private String historyFiles() throws IOException {
         StringBuilder all = new StringBuilder();
-        for (String name : new DiskMedium(directory).sizes().keySet()) {
-            all.append(new String(Files.readAllBytes(directory.resolve(name)), UTF_8));
+        for (String name : Disk.of(directory).fileNames()) {
+            if (name.startsWith("keys.db") || name.startsWith("history")) {
+                all.append(new String(Files.readAllBytes(directory.resolve(name)), UTF_8));
+            }
         }
         return all.toString();
     }

@@ -2,6 +2,7 @@ package dev.rumor.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rumor.api.NodeException;
 import dev.rumor.client.Revert;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
-import java.util.concurrent.CompletionException;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -74,6 +74,7 @@ class RandomRevertsTest {
             case 7, 8 -> host.forgetDeletions();
             case 9 ->
                 host.copy(random.nextBoolean(), () -> IntStream.range(0, 5).forEach(k -> write(host, false)));
+            case 10 -> host.crash(10);
             default -> {}
         }
     }
@@ -88,7 +89,7 @@ class RandomRevertsTest {
                     .as("seed %d, '%s' from second %d to %d", seed, key, states.size() - 1, second)
                     .isEqualTo(expected);
             accepted++;
-        } catch (CompletionException refusal) {
+        } catch (NodeException refusal) {
             assertThat(refusal).hasMessageFindingMatch("does not reach back|has no history");
             refused++;
         }

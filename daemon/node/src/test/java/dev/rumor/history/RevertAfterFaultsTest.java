@@ -48,6 +48,13 @@ class RevertAfterFaultsTest {
         assertThatThrownBy(() -> host.after(revert)).hasMessageContaining(reason);
     }
 
+    /// The refused revisions no longer fit into memory, so the next commit saves only the map.
+    private void overflowAndFreeTheDisk(long millis) {
+        host.write(millis, "large/1", "x".repeat(300_000));
+        host.write(millis, "large/2", "x".repeat(300_000));
+        host.setDiskFull(false);
+    }
+
     @Test
     void aFullDiskLeavesAGapAndTheHistoryContinuesWhenThereIsRoom() {
         host.write(hour(1), "a", "1");
@@ -56,11 +63,11 @@ class RevertAfterFaultsTest {
         host.setDiskFull(true);
         host.write(hour(3), "a", "3");
         host.write(hour(4), "a", "4");
+        overflowAndFreeTheDisk(hour(4));
         host.save();
         host.restart(10);
         assertRefused(Revert.ofKey("a"), TOO_SHORT);
 
-        host.setDiskFull(false);
         host.write(hour(5), "a", "5");
         host.save();
         host.restart(10);
@@ -78,9 +85,7 @@ class RevertAfterFaultsTest {
         host.write(hour(2), "p/gone", null);
         host.write(hour(3), "other", "1");
         host.forgetDeletions();
-        host.save();
-        host.restart(10);
-        host.setDiskFull(false);
+        overflowAndFreeTheDisk(hour(3));
         host.save();
         host.restart(10);
 

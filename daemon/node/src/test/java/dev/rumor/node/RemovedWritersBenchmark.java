@@ -2,18 +2,15 @@ package dev.rumor.node;
 
 import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.state.map.Snapshot;
-import dev.rumor.storage.DataDirectory;
-import dev.rumor.storage.log.DurableStore;
-import dev.rumor.storage.log.Store;
+import dev.rumor.state.map.StoredMap;
+import dev.rumor.state.store.RowStore;
+import dev.rumor.storage.keys.SqliteRowStore;
 import dev.rumor.wire.CursorCodec;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.function.Consumer;
 
 /// Measures the cursor, the saved keys and the start of a node after [ShortLivedWriters] whose records have expired.
 /// Start it like [KeysBenchmark], with a new directory and the number of writers.
@@ -35,15 +32,14 @@ final class RemovedWritersBenchmark {
                         (System.nanoTime() - begin) / 1_000_000, node.list("").size());
             }
         }
-        withStore(path, store -> print(store.savedState(Long.MAX_VALUE)));
-    }
-
-    private static void print(Snapshot saved) {
-        System.out.printf(
-                "%d origins, a cursor of %d characters, a snapshot of %d bytes%n",
-                saved.versionVector().size(),
-                new CursorCodec("default").encode(saved.cursor()).length(),
-                saved.encode(Integer.MAX_VALUE).next().length);
+        try (RowStore rows = new SqliteRowStore(path)) {
+            Snapshot saved = new StoredMap(rows).load(Long.MAX_VALUE).map();
+            System.out.printf(
+                    "%d origins, a cursor of %d characters, a store of %d bytes%n",
+                    saved.versionVector().size(),
+                    new CursorCodec("default").encode(saved.cursor()).length(),
+                    Files.size(path.resolve(SqliteRowStore.NAME)));
+        }
     }
 
     private static void run(Path path, Duration time) throws IOException, InterruptedException {
@@ -57,14 +53,5 @@ final class RemovedWritersBenchmark {
                         Map.of("name", "n1", "listen", "127.0.0.1:0", "data-dir", path.toString(), "retain-for", "1s")))
                 .ready()
                 .join();
-    }
-
-    private static void withStore(Path path, Consumer<Store> action) throws IOException {
-        try (ExecutorService loop = Executors.newSingleThreadExecutor();
-                Store store = new DurableStore(
-                        DataDirectory.open(path, "n1"), 1 << 28, event -> {}, loop, (count, nanos) -> {})) {
-            store.open(System.currentTimeMillis());
-            CompletableFuture.runAsync(() -> action.accept(store), loop).join();
-        }
     }
 }

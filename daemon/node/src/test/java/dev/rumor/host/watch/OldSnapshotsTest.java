@@ -59,17 +59,4 @@ class OldSnapshotsTest {
         assertThatThrownBy(oldest::hasNext).isInstanceOf(NodeException.class).hasMessageContaining("try again");
         assertThat(newest).toIterable().hasSize(10);
     }
-
-    @Test
-    void theMapWaitsForASaveThatHoldsTooManyOldValues() {
-        snapshots.start(0, 15 * VALUE_BYTES);
-        write(10);
-        snapshots.saveStarted();
-        write(3);
-        assertThat(snapshots.mustWaitForSave()).isFalse();
-        write(3);
-        assertThat(snapshots.mustWaitForSave()).isTrue();
-        snapshots.saveEnded();
-        assertThat(snapshots.mustWaitForSave()).isFalse();
-    }
 }

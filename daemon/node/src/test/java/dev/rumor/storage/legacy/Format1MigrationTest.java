@@ -2,6 +2,7 @@ package dev.rumor.storage.legacy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rumor.protocol.Effect;
@@ -88,7 +89,9 @@ class Format1MigrationTest {
                             log.origin(), runs.getLast().end().number(), log.last());
                 }
             }
-            assertThat(store.durableStore.savedState(Long.MAX_VALUE)).isNotNull();
+        }
+        try (Disk.File state = disk.open(StateFile.NAME)) {
+            assertThatNoException().isThrownBy(() -> new StateFile(state).read(entry -> {}));
         }
         assertThat(disk.fileNames()).noneMatch(name -> name.startsWith("migration"));
         return records;

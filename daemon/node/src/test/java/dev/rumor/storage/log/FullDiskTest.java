@@ -10,15 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rumor.protocol.Effect.Removable;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.log.Origin;
-import dev.rumor.state.entry.Change;
-import dev.rumor.state.entry.Lifetime;
-import dev.rumor.state.entry.StateRecord;
-import dev.rumor.state.entry.StateRecordId;
-import dev.rumor.state.entry.Writes;
-import dev.rumor.state.map.Snapshot;
-import dev.rumor.state.map.StateMap;
 import java.io.IOException;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class FullDiskTest {
@@ -73,7 +65,7 @@ class FullDiskTest {
         }
     }
 
-    /// A save of the keys that fails deletes its file, so the disk has space again at once.
+    /// A commit of the keys that fails shortens its file, so the disk has space again at once.
     @Test
     void aDiskThatIsFullOnlyForAMomentDoesNotStopTheLog() throws IOException {
         try (TestStore store = TestStore.create(disk)) {
@@ -84,30 +76,6 @@ class FullDiskTest {
             store.await(() -> !store.events.isEmpty());
             assertThat(store.events).containsExactly(new Event.Stored(A, position(A, 3), position(A, 4)));
         }
-    }
-
-    @Test
-    void aSaveOfTheKeysLeavesSpaceForTheLogAndKeepsTheOldFile() throws IOException {
-        StateFile file = new StateFile(disk);
-        file.save(keys(1), () -> false);
-        disk.setFreeSpace(3 << 20);
-        assertThatThrownBy(() -> file.save(keys(40), () -> false)).hasMessageContaining("too little space");
-        assertThat(disk.minFreeSpace()).isGreaterThan(1 << 20);
-        assertThat(disk.fileNames()).containsExactly("state");
-        assertThat(file.load(Long.MAX_VALUE).stream("")).hasSize(1);
-
-        disk.setFreeSpace(10 << 20);
-        assertThat(file.save(keys(40), () -> false)).isTrue();
-    }
-
-    private static Snapshot keys(int count) {
-        StateMap map = new StateMap();
-        for (int k = 1; k <= count; k++) {
-            Change change =
-                    new Change("k" + k, new byte[LARGE_RECORD_BYTES], Lifetime.PERMANENT, new Writes(0, List.of()));
-            map.apply(new StateRecordId(A, k), k, new StateRecord(k, List.of(change)));
-        }
-        return map.snapshot();
     }
 
     @Test
