@@ -28,6 +28,7 @@ import dev.rumor.proto.client.v2.MembersRequest;
 import dev.rumor.proto.client.v2.NewRecord;
 import dev.rumor.proto.client.v2.StatusRequest;
 import dev.rumor.proto.client.v2.WatchRequest;
+import dev.rumor.proto.client.v2.WriteReply;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -521,18 +522,29 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
         return HistoryMapper.fromProtobuf(reply.getRevert(), wait);
     }
 
-    /// Removes all values of a key except the current one from the history of all members. Needs the right `admin`.
+    /// Removes all values of a key except the current one from all members. Needs the right `admin`.
     public Acknowledgement purgeHistory(String key) {
         return purgeHistory(key, Wait.local());
     }
 
     /// Like [#purgeHistory(String)], and waits until other members have stored the request.
     public Acknowledgement purgeHistory(String key, Wait wait) {
+        return purgeHistory(key, wait, false).acknowledgement();
+    }
+
+    /// Like [#purgeHistory(String, Wait)], and returns where the values remain.
+    ///
+    /// @param deleteBroadcasts whether the members may delete retained broadcasts that precede the values
+    public Purged purgeHistory(String key, Wait wait, boolean deleteBroadcasts) {
         Arguments.required(key, "key");
         Arguments.required(wait, "wait");
-        ClientRequest.Builder request = ClientRequest.newBuilder().setPurge(HistoryMapper.purgeRequest(key, "", wait));
-        ClientReply reply = historyRequest(request, wait.within(), AnsweredCase.WRITE);
-        return ProtobufMapper.fromProtobuf(reply.getWrite().getWritten(), wait);
+        ClientRequest.Builder request = ClientRequest.newBuilder()
+                .setPurge(HistoryMapper.purgeRequest(key, "", wait).setDeleteBroadcasts(deleteBroadcasts));
+        WriteReply reply =
+                historyRequest(request, wait.within(), AnsweredCase.WRITE).getWrite();
+        return new Purged(
+                ProtobufMapper.fromProtobuf(reply.getWritten(), wait),
+                reply.hasErasure() ? reply.getErasure().getRemainsInList() : List.of(Purged.OLDER_RELEASE));
     }
 
     private ClientReply historyRequest(ClientRequest.Builder request, Duration extraTime, AnsweredCase expected) {

@@ -6,6 +6,7 @@ import dev.rumor.client.HistoryEntry;
 import dev.rumor.client.HistoryPage;
 import dev.rumor.client.HistoryQuery;
 import dev.rumor.client.KeyAttributes;
+import dev.rumor.client.Purged;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.Wait;
 import dev.rumor.client.text.HistoryJson;
@@ -42,6 +43,7 @@ final class HistoryCommand implements Callable<Integer> {
     private long limit = Long.MAX_VALUE;
     private boolean diff;
     private boolean purge;
+    private boolean deleteBroadcasts;
     private boolean yes;
     private boolean json;
     private final CommandBuilder command = new CommandBuilder("history", this, DESCRIPTION);
@@ -66,8 +68,12 @@ final class HistoryCommand implements Callable<Integer> {
                 .flag("--json", "Print JSON: one object per line.", on -> json = on)
                 .flag(
                         "--purge",
-                        "Remove the earlier values of KEY from the history of all members. Needs the right admin.",
+                        "Erase the earlier values of KEY on all members. Needs the right admin.",
                         on -> purge = on)
+                .flag(
+                        "--delete-broadcasts",
+                        "With --purge: delete retained broadcasts if the record log cannot lose the values otherwise.",
+                        on -> deleteBroadcasts = on)
                 .flag("--yes", "With --purge: do not ask for confirmation.", on -> yes = on)
                 .parameter(
                         CommandBuilder.positional(0, "KEY", false, "An existing or deleted key."),
@@ -89,6 +95,7 @@ final class HistoryCommand implements Callable<Integer> {
         require((key == null) != (prefix == null), "history needs either KEY or --prefix");
         require(!diff || !json, "--diff and --json cannot be combined");
         require(purge || !yes && wait.isLocal(), "--yes and --wait need --purge");
+        require(purge || !deleteBroadcasts, "--delete-broadcasts needs --purge");
         require(
                 !purge || key != null && !diff && limit == Long.MAX_VALUE,
                 "--purge excludes --prefix, --diff and --limit");
@@ -96,7 +103,9 @@ final class HistoryCommand implements Callable<Integer> {
                 key != null ? HistoryQuery.ofKey(key) : HistoryQuery.ofPrefix(Objects.requireNonNull(prefix));
         if (purge && !yes) {
             require(stdio.isInteractive(), "not a terminal; use --yes to confirm");
-            if (!stdio.confirm("Remove the earlier values of '" + key + "' on all members? This cannot be undone.")) {
+            String others = deleteBroadcasts ? ", and the retained broadcasts before them," : "";
+            if (!stdio.confirm("Remove the earlier values of '" + key + "'" + others
+                    + " on all members? This cannot be undone.")) {
                 stdio.printError("nothing was purged");
                 return ExitCode.FAILED.number();
             }
@@ -176,10 +185,25 @@ final class HistoryCommand implements Callable<Integer> {
                 return ExitCode.NOT_FOUND.number();
             }
         }
-        Acknowledgement result = client.purgeHistory(query.key(), wait);
-        stdio.printError("purged the history; the record log and the saved keys of each member can contain the values "
-                + "until they are trimmed or saved again");
-        stdio.out().println(json ? JsonFormat.acknowledgement(result, 0, !wait.isLocal()) : result.first());
+        Purged purged = client.purgeHistory(query.key(), wait, deleteBroadcasts);
+        if (purged.remainsIn().isEmpty()) {
+            stdio.printError("purged the values; each member removes them from its record log within seconds");
+        }
+        purged.remainsIn()
+                .forEach(place -> stdio.printError("purged the history, but the values remain " + describe(place)));
+        Acknowledgement result = purged.acknowledgement();
+        stdio.out().println(json ? JsonFormat.purged(purged, !wait.isLocal()) : result.first());
         return MissingReceipts.report(result, wait, stdio);
+    }
+
+    private static String describe(String place) {
+        return switch (place) {
+            case Purged.RECORD_LOG ->
+                "in the record log (log-*.seg in the data directory of each member) until it is trimmed;"
+                        + " to delete the retained broadcasts before them, repeat the command with --delete-broadcasts";
+            case Purged.OLDER_RELEASE ->
+                "in the record log and the saved keys of members with release 0.3, until these are upgraded";
+            default -> "in the " + place + " until it has ended";
+        };
     }
 }

@@ -6,6 +6,7 @@ import dev.rumor.client.Health;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.Member;
+import dev.rumor.client.Purged;
 import dev.rumor.client.ReadEvent;
 import dev.rumor.client.Receipts;
 import dev.rumor.client.ReceivedRecord;
@@ -93,6 +94,10 @@ public final class JsonFormat {
     public static JsonObject acknowledgement(Acknowledgement result, int index, boolean waited) {
         JsonObject json = new JsonObject().put("id", result.id(index).toString());
         return waited ? json.put("reached", result.reached()).put("missing", result.missing()) : json;
+    }
+
+    public static JsonObject purged(Purged result, boolean waited) {
+        return acknowledgement(result.acknowledgement(), 0, waited).put("remains_in", result.remainsIn());
     }
 
     public static String members(List<Member> members, Versions versions) {

@@ -130,6 +130,9 @@ public sealed interface Event {
     /// member after all logs had lost them.
     record ChangesApplied(Origin origin, long upTo) implements Event {}
 
+    /// These records must leave the log, even if a member lacks them. The host repeats the event until they have left.
+    record ErasureRequested(List<Effect.Removable> records) implements Event {}
+
     /// The replicated map lacks the changes after `applied`, so the node does not confirm these records until
     /// [ChangesApplied]. Precedes the [Stored] event for the records up to `upTo`.
     record ChangesPending(Origin origin, long applied, long upTo) implements Event {}

@@ -183,6 +183,7 @@ public final class Node implements Links.Listener, Routing.Listener {
                 directory.applied(applied);
                 logs.applied(applied);
             }
+            case Event.ErasureRequested erasure -> retention.erase(erasure.records());
             case Event.ChangesPending pending -> logs.pending(pending);
             case Event.DetailChanged detail -> presence.setDetail(detail.name(), detail.value());
             case Event.StoreFailed failed -> context.stop(failed.reason());

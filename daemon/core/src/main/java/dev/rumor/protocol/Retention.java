@@ -53,6 +53,7 @@ final class Retention {
     private final Attempt normal = new Attempt();
     private final Attempt early = new Attempt();
     private boolean isTrimming;
+    private boolean isErasing;
     private long nextCheck;
     private long bytesAtCheck;
     private long nextAgeCheck;
@@ -115,6 +116,18 @@ final class Retention {
                     .map(each -> new Effect.Removable(each.origin(), each.upTo(), true))
                     .toList();
             trim(new Attempt(), expired, limits.bytes());
+        }
+    }
+
+    /// Does nothing while a trim is in progress.
+    void erase(List<Effect.Removable> records) {
+        if (!isTrimming) {
+            isTrimming = true;
+            isErasing = true;
+            context.add(new Effect.Trim(records, limits.maxBytes(), 0)
+                    .limitedTo(origin -> logs.get(origin) == null
+                            ? 0
+                            : logs.get(origin).stored().number()));
         }
     }
 
@@ -238,14 +251,16 @@ final class Retention {
     }
 
     void trimmed(Event.Trimmed event) {
+        boolean wasErasing = isErasing;
         isTrimming = false;
+        isErasing = false;
         if (event.bytes() > 0) {
             freedBytes += event.bytes();
             progressAt = context.now();
             normal.removable = List.of();
             early.removable = List.of();
         }
-        if (event.logs().stream().anyMatch(this::isEarly)) {
+        if (!wasErasing && event.logs().stream().anyMatch(this::isEarly)) {
             context.warn(
                     Effect.Warn.Kind.TRIMMED_EARLY,
                     "the record log has almost reached its limit of " + limits.maxBytes()

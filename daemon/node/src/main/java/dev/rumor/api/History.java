@@ -1,8 +1,8 @@
 package dev.rumor.api;
 
-import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.HistoryPage;
 import dev.rumor.client.HistoryQuery;
+import dev.rumor.client.Purged;
 import dev.rumor.client.Revert;
 import dev.rumor.client.RevertPlan;
 import dev.rumor.client.RevertProgress;
@@ -36,7 +36,9 @@ public interface History {
         return revert(revert, note, wait, step -> {});
     }
 
-    /// Removes all values of a key except the current one from the history of all members. Needs the right `admin`
-    /// and the cluster version 0.3. When the future completes, the history files of this node lack the values.
-    CompletableFuture<Acknowledgement> purge(String key, WriteNote note, Wait wait);
+    /// Removes all values of a key except the current one from all members. Needs the right `admin` and the
+    /// cluster version 0.3. When the future completes, the store of this node lacks the values. Its log follows.
+    ///
+    /// @param deleteBroadcasts whether the members may delete retained broadcasts that precede the values
+    CompletableFuture<Purged> purge(String key, boolean deleteBroadcasts, WriteNote note, Wait wait);
 }

@@ -104,9 +104,12 @@ public final class KeyHistory {
         return recorder.purges();
     }
 
-    public static Draft purge(String key, StateMap map) {
+    public static Draft purge(String key, StateMap map, boolean deletesBroadcasts) {
         return Purges.draft(
-                key, HexFormat.of().formatHex(sha256().digest(key.getBytes(StandardCharsets.UTF_8))), map.find(key));
+                key,
+                HexFormat.of().formatHex(sha256().digest(key.getBytes(StandardCharsets.UTF_8))),
+                map.find(key),
+                deletesBroadcasts);
     }
 
     static MessageDigest sha256() {

@@ -162,6 +162,7 @@ public final class NodeMetrics implements NodeObserver, MeterBinder {
             case Event.OriginOpened _, Event.SeedsReached _, Event.AlarmExpired _, Event.StopRequested _ -> {}
             case Event.Connected _, Event.Authenticated _, Event.Disconnected _, Event.SendBufferDrained _ -> {}
             case Event.Stored _, Event.Sent _, Event.NotSent _, Event.StoreFailed _, Event.ChangesApplied _ -> {}
+            case Event.ErasureRequested _ -> {}
             case Event.Receiving _, Event.BroadcastRequested _, Event.WaitCancelled _, Event.StatusRequested _ -> {}
             case Event.DetailChanged _, Event.ChangesPending _ -> {}
         }

@@ -21,6 +21,7 @@ import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.Member;
 import dev.rumor.client.MemberDiagnosis;
+import dev.rumor.client.Purged;
 import dev.rumor.client.ReadEvent;
 import dev.rumor.client.ReadOptions;
 import dev.rumor.client.Receipts;
@@ -337,9 +338,17 @@ public final class Rumor implements AutoCloseable {
         return forApplication(session.history().revert(revert, note(message), requireNonNull(wait, "wait")));
     }
 
-    /// Removes the earlier values of a key from the history of all members, but not from their record logs.
+    /// Removes the earlier values of a key from all members. They remain in a record log that has earlier broadcasts.
     public CompletableFuture<Acknowledgement> purgeHistory(String key) {
-        return forApplication(session.history().purge(requireNonNull(key, "key"), note(""), Wait.local()));
+        return purgeHistory(key, false).thenApply(Purged::acknowledgement);
+    }
+
+    /// Like [#purgeHistory(String)], and returns where the values remain.
+    ///
+    /// @param deleteBroadcasts whether the members may delete retained broadcasts that precede the values
+    public CompletableFuture<Purged> purgeHistory(String key, boolean deleteBroadcasts) {
+        return forApplication(
+                session.history().purge(requireNonNull(key, "key"), deleteBroadcasts, note(""), Wait.local()));
     }
 
     // --- rollouts

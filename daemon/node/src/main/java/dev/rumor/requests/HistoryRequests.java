@@ -8,6 +8,7 @@ import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.HistoryPage;
 import dev.rumor.client.HistoryQuery;
+import dev.rumor.client.Purged;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.Revert;
 import dev.rumor.client.RevertPlan;
@@ -20,15 +21,19 @@ import dev.rumor.history.HistoryPager;
 import dev.rumor.history.KeyHistory;
 import dev.rumor.history.RevertPlanner;
 import dev.rumor.host.records.RequestHandler;
+import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.history.HistoryView;
 import dev.rumor.state.rollout.RolloutProgress;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// The requests of one client for earlier values.
 record HistoryRequests(ClientSession session, KeyRequests keys) implements History {
@@ -201,25 +206,39 @@ record HistoryRequests(ClientSession session, KeyRequests keys) implements Histo
     }
 
     @Override
-    public CompletableFuture<Acknowledgement> purge(String key, WriteNote note, Wait wait) {
+    public CompletableFuture<Purged> purge(String key, boolean deleteBroadcasts, WriteNote note, Wait wait) {
         return session.start(answer -> {
             Checks.key(key, 0);
             Checks.allow(rights().denial(Rights.Action.ADMIN, ""));
             Authorship by = keys.authorship(note);
-            Runnable write = () -> answer.onCancel(
-                    keys.parts().keys().purge(key, by, wait, answer.then(stored -> confirm(stored, answer))));
+            Runnable write = () -> answer.onCancel(keys.parts()
+                    .keys()
+                    .purge(key, deleteBroadcasts, by, wait, answer.then(stored -> confirm(key, stored, answer))));
             keys.whenReadable("", answer, () -> answer.runOnLoop(() -> keys.whenWritable(answer, write)));
         });
     }
 
-    private void confirm(Acknowledgement stored, Answer<Acknowledgement> answer) {
-        keys.parts().keys().commit().whenComplete((result, failure) -> {
-            if (result.problem().isEmpty()) {
-                answer.succeeded(stored);
+    private void confirm(String key, Acknowledgement stored, Answer<Purged> answer) {
+        List<String> places = new ArrayList<>();
+        keys.parts().keys().rollouts().list().stream()
+                .filter(rollout -> !rollout.phase().hasEnded()
+                        && rollout.values().stream().anyMatch(each -> each.key().equals(key)))
+                .forEach(rollout -> places.add("rollout " + rollout.id()));
+        if (keys.parts().node().stateNow().status().members().stream()
+                .anyMatch(each ->
+                        ClusterVersion.supportedBy(each.member().software()).isBefore(ClusterVersion.V0_4))) {
+            places.add(Purged.OLDER_RELEASE);
+        }
+        keys.parts().keys().erase(key).whenComplete((remains, failure) -> {
+            if (failure != null) {
+                answer.failed(partial("the purge is stored, but this node may still have the values", failure));
             } else {
-                answer.failed(new NodeException(
-                        ErrorCode.OUTCOME_UNKNOWN,
-                        "the purge is stored, but this node may still have the values: " + result.problem()));
+                answer.succeeded(new Purged(
+                        stored,
+                        Stream.concat(
+                                        places.stream(),
+                                        Stream.of(Purged.RECORD_LOG).filter(any -> remains))
+                                .toList()));
             }
         });
     }

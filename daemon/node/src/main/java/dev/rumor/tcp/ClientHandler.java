@@ -299,8 +299,9 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
 
     private void purge(long id, Request.Purge request, OrderedReply reply) {
         await(
-                session.history().purge(request.key(), note(request.message()), request.waitFor()),
-                result -> reply.complete(new Reply.Written(id, result, request.waitFor())),
+                session.history()
+                        .purge(request.key(), request.deleteBroadcasts(), note(request.message()), request.waitFor()),
+                result -> reply.complete(new Reply.Purged(id, result, request.waitFor())),
                 failure -> reply.complete(failed(id, failure)));
     }
 

@@ -278,6 +278,11 @@ public final class ClientCodec {
             case Reply.Written written ->
                 message.setWrite(WriteReply.newBuilder()
                         .setWritten(ProtobufMapper.toProtobuf(written.acknowledgement(), written.waitFor())));
+            case Reply.Purged purged ->
+                message.getWriteBuilder()
+                        .setWritten(ProtobufMapper.toProtobuf(purged.result().acknowledgement(), purged.waitFor()))
+                        .getErasureBuilder()
+                        .addAllRemainsIn(purged.result().remainsIn());
             case Reply.Value value ->
                 message.setGet(value.value().map(ClientCodec::value).orElseGet(GetReply::newBuilder));
             case Reply.Rollout rollout ->

@@ -26,7 +26,7 @@ final class HistoryCodec {
     static Request decode(long id, PurgeRequest request) {
         try {
             Wait wait = request.hasWait() ? ProtobufMapper.fromProtobuf(request.getWait()) : Wait.local();
-            return new Request.Purge(id, request.getKey(), request.getMessage(), wait);
+            return new Request.Purge(id, request.getKey(), request.getDeleteBroadcasts(), request.getMessage(), wait);
         } catch (IllegalArgumentException invalid) {
             return ClientCodec.invalid(id, String.valueOf(invalid.getMessage()), 0);
         }

@@ -77,6 +77,8 @@ public sealed interface Reply {
     /// @param waitFor the wait of the request
     record Written(long id, Acknowledgement acknowledgement, Wait waitFor) implements Reply {}
 
+    record Purged(long id, dev.rumor.client.Purged result, Wait waitFor) implements Reply {}
+
     /// The current value of a key.
     record Value(long id, Optional<AttributedValue> value) implements Reply {}
 

@@ -112,7 +112,7 @@ public sealed interface Request {
             implements Request {}
 
     /// Remove the earlier values of a key on all members.
-    record Purge(long id, String key, String message, Wait waitFor) implements Request {}
+    record Purge(long id, String key, boolean deleteBroadcasts, String message, Wait waitFor) implements Request {}
 
     /// Change an instance or a check of this member.
     record Service(long id, ServiceChange change) implements Request {}

@@ -168,7 +168,7 @@ public final class HistoryHost implements AutoCloseable {
     }
 
     public void purge(long millis, String key) {
-        Draft purge = KeyHistory.purge(key, map);
+        Draft purge = KeyHistory.purge(key, map, false);
         append(ORIGIN, millis, new Change(purge.key(), purge.value(), Lifetime.PERMANENT, new Writes(0, List.of())));
     }
 

@@ -185,7 +185,7 @@ class HistoryOfNodesTest {
         assertFails(history.read(HistoryQuery.ofKey("secret"), ""), "'get'");
         assertFails(history.plan(Revert.ofPrefix("", Instant.MAX)), "'get'");
         assertFails(history.revert(Revert.ofKey("open/a b"), WriteNote.NONE, Wait.local()), "'set'");
-        assertFails(history.purge("open/c", WriteNote.NONE, Wait.local()), "'admin'");
+        assertFails(history.purge("open/c", false, WriteNote.NONE, Wait.local()), "'admin'");
     }
 
     @Test

@@ -11,7 +11,9 @@ import dev.rumor.storage.log.MemoryStore;
 import dev.rumor.storage.log.Store;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 
 /// A store that delays the confirmation of stored records until the test calls [#stopDelaying].
 final class SlowStore implements Store {
@@ -120,5 +122,15 @@ final class SlowStore implements Store {
     @Override
     public void close() {
         memory.close();
+    }
+
+    @Override
+    public void scan(ObjLongConsumer<Run> visitor, Consumer<Boolean> done) {
+        memory.scan(visitor, done);
+    }
+
+    @Override
+    public Optional<List<Effect.Removable>> expireParts(long upTo) {
+        return memory.expireParts(upTo);
     }
 }

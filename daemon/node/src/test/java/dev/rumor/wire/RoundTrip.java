@@ -139,7 +139,8 @@ public final class RoundTrip {
                 request.setRevert(HistoryMapper.toProtobuf(revert.revert(), revert.message(), revert.waitFor())
                         .setDryRun(revert.isDryRun()));
             case Request.Purge purge ->
-                request.setPurge(HistoryMapper.purgeRequest(purge.key(), purge.message(), purge.waitFor()));
+                request.setPurge(HistoryMapper.purgeRequest(purge.key(), purge.message(), purge.waitFor())
+                        .setDeleteBroadcasts(purge.deleteBroadcasts()));
             case Request.Write write ->
                 request.setWrite(
                         ProtobufMapper.toProtobuf(write.changes(), write.attributes(), write.waitFor()).toBuilder()

@@ -45,7 +45,16 @@ final class HistoryEndpoint {
         return List.of(
                 Route.get("/v1/history", this::readPrefix, "prefix", "limit", "page"),
                 Route.get("/v1/history/**", this::readKey, "limit", "page", "after"),
-                Route.write("DELETE", "/v1/history/**", 0, this::purge, "message", "author", "wait", "within"),
+                Route.write(
+                        "DELETE",
+                        "/v1/history/**",
+                        0,
+                        this::purge,
+                        "delete_broadcasts",
+                        "message",
+                        "author",
+                        "wait",
+                        "within"),
                 Route.write("POST", "/v1/revert", 0, this::revert, ofPrefix),
                 Route.write("POST", "/v1/revert/**", 0, this::revert, ofKey));
     }
@@ -123,8 +132,14 @@ final class HistoryEndpoint {
         KeyEndpoint.checkWritable(isReadOnly);
         Wait wait = BroadcastEndpoint.parseWait(request);
         return ApiResponse.after(
-                sessions.of(request).history().purge(KeyEndpoint.key(request), KeyEndpoint.note(request), wait),
-                result -> written(result.reached(), JsonFormat.acknowledgement(result, 0, !wait.isLocal())));
+                sessions.of(request)
+                        .history()
+                        .purge(
+                                KeyEndpoint.key(request),
+                                KeyEndpoint.flag(request, "delete_broadcasts"),
+                                KeyEndpoint.note(request),
+                                wait),
+                result -> written(result.acknowledgement().reached(), JsonFormat.purged(result, !wait.isLocal())));
     }
 
     private static ApiResponse written(boolean isReached, JsonObject body) {

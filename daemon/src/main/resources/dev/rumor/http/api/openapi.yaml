@@ -306,25 +306,29 @@ paths:
     delete:
       operationId: purgeKeyHistory
       tags: [keys]
-      summary: Remove the earlier values of a key from the history of all members.
+      summary: Remove the earlier values of a key from the history, the store and the record log of all members.
       description: Needs the right `admin`. The current value remains.
       parameters:
         - { $ref: "#/components/parameters/key" }
+        - name: delete_broadcasts
+          in: query
+          description: Also delete the retained broadcasts that precede the values in the record log.
+          schema: { type: boolean, default: false }
         - { $ref: "#/components/parameters/message" }
         - { $ref: "#/components/parameters/author" }
         - { $ref: "#/components/parameters/wait" }
         - { $ref: "#/components/parameters/within" }
       responses:
         "200":
-          description: This node has removed the values.
+          description: This node has removed the values from its store, and is removing them from its record log.
           content:
             application/json:
-              schema: { $ref: "#/components/schemas/Acknowledged" }
+              schema: { $ref: "#/components/schemas/Purged" }
         "202":
           description: As 200, but not all requested members have stored the change in time. They receive it later.
           content:
             application/json:
-              schema: { $ref: "#/components/schemas/Acknowledged" }
+              schema: { $ref: "#/components/schemas/Purged" }
         "400": { $ref: "#/components/responses/Problem" }
         "401": { $ref: "#/components/responses/Problem" }
         "403": { $ref: "#/components/responses/Problem" }
@@ -1587,6 +1591,25 @@ components:
       required: [id]
       properties:
         id: { $ref: "#/components/schemas/Id" }
+        reached:
+          description: Whether all requested members have stored the record. Only present with `wait`.
+          type: boolean
+        missing:
+          description: The active members that are not known to have stored the record.
+          type: array
+          items: { $ref: "#/components/schemas/Name" }
+      dependentRequired:
+        reached: [missing]
+      additionalProperties: false
+    Purged:
+      type: object
+      required: [id, remains_in]
+      properties:
+        id: { $ref: "#/components/schemas/Id" }
+        remains_in:
+          description: The places in which the values remain, such as `record log`. Empty if they leave all files.
+          type: array
+          items: { type: string }
         reached:
           description: Whether all requested members have stored the record. Only present with `wait`.
           type: boolean

@@ -71,7 +71,7 @@ class HttpRolloutsIT {
     }
 
     @Test
-    void aPurgeHidesTheValuesOfEarlierRollouts() {
+    void aPurgeDeletesTheEarlierRolloutsOfItsKey() {
         http.send(node, "PUT", "/v1/keys/password", "old");
         String path = "/v1/rollouts/" + start("{'changes':[{'key':'password','value':'secret'}],'soak':'1h'}");
         http.send(node, "POST", path + "/abort", "");
@@ -79,7 +79,7 @@ class HttpRolloutsIT {
 
         node.purgeHistory("password").join();
 
-        assertThat(http.get(node, path + "?values").body()).contains("aborted").doesNotContain("secret");
+        assertThat(http.get(node, path + "?values").statusCode()).isEqualTo(404);
         path = "/v1/rollouts/" + start("{'changes':[{'key':'password','value':'later'}],'soak':'1h'}");
         http.send(node, "POST", path + "/abort", "");
         assertThat(http.get(node, path + "?values").body()).contains("later");

@@ -105,7 +105,7 @@ public final class Replica {
                 context, map, follower, records.limits(), saved.map().unloadedMemory());
         tombstones = new TombstoneRetention(map, options.limits(), shortage, follower);
         catchUp = new CatchUp(context, map, follower, commits, contact, shortage);
-        rollouts = new RolloutEngine(context, gates, map, records, clock, commits, saved.notes());
+        rollouts = new RolloutEngine(context, gates, map, history, records, clock, commits, saved.notes());
     }
 
     // --- questions

@@ -24,7 +24,6 @@ import dev.rumor.protocol.Status;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.state.Replica;
-import dev.rumor.state.apply.Commit;
 import dev.rumor.state.cluster.Contact;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.Limits;
@@ -40,6 +39,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /// The keys and values of a node, for clients and for the application.
@@ -99,6 +99,8 @@ public final class KeyValues {
     private final Replica replica;
     private final ReplicaHost host;
     private final KeyHistory history;
+    private final LogEraser eraser;
+    private final ScheduledExecutorService loop;
     private final MapWaiters waiters;
     private final KeyWriter writer;
     private final KeyWatchers watchers;
@@ -140,6 +142,8 @@ public final class KeyValues {
         this.replica = host.replica();
         StateMap map = replica.map();
         this.history = new KeyHistory(replica.history(), host.storage(), loop, host::commit);
+        this.loop = loop;
+        this.eraser = new LogEraser(store, replica.history(), node, loop);
         this.waiters = new MapWaiters(map, this::servesReads, replica::acceptsWrites, loop);
         this.writer = new KeyWriter(replica, requests, waiters, loop, options.limits());
         this.watchers = new KeyWatchers(map.snapshot(), subscriptions.cursorCodec());
@@ -279,6 +283,7 @@ public final class KeyValues {
             return;
         }
         waiters.recordsApplied();
+        eraser.update();
         if (replica.phase().isTooSmall() != watchers.isSuspended()) {
             watchers.setSuspended(replica.phase().isTooSmall(), map().snapshot());
         }
@@ -352,14 +357,25 @@ public final class KeyValues {
         return writer.write(changes, attributes, by, wait, callback);
     }
 
-    /// Like a write, but removes the earlier values of the key from the history of all members.
-    public Runnable purge(String key, Authorship by, Wait wait, Callback<Acknowledgement> callback) {
-        return writer.write(List.of(KeyHistory.purge(key, map())), by, wait, callback);
+    /// Like a write, but removes the earlier values of the key from all members.
+    public Runnable purge(
+            String key, boolean deletesBroadcasts, Authorship by, Wait wait, Callback<Acknowledgement> callback) {
+        return writer.write(List.of(KeyHistory.purge(key, map(), deletesBroadcasts)), by, wait, callback);
     }
 
-    /// Completes when the store has the current map, and has erased the purged values.
-    public CompletableFuture<Commit.Result> commit() {
-        return host.commit();
+    /// Completes when the store lacks the purged values of this key, with whether they remain in the log.
+    public CompletableFuture<Boolean> erase(String key) {
+        if (replica.rollouts().hasPurgedPlan(key) && closeReason.isEmpty()) { // a member is about to delete it
+            return CompletableFuture.supplyAsync(
+                            () -> erase(key), CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS, loop))
+                    .thenCompose(later -> later);
+        }
+        return host.commit().thenCombine(eraser.erase(key), (result, remains) -> {
+            if (!result.problem().isEmpty()) {
+                throw new NodeException(ErrorCode.NOT_READY, result.problem());
+            }
+            return remains;
+        });
     }
 
     KeyWriter writer() {
@@ -383,6 +399,7 @@ public final class KeyValues {
         waiters.close(reason);
         watchers.close();
         history.close();
+        eraser.close();
     }
 
     /// Waits for the last commit. Do not call it on the event loop.

@@ -10,19 +10,24 @@ import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.storage.DataDirectory;
 import dev.rumor.storage.DirectoryFormat;
+import dev.rumor.storage.Disk;
 import dev.rumor.storage.log.LogWriter.WriteRequest;
 import dev.rumor.storage.log.LogWriter.WrittenGroup;
 import dev.rumor.storage.log.RetainedSegments.TrimLimits;
 import dev.rumor.storage.log.RetainedSegments.TrimResult;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -413,6 +418,50 @@ public final class DurableStore implements Store {
             reader.closeFiles(result.segments());
             post.accept(trimmed);
         }));
+    }
+
+    /// Each segment is a part. Runs that have left their log can still be in a segment, so this reads the files.
+    @Override
+    public void scan(ObjLongConsumer<Run> visitor, Consumer<Boolean> done) {
+        Segment used = segments.newest().cost() > 0 || backlogBytes > 0 ? segments.newest() : null;
+        writer.add(new WriteRequest.StartSegment(() -> {
+            boolean hasRolled = segments.newest() != used; // a full disk prevents a new segment
+            List<Segment> closed = segments.closed();
+            Thread.ofVirtual().name("rumor-scan-" + options.name()).start(() -> {
+                boolean isComplete = hasRolled && closed.stream().allMatch(segment -> scan(segment, visitor));
+                try {
+                    eventLoop.execute(() -> done.accept(isComplete));
+                } catch (RejectedExecutionException ended) {
+                    // The next start scans the log again.
+                }
+            });
+        }));
+    }
+
+    private boolean scan(Segment segment, ObjLongConsumer<Run> visitor) {
+        try (Disk.File opened = options.disk().open(segment.fileName())) {
+            BufferedFileReader file = new BufferedFileReader(opened);
+            for (Block block = Block.findNext(file, segment.salt, Segment.HEADER_BYTES);
+                    block != null;
+                    block = Block.findNext(file, segment.salt, block.end())) {
+                Run run = block.kind() == Block.Kind.RUN && block.content() != null
+                        ? RunBlock.decode(block.content())
+                        : null;
+                if (run != null) {
+                    visitor.accept(run, segment.number);
+                }
+            }
+            return true;
+        } catch (IOException failed) {
+            return failed instanceof NoSuchFileException; // a trim has deleted the segment
+        }
+    }
+
+    @Override
+    public Optional<List<Effect.Removable>> expireParts(long upTo) {
+        return segments.expireUpTo(upTo)
+                ? Optional.of(index.expiredBefore(upTo + 1 << Integer.SIZE))
+                : Optional.empty();
     }
 
     // --- end

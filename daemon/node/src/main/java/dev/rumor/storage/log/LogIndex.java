@@ -1,5 +1,6 @@
 package dev.rumor.storage.log;
 
+import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.log.Gap;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
@@ -129,5 +130,16 @@ final class LogIndex {
             count += log.recordCount();
         }
         return count;
+    }
+
+    /// For each log, the last run whose location precedes this one.
+    List<Effect.Removable> expiredBefore(long location) {
+        Map<Origin, Effect.Removable> expired = new TreeMap<>();
+        logs.forEach((origin, log) -> log.forEachRun(0, (last, each) -> {
+            if (each > 0 && each < location) {
+                expired.put(origin, new Effect.Removable(origin, last, true));
+            }
+        }));
+        return List.copyOf(expired.values());
     }
 }

@@ -10,10 +10,12 @@ import dev.rumor.protocol.log.Run;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.ObjLongConsumer;
 
 /// Stores records in memory, so they are lost when the process ends. Each method posts its events before it
 /// returns.
@@ -58,7 +60,7 @@ public final class MemoryStore implements Store {
     public void append(Run run) {
         OriginIndex log = index.getOrCreate(run.origin());
         if (run.previous().equals(log.end())) {
-            index.add(run, appendCount++);
+            index.add(run, ++appendCount);
             bytes += run.cost();
         }
         post.accept(new Event.Stored(run.origin(), run.previous(), run.end()));
@@ -154,6 +156,25 @@ public final class MemoryStore implements Store {
     @Override
     public List<LogRange> logs() {
         return index.ranges();
+    }
+
+    /// Each run is a part.
+    @Override
+    public void scan(ObjLongConsumer<Run> visitor, Consumer<Boolean> done) {
+        index.logs()
+                .forEach((origin, log) -> log.forEachRun(
+                        0,
+                        (last, location) -> visitor.accept(
+                                index.fromMemory(
+                                        origin,
+                                        log.find(last - 1, last, 1).getFirst().end()),
+                                location)));
+        done.accept(true);
+    }
+
+    @Override
+    public Optional<List<Effect.Removable>> expireParts(long upTo) {
+        return Optional.of(index.expiredBefore(upTo + 1)).filter(records -> !records.isEmpty());
     }
 
     @Override

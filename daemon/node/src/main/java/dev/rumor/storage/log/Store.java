@@ -10,7 +10,9 @@ import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.version.ClusterVersion;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 
 /// Stores the records of a node.
 ///
@@ -92,6 +94,16 @@ public interface Store extends AutoCloseable {
 
     /// The logs of all origins, ordered by origin.
     List<LogRange> logs();
+
+    /// Visits all runs that the store still contains in any form, with the number of their *part*. The store deletes a
+    /// part as a whole, and later runs go into higher parts.
+    ///
+    /// @param visitor can run on another thread
+    /// @param done runs on the event loop, and receives whether the visitor has seen all runs
+    void scan(ObjLongConsumer<Run> visitor, Consumer<Boolean> done);
+
+    /// Returns the records whose [#trim] also deletes the parts up to this one; empty if no such part remains.
+    Optional<List<Effect.Removable>> expireParts(long upTo);
 
     /// Sets a listener that runs on the event loop. It receives a message for the user when the disk becomes
     /// full, and an empty string when the disk has space again. Records that are appended in between wait in

@@ -25,6 +25,7 @@ public final class HistoryRecorder {
     private final AtomicReference<Purges> purges = new AtomicReference<>(Purges.NONE);
     private HistoryBatch batch;
     private long horizon;
+    private long recordsBeforePurge;
 
     /// @param values how many writes of each key remain, including the current one; 0 for no history
     public HistoryRecorder(StateMap map, int values, LongSupplier wallMillis) {
@@ -40,9 +41,15 @@ public final class HistoryRecorder {
         return Objects.requireNonNull(purges.get());
     }
 
+    /// Increases with each record that arrives after a newer purge, and can therefore contain a purged value.
+    public long recordsBeforePurge() {
+        return recordsBeforePurge;
+    }
+
     /// The map is about to apply this record, or has copied its changes before.
     public void applying(StateRecordId id, LoggedRecord logged, StateRecord record) {
         WriteVersion version = new WriteVersion(record.timestamp(), id);
+        recordsBeforePurge += record.timestamp() <= purges().newest() ? 1 : 0;
         long millis = logged.clock() >>> Run.CLOCK_COUNTER_BITS;
         for (Change change : record.changes()) {
             if (values > 0 && !SystemKeys.contains(change.key())) {

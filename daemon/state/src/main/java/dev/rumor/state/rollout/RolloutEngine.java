@@ -9,8 +9,10 @@ import dev.rumor.state.apply.Phase;
 import dev.rumor.state.apply.ReplicaContext;
 import dev.rumor.state.cluster.ClusterClock;
 import dev.rumor.state.entry.Attributes;
+import dev.rumor.state.entry.Change;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.Encoder;
+import dev.rumor.state.entry.InvalidStateException;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.Preparation;
 import dev.rumor.state.entry.Preparation.Rejected.Kind;
@@ -20,6 +22,8 @@ import dev.rumor.state.entry.RolloutKeys;
 import dev.rumor.state.entry.StateEvent;
 import dev.rumor.state.entry.StateRecord;
 import dev.rumor.state.entry.SystemKeys;
+import dev.rumor.state.history.HistoryRecorder;
+import dev.rumor.state.history.Purges;
 import dev.rumor.state.map.StagedValues;
 import dev.rumor.state.map.StateMap;
 import java.time.Duration;
@@ -45,6 +49,8 @@ import org.jspecify.annotations.Nullable;
 public final class RolloutEngine {
 
     static final int MAX_RUNNING = 16;
+
+    private static final String PURGES = SystemKeys.of(Purges.NAMES);
 
     private static final long POLL_NANOS = Duration.ofSeconds(1).toNanos();
 
@@ -77,6 +83,7 @@ public final class RolloutEngine {
             ReplicaContext context,
             RolloutHost local,
             StateMap map,
+            HistoryRecorder history,
             OwnRecords records,
             ClusterClock clock,
             CommitPlanner commits,
@@ -86,7 +93,7 @@ public final class RolloutEngine {
         this.map = map;
         this.records = records;
         this.notes = new RolloutNotes(commits, saved);
-        this.index = new RolloutIndex(context, map);
+        this.index = new RolloutIndex(context, map, history);
         this.participant = new RolloutParticipant(context, local, clock, notes);
         this.writer = new RolloutWriter(context, records, index, participant);
     }
@@ -96,6 +103,29 @@ public final class RolloutEngine {
     /// Whether a system key holds a part of a rollout, or reports.
     public static boolean isOwnKey(String key) {
         return SystemKeys.contains(key) && (RolloutKeys.contains(key) || RolloutKeys.isReports(key));
+    }
+
+    /// The keys of clients whose values a change contains. The plan of a rollout has several.
+    public static List<String> keysWithValues(Change change) {
+        String key = change.key();
+        if (change.value() == null) {
+            return List.of();
+        } else if (!RolloutKeys.contains(key) || !key.equals(RolloutKeys.definition(RolloutKeys.idOf(key)))) {
+            return List.of(key);
+        }
+        try {
+            return RolloutDefinition.decode(change.value()).items().stream()
+                    .map(RolloutDefinition.Item::key)
+                    .toList();
+        } catch (InvalidStateException invalid) {
+            return List.of();
+        }
+    }
+
+    /// Whether the map still has an ended rollout of this key that a purge deletes.
+    public boolean hasPurgedPlan(String key) {
+        return index.all().stream()
+                .anyMatch(each -> each.cause() != null && each.keys.contains(key) && index.isPurged(each));
     }
 
     public StagedValues staged() {
@@ -310,7 +340,7 @@ public final class RolloutEngine {
         for (StateEvent event : events) {
             if (event instanceof StateEvent.Changed(KeyEntry _, KeyEntry after)) {
                 needsReload |= RolloutKeys.contains(after.key());
-                isAffected |= index.hasKey(after.key());
+                isAffected |= index.hasKey(after.key()) || after.key().startsWith(PURGES);
                 if (collectNanos > 0 && RolloutKeys.isReports(after.key())) {
                     wakeAfter(collectNanos);
                 }

@@ -6,6 +6,7 @@ import dev.rumor.state.entry.InvalidStateException;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.RolloutKeys;
 import dev.rumor.state.entry.WriteVersion;
+import dev.rumor.state.history.HistoryRecorder;
 import dev.rumor.state.map.StateMap;
 import java.util.Collection;
 import java.util.Comparator;
@@ -25,13 +26,15 @@ final class RolloutIndex {
 
     private final ReplicaContext context;
     private final StateMap map;
+    private final HistoryRecorder history;
     private SortedMap<String, Rollout> byId = new TreeMap<>();
     private List<KeyEntry> entries = List.of();
 
     /// The keys of the rollouts that a member can still show.
     private final Set<String> keys = new TreeSet<>();
 
-    RolloutIndex(ReplicaContext context, StateMap map) {
+    RolloutIndex(ReplicaContext context, StateMap map, HistoryRecorder history) {
+        this.history = history;
         this.context = context;
         this.map = map;
     }
@@ -92,8 +95,9 @@ final class RolloutIndex {
                 : all().stream().filter(Rollout::isRunning).toList();
     }
 
-    /// Deletes the rollouts that have ended first. One record deletes a definition and its end, so the rollout
-    /// cannot run again.
+    /// Deletes the rollouts that have ended first, and ended ones with a purged key. One record deletes a definition
+    /// and
+    /// its end, so the rollout cannot run again.
     List<Draft> cleanup() {
         List<Rollout> ended = all().stream()
                 .filter(each -> each.cause() != null)
@@ -107,10 +111,17 @@ final class RolloutIndex {
                 old.add(ended.get(k).id);
             }
         }
+        ended.stream().filter(each -> !each.isCompleting() && isPurged(each)).forEach(each -> old.add(each.id));
         return entries.stream()
                 .filter(each -> old.contains(RolloutKeys.idOf(each.key())) || isOrphan(each))
                 .map(each -> Draft.delete(each.key()))
                 .toList();
+    }
+
+    boolean isPurged(Rollout rollout) {
+        return rollout.keys.stream()
+                .anyMatch(key ->
+                        history.purges().covers(key, rollout.entry.version().timestamp()));
     }
 
     private static WriteVersion endVersion(Rollout rollout) {
