@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
 
-/// The size of the keys that the disk of a node can hold. During a save, it holds the log and two copies of them.
+/// The size of the keys that the disk of a node can hold. During a purge, it holds the log and two copies of them.
 @NullMarked
 final class DiskCapacity implements LongSupplier {
 
