@@ -294,6 +294,23 @@ class LogsTest {
     }
 
     @Test
+    void a_run_that_arrives_again_while_it_moves_to_a_branch_counts_as_stored_there() {
+        List<Run> runs = runs(A, 3);
+        store(runs.subList(0, 2));
+        Run last = runs.get(2);
+        Branch branch = new Branch(A, last.previous());
+        receive(last);
+        logs.move(branch);
+        logs.skip(A, new Gap(runs.getFirst().end(), last.previous()));
+        assertThat(receive(last)).isEqualTo(Outcome.APPENDED);
+
+        sync(context, logs);
+
+        assertThat(logs.get(branch.target()).stored()).isEqualTo(last.end());
+        assertThat(logs.get(A).stored()).isEqualTo(last.end());
+    }
+
+    @Test
     void a_log_begins_again_if_it_has_only_records_of_a_branch() {
         List<Run> runs = runs(A, 3);
         store(runs);

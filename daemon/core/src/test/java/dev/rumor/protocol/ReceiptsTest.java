@@ -104,6 +104,18 @@ class ReceiptsTest {
     }
 
     @Test
+    void a_commit_of_an_unknown_member_list_does_not_confirm_a_majority() {
+        startTreeWith(active(B));
+        Position end = write(Quorum.MAJORITY);
+
+        commit(end, 0, C, B_REJOINED);
+        assertThat(isConfirmed()).isFalse();
+
+        commit(end, 0, host.origin(), A, B);
+        assertThat(isConfirmed()).isTrue();
+    }
+
+    @Test
     void a_commit_does_not_include_a_member_that_was_joining() {
         startTreeWith(active(B), joining(C));
         Position end = writeForAll();

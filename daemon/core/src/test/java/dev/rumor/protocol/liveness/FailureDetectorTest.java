@@ -114,6 +114,19 @@ class FailureDetectorTest {
     }
 
     @Test
+    void aVerdictWaitsWhileALinkIsOverdue() {
+        ScriptedCluster cluster = securedCluster();
+        Verdicts verdicts = cluster.verdicts;
+        verdicts.suspect(DISTANT, Verdicts.Cause.LOST, 0);
+
+        verdicts.expire(cluster.now() - ofMillis(1_500).toNanos());
+        assertThat(verdicts.isAbsent(DISTANT)).isFalse();
+
+        verdicts.expire(cluster.now());
+        assertThat(verdicts.isAbsent(DISTANT)).isTrue();
+    }
+
+    @Test
     void repeatedInquiriesGetEachReportOnce() {
         ScriptedCluster cluster = securedCluster();
         Report report = report(WITNESS, 2, hears(NEIGHBOUR), hears(DISTANT));
