@@ -94,10 +94,6 @@ public final class Swarm {
     }
 
     /// Returns the message of the violation that this seed finds, or null.
-    public static String findViolation(long seed) {
-        return findViolation(seed, false);
-    }
-
     public static String findViolation(long seed, boolean hasRollouts) {
         Failure failure = runSeed(seed, hasRollouts ? Set.of(Feature.UNSTAGED) : Set.of());
         if (failure != null && failure.cause instanceof OutOfMemoryError full) {
