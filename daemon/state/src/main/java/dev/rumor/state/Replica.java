@@ -265,7 +265,7 @@ public final class Replica {
         if (shortage.isTooSmall()) { // clients must be able to delete keys, even if all members are too small
             return own != null && !shortage.isUnloaded() && !follower.isBehind(own);
         }
-        return isLoaded && (!isIncomplete || !copier.hasLinks());
+        return isLoaded && (!isIncomplete || !copier.hasLinks()) && !follower.lacksEarlierOwnRecords();
     }
 
     /// Whether this node has finished a copy that it needed.

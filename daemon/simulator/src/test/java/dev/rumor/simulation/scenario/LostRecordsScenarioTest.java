@@ -102,4 +102,29 @@ class LostRecordsScenarioTest {
 
         cluster.assertAllHave("key", "value");
     }
+
+    @Test
+    void aNodeDoesNotReplaceItsOwnWriteThatWaitsBehindAGap() {
+        cluster = KeyCluster.started(2, ROOMY);
+        SimulatedHost writer = cluster.host(1);
+        Origin origin = writer.origin();
+        cluster.host(0).kill();
+        cluster.write(1, put("lost", "value"));
+        cluster.damageLastRecord(1);
+        cluster.write(1, put("key", "first"));
+        cluster.restart(1);
+        cluster.host(0).start();
+        cluster.runUntil(() -> !writer.disk().skipped(origin).isEmpty());
+        cluster.cutOff(1);
+        cluster.restart(1);
+        cluster.runUntil(() -> writer.replica().isReady());
+
+        assertThat(writer.write(List.of(put("key", "second").ifAbsent()))).isNegative();
+
+        cluster.reconnect(1);
+        cluster.run(90);
+        cluster.assertAllHave("key", "first");
+        cluster.write(1, put("key", "third"));
+        cluster.assertAllHave("key", "third");
+    }
 }

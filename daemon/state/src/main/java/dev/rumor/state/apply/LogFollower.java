@@ -186,6 +186,12 @@ public final class LogFollower {
         return own == null || map.applied(own) < ownAtStart && isReading(own);
     }
 
+    /// Whether a gap keeps the map from records that this node wrote before its start. A new write would replace their
+    /// values without a conflict, and could get a lower timestamp.
+    public boolean lacksEarlierOwnRecords() {
+        return own != null && map.applied(own) < Math.min(ownAtStart, available(own)) && !isStopped(own);
+    }
+
     private boolean fitsIntoReserve(StateRecord record, long growth) {
         long excess = map.entries().memory() + growth - limits.maxMemory();
         return record.hasNoValues() && excess <= Limits.tombstoneReserve(limits.maxMemory());
