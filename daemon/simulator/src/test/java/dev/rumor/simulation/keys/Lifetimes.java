@@ -43,7 +43,7 @@ final class Lifetimes implements SimulationObserver {
 
     /// Whether the write can leave its key without a value until its writer returns.
     boolean canBeAbsent(KeyWrite write) {
-        return canEnd(write) || write.change.lifetime().isWhileUp() && strangers.isOfRemovedMember(write);
+        return canEnd(write) || write.change.lifetime().isWhileUp() && strangers.hasLostItsWriter(write);
     }
 
     /// Whether a wrong clock has passed the expiry of this value. The nodes that have believed this clock have

@@ -30,7 +30,6 @@ final class RolloutRaceCheck {
     private final Simulation simulation;
     private final KeyHistory history;
     private final Holders holders;
-    private final Strangers strangers;
     private final List<Value> staged = new ArrayList<>();
     private final Map<Long, String> aborts = new TreeMap<>();
 
@@ -38,8 +37,7 @@ final class RolloutRaceCheck {
         this.simulation = simulation;
         this.history = new KeyHistory(simulation);
         this.holders = new Holders(simulation, history);
-        this.strangers = new Strangers(simulation, history, holders);
-        List.of(history, holders, strangers).forEach(simulation::observe);
+        List.of(history, holders).forEach(simulation::observe);
     }
 
     void started(SimulatedHost host, String id, List<Draft> changes) {

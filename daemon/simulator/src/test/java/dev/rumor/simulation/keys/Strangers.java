@@ -8,30 +8,41 @@ import dev.rumor.protocol.log.Run;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
 import dev.rumor.simulation.SimulationObserver;
-import dev.rumor.state.entry.StateRecord;
+import dev.rumor.state.entry.Entries;
+import dev.rumor.state.map.StateMap;
+import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /// The writers that some node does not count as members. That node removes tombstones without waiting for their
-/// writes.
+/// writes, and ends their while-up values.
 final class Strangers implements SimulationObserver {
+
+    /// A node has removed tombstones.
+    ///
+    /// @param timestamp that of the newest one
+    /// @param members those of the node at that moment
+    /// @param arrived the indexes of the writes that its disk had at that moment
+    private record Forgetting(long timestamp, Set<Origin> members, BitSet arrived) {}
+
+    /// A process, as it was after its last event.
+    private static final class Seen {
+        private Set<Origin> members = Set.of();
+        private Entries entries = Entries.EMPTY;
+    }
 
     private final Simulation simulation;
     private final KeyHistory history;
     private final Holders holders;
-    private final Set<Origin> removed = new HashSet<>();
+    private final Map<SimulatedHost, Seen> processes = new HashMap<>();
+    private final List<Forgetting> forgettings = new ArrayList<>();
 
-    /// The timestamps of the writes whose origin was unknown to another node at that time.
-    private final Set<Long> unknown = new HashSet<>();
-
-    /// The newest tombstone that a node has removed before it knew this origin.
-    private final Map<Origin, Long> removedWhileUnknown = new HashMap<>();
-
-    /// The origin of the node when a client requested the write with this timestamp.
-    private final Map<Long, Origin> requestedAt = new HashMap<>();
+    /// For each removed origin, the maps of the nodes at the moments when they removed it.
+    private final Map<Origin, List<Entries>> mapsAtRemoval = new HashMap<>();
 
     /// The newest tombstone that any node has removed, and the same for the time until all disks had a write.
     private long removedTimestamp;
@@ -44,19 +55,21 @@ final class Strangers implements SimulationObserver {
         this.simulation = simulation;
     }
 
-    boolean isOfRemovedMember(KeyWrite write) {
-        return removed.contains(write.version.id().origin());
+    /// Whether a node has removed the writer before it had a newer write of the key.
+    boolean hasLostItsWriter(KeyWrite write) {
+        return mapsAtRemoval.getOrDefault(write.version.id().origin(), List.of()).stream()
+                .map(entries -> entries.get(write.key()))
+                .anyMatch(entry -> entry == null || entry.version().timestamp() <= write.version.timestamp());
     }
 
-    /// Whether a stranger has made this write, and a node has really removed a newer tombstone.
+    /// Whether a node has removed a newer tombstone while it lacked this write and did not count its writer as a
+    /// member.
     boolean hasWritten(KeyWrite write) {
-        return precedesRemovedTombstone(write)
-                && (isOfRemovedMember(write)
-                        || removed.contains(requestedAt.get(write.version.timestamp()))
-                        || unknown.contains(write.version.timestamp())
-                        || write.version.timestamp()
-                                <= removedWhileUnknown.getOrDefault(
-                                        write.version.id().origin(), 0L));
+        simulation.hosts().forEach(this::noteRemovedTombstones);
+        return forgettings.stream()
+                .anyMatch(each -> write.version.timestamp() <= each.timestamp
+                        && !each.members.contains(write.version.id().origin())
+                        && !each.arrived.get(write.index));
     }
 
     boolean precedesRemovedTombstone(KeyWrite write) {
@@ -69,53 +82,80 @@ final class Strangers implements SimulationObserver {
         return forgotten.version.timestamp() <= removedBeforeArrival.get(arriving);
     }
 
+    /// A node that only copies the timestamp of a removed tombstone from another map has decided nothing.
     private void noteRemovedTombstones(SimulatedHost host) {
-        if (host.isUp() && host.replica().map().removedTimestamp() > removedTimestamp) {
-            removedTimestamp = host.replica().map().removedTimestamp();
-            for (SimulatedHost other : simulation.hosts()) {
-                Origin origin = other.disk().origin();
-                if (origin != null && lacks(host, origin)) {
-                    removedWhileUnknown.put(origin, removedTimestamp);
-                }
-            }
+        if (!host.isUp()) {
+            return;
+        }
+        StateMap map = host.replica().map();
+        Seen seen = processes.computeIfAbsent(host, _ -> new Seen());
+        long newest = map.removedTimestamp() == 0 ? 0 : newestMissing(seen.entries, map.entries());
+        seen.entries = map.entries();
+        if (map.removedTimestamp() > removedTimestamp) {
+            removedTimestamp = map.removedTimestamp();
+            newest = removedTimestamp;
             history.all().stream()
                     .filter(write -> !holders.isOnAllDisks(write))
                     .forEach(write -> removedBeforeArrival.put(write, removedTimestamp));
         }
-    }
-
-    @Override
-    public void keysWritten(SimulatedHost writer, long request, StateRecord record) {
-        requestedAt.put(record.timestamp(), writer.origin());
-        if (isUnknown(writer.origin())) {
-            unknown.add(record.timestamp());
+        if (newest > 0) {
+            BitSet arrived = new BitSet();
+            history.all().stream()
+                    .filter(write -> holders.holds(host, write))
+                    .forEach(write -> arrived.set(write.index));
+            forgettings.add(new Forgetting(newest, seen.members, arrived));
         }
     }
 
-    /// A request can wait for the disk while its node gets a new origin.
+    /// The highest timestamp of the entries whose keys have disappeared, or 0.
+    private static long newestMissing(Entries before, Entries after) {
+        return before == after
+                ? 0
+                : before.stream("")
+                        .filter(entry -> after.get(entry.key()) == null)
+                        .mapToLong(entry -> entry.version().timestamp())
+                        .max()
+                        .orElse(0);
+    }
+
     @Override
     public void recordsEncoded(SimulatedHost writer, Run run) {
         history.of(run).forEach(write -> removedBeforeArrival.put(write, removedTimestamp));
-        if (isUnknown(run.origin())) {
-            history.of(run).forEach(write -> unknown.add(write.version.timestamp()));
-        }
     }
 
-    private boolean isUnknown(Origin origin) {
-        return simulation.hosts().stream().anyMatch(host -> lacks(host, origin));
-    }
-
-    private static boolean lacks(SimulatedHost host, Origin member) {
-        return host.disk().origin() != null && host.disk().entry("member " + member) == null;
+    /// The fault can end a process.
+    @Override
+    public void faultInjected(String description) {
+        simulation.hosts().forEach(this::noteRemovedTombstones);
     }
 
     @Override
+    public void processEnded(SimulatedHost host, String reason) {
+        processes.remove(host);
+    }
+
+    /// A node saves a removal again when it closes the log.
+    private static boolean isNew(SimulatedHost host, Removal removal) {
+        return host.disk().entry(removal.key()) == null;
+    }
+
+    /// The map has removed its tombstones before this event, so the earlier members apply to them.
+    @Override
     public void eventHandled(SimulatedHost host, Event event, List<Effect> effects) {
         noteRemovedTombstones(host);
+        boolean haveMembersChanged = event instanceof Event.Started;
         for (Effect effect : effects) {
-            if (effect instanceof Effect.SaveEntry(Removal removal)) {
-                removed.add(removal.origin());
+            haveMembersChanged |= effect instanceof Effect.SaveEntry || effect instanceof Effect.DeleteEntry;
+            if (effect instanceof Effect.SaveEntry(Removal removal) && isNew(host, removal)) {
+                mapsAtRemoval
+                        .computeIfAbsent(removal.origin(), _ -> new ArrayList<>())
+                        .add(host.replica().map().entries());
             }
+        }
+        if (haveMembersChanged) {
+            processes.get(host).members = host.status().members().stream()
+                    .map(each -> each.member().origin())
+                    .collect(Collectors.toSet());
         }
     }
 }
