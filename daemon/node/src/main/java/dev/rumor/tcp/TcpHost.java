@@ -46,6 +46,7 @@ import io.netty.util.concurrent.AbstractEventExecutor;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -547,7 +548,7 @@ public final class TcpHost implements NodeLoop {
     }
 
     private void completeReadyWithKeys(Origin origin) {
-        keys.whenWritable(new Callback<>() {
+        Callback<Void> usable = new Callback<>() {
             @Override
             public void succeeded(Void none) {
                 ready.complete(origin);
@@ -555,7 +556,9 @@ public final class TcpHost implements NodeLoop {
 
             @Override
             public void failed(NodeException stopped) {} // the end of the stop completes the future
-        });
+        };
+        keys.whenWritable(usable);
+        keys.whenReadable(Map.of(), usable); // a node with a gap in its own log serves only reads while it is alone
     }
 
     /// A peer says whether a client waits for the receipts of its runs.

@@ -521,6 +521,11 @@ public final class Replica {
         }
 
         @Override
+        public boolean lacksOwnWrites() {
+            return follower.lacksEarlierOwnRecords();
+        }
+
+        @Override
         public boolean needsMap() {
             return catchUp.needsMap();
         }

@@ -49,6 +49,9 @@ public enum Phase {
 
         boolean hasAppliedOwnLog();
 
+        /// Whether a gap hides earlier writes of this node, which a new write would replace without a conflict.
+        boolean lacksOwnWrites();
+
         /// Whether the node has joined or rejoined, and has not copied a map since.
         boolean needsMap();
 
@@ -84,12 +87,13 @@ public enum Phase {
                     case APPLY, COMMIT, STAGE -> true;
                     case READ -> isReadable(is);
                     // A write waits for a copy that is possible, so that it wins against the copied value.
-                    case WRITE -> !is.hasLinks();
+                    case WRITE -> !is.hasLinks() && !is.lacksOwnWrites();
                     case ANSWER, MAINTAIN -> false;
                 };
             case SERVING ->
                 switch (action) {
-                    case APPLY, COMMIT, STAGE, WRITE -> true;
+                    case APPLY, COMMIT, STAGE -> true;
+                    case WRITE -> !is.lacksOwnWrites();
                     case READ -> isReadable(is);
                     case ANSWER, MAINTAIN -> hasValuesOfCluster(is);
                 };
