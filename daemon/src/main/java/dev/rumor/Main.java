@@ -1,7 +1,9 @@
 package dev.rumor;
 
+import dev.rumor.backup.BackupFiles;
 import dev.rumor.client.cli.ClientCommands;
 import dev.rumor.client.cli.CommandLineSetup;
+import dev.rumor.client.cli.RestoreCommand;
 import dev.rumor.client.cli.Stdio;
 import dev.rumor.node.Version;
 import java.util.LinkedHashMap;
@@ -73,12 +75,23 @@ public final class Main implements Runnable {
         commands.put(MaelstromCommand.NAME, () -> MaelstromCommand.commandLine(stdio, environment));
         commands.put("simulate", () -> SimulateCommand.commandLine(stdio));
         commands.put("bench", () -> BenchCommand.commandLine(new BenchCommand(stdio)));
-        ClientCommands.of(stdio).forEach((name, command) -> commands.put(name, command::get));
+        ClientCommands.of(stdio).forEach((name, command) -> {
+            commands.put(name, command::get);
+            if (name.equals("backup")) { // its counterpart needs the code of a node
+                commands.put("restore", () -> RestoreCommand.spec(stdio, new BackupFiles(Main::nodeName)));
+            }
+        });
         commands.put("warm-up", () -> new WarmUpCommand());
         commands.put("completion", () -> new CompletionCommand(stdio));
         commands.put("version", () -> new VersionCommand());
         commands.put("help", () -> new HelpCommand());
         return commands;
+    }
+
+    private static String nodeName(String chosen) {
+        Map<String, String> settings =
+                chosen.isEmpty() ? Map.of("data-dir", ".") : Map.of("data-dir", ".", "name", chosen);
+        return dev.rumor.node.Config.of(settings).name();
     }
 
     @Override

@@ -41,6 +41,7 @@ class ArchitectureTest {
             "wire",
             "storage",
             "history",
+            "backup",
             "host",
             "api",
             "requests",
@@ -87,7 +88,8 @@ class ArchitectureTest {
         history    | history api net storage state protocol client
         host       | host history api net wire storage state protocol client
         api        | api protocol.log client
-        requests   | requests history rollouts services api security host wire state protocol client
+        backup     | backup history api host storage state protocol client
+        requests   | requests backup history rollouts services api security host wire state protocol client
         services   | services api net security host wire protocol client
         rollouts   | rollouts services api net security host wire state protocol client
         net        | net client

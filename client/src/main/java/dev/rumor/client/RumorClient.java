@@ -28,6 +28,8 @@ import dev.rumor.proto.client.v2.MembersRequest;
 import dev.rumor.proto.client.v2.NewRecord;
 import dev.rumor.proto.client.v2.StatusRequest;
 import dev.rumor.proto.client.v2.WatchRequest;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,6 +41,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -434,6 +437,20 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     /// Like [#forEachKeyWithAttributes], but ignores rollouts. Use this for a backup.
     public void forEachStableKey(String prefix, Consumer<? super AttributedValue> action) {
         forEach(WatchRequest.newBuilder().setPrefix(prefix).setStable(true), action);
+    }
+
+    /// Writes a backup of the keys, their history and the rollouts, which `rumor restore` can read. It needs the
+    /// right `admin`. After an exception, the written bytes are not a valid backup.
+    ///
+    /// @param file is neither flushed nor closed
+    /// @param progress receives the number of entries and of bytes after each part
+    /// @throws IOException if the stream throws it
+    public BackupSummary backup(OutputStream file, BiConsumer<Integer, Integer> progress) throws IOException {
+        Arguments.required(file, "file");
+        Arguments.required(progress, "progress");
+        try (Connection connection = Connection.open(address, options)) {
+            return new BackupDownload(connection).copyTo(file, progress);
+        }
     }
 
     private void forEach(WatchRequest.Builder request, Consumer<? super AttributedValue> action) {

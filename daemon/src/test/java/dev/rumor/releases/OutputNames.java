@@ -68,6 +68,10 @@ final class OutputNames {
                 useServices();
                 useRollouts();
             }
+            // Release 0.4 has added backups.
+            if (String.join("\n", release.run(directory, "help")).contains("  backup  ")) {
+                useBackups();
+            }
             useStatus();
             removeMembers();
         }
@@ -173,6 +177,15 @@ final class OutputNames {
         Files.writeString(directory.resolve("keys.env"), "imported=1\n");
         command(n1, "import --dry-run", "keys.env");
         command(n1, "import", "keys.env");
+    }
+
+    private void useBackups() {
+        command(n1, "backup", "keys.backup");
+        command(n1, "set", "imported", "2");
+        command(n1, "restore --prefix=imported --dry-run", "keys.backup");
+        command(n1, "restore --prefix=imported", "keys.backup", "--yes");
+        run("restore --dry-run", "restore", "keys.backup", "--dry-run", "--json");
+        run("restore --data-dir", "restore", "keys.backup", "--data-dir=restored", "--json");
     }
 
     private void useServices() {

@@ -22,6 +22,7 @@ public final class ClientCommands {
         commands.put("revert", () -> new RevertCommand(stdio).spec());
         commands.put("export", () -> new ExportCommand(stdio).spec());
         commands.put("import", () -> new ImportCommand(stdio).spec());
+        commands.put("backup", () -> new BackupCommand(stdio).spec());
         commands.put("rollout", () -> RolloutCommand.spec(stdio));
         commands.put("service", () -> ServiceCommand.spec(stdio));
         commands.put("members", () -> new MembersCommand(stdio).spec());

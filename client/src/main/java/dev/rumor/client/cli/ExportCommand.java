@@ -15,7 +15,7 @@ import picocli.CommandLine.ParameterException;
 public final class ExportCommand implements Callable<Integer> {
 
     private static final String[] DESCRIPTION = {
-        "Print all keys, or those with a prefix, as lines of JSON, for example for a backup.",
+        "Print all keys, or those with a prefix, as lines of JSON.",
         "",
         "The command import reads this format. Each object has the keys key, value (or value_base64 if it is not valid "
                 + "UTF-8), id, node and time, expires or while_up if the value has a lifetime, and consul_flags if "

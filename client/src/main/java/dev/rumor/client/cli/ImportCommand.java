@@ -1,13 +1,11 @@
 package dev.rumor.client.cli;
 
-import dev.rumor.client.Health;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.Status;
 import dev.rumor.client.Wait;
 import dev.rumor.client.text.Quantity;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -91,7 +89,8 @@ public final class ImportCommand implements Callable<Integer> {
             }
             ImportPlan plan = new ImportPlan(own, dryRun);
             if (!own.isEmpty()) {
-                compare(plan, client);
+                String prefix = prune ? source.prefix() : plan.commonPrefix();
+                new ImportComparison(prefix, prune || dryRun, prune, force).compare(plan, client, stdio);
             }
             if (dryRun) {
                 plan.print(new KeyDiff(stdio.out(), json));
@@ -109,45 +108,16 @@ public final class ImportCommand implements Callable<Integer> {
         }
     }
 
-    /// A plain import does not depend on the comparison: a node that is not ready accepts writes, and a client can
-    /// have the right to set keys without the right to get them.
-    private void compare(ImportPlan plan, RumorClient client) {
-        boolean isRequired = prune || dryRun;
-        Optional<Health> health = client.health();
-        boolean isSynchronised = health.map(Health::synchronised).orElse(true);
-        if (!isSynchronised && !isRequired) {
-            stdio.printError("the node is not ready, so unchanged keys are written too");
-            return;
-        }
-        boolean isOutdated =
-                isSynchronised && health.flatMap(Health::outOfContact).isPresent();
-        if (isOutdated && prune && !force) {
-            throw RumorException.failed("--prune needs current keys, but the node is out of contact with its "
-                    + "cluster: use another node, or add --force");
-        }
-        if (isOutdated) {
-            stdio.printError("the node is out of contact, so unchanged keys are written too");
-        }
-        try {
-            String prefix = prune ? source.prefix() : plan.commonPrefix();
-            client.forEachStableKey(prefix, current -> plan.compare(current, prune, isOutdated));
-        } catch (RumorException e) {
-            if (isRequired) {
-                throw e;
-            }
-            stdio.printError("cannot compare the keys, so unchanged keys are written too: " + e.getMessage());
-        }
-    }
-
     private void report(ImportPlan plan, int skipped) {
+        String summary = dryRun ? plan.summary("would import", "would prune") : plan.summary("imported", "pruned");
         if (json && !dryRun) {
-            stdio.out().println(plan.counts().put("skipped", skipped));
+            stdio.out().println(plan.counts("imported").put("skipped", skipped));
             stdio.out().flush();
         } else if (skipped == 0) {
-            stdio.printError(plan.summary());
+            stdio.printError(summary);
         } else {
-            stdio.printError(plan.summary() + ", skipped " + InputKey.count(skipped)
-                    + " that other nodes have set with --while-up");
+            stdio.printError(
+                    summary + ", skipped " + InputKey.count(skipped) + " that other nodes have set with --while-up");
         }
     }
 }

@@ -21,17 +21,18 @@ final class ImportPlan {
     private final Map<String, InputKey> writes = new LinkedHashMap<>();
     private final List<InputKey> pruned = new ArrayList<>();
 
-    /// Only a dry run needs the previous values.
+    /// Only [#print] needs the previous values.
     private final Map<String, KeyValue> previous = new HashMap<>();
 
-    private final boolean isDryRun;
+    private final boolean isPrinted;
     private int unchanged;
+    private int kept;
     private int existing;
     private int emptied;
 
     /// If the input repeats a key, its last value counts.
-    ImportPlan(List<InputKey> input, boolean isDryRun) {
-        this.isDryRun = isDryRun;
+    ImportPlan(List<InputKey> input, boolean isPrinted) {
+        this.isPrinted = isPrinted;
         for (InputKey each : input) {
             writes.remove(each.key()); // errors rely on the order of the lines
             writes.put(each.key(), each);
@@ -60,6 +61,7 @@ final class ImportPlan {
         existing += isPermanent ? 1 : 0;
         if (wanted == null) {
             if (!prunes || !isPermanent) {
+                kept++;
                 return;
             }
             pruned.add(InputKey.delete(current.key()));
@@ -73,7 +75,7 @@ final class ImportPlan {
         } else if (isPermanent && wanted.valueBytes() == 0 && current.value().length > 0) {
             emptied++;
         }
-        if (isDryRun) {
+        if (isPrinted) {
             previous.put(current.key(), current);
         }
     }
@@ -97,16 +99,22 @@ final class ImportPlan {
         changes().forEach(each -> diff.print(each.change(), previous.get(each.key())));
     }
 
-    String summary() {
-        return (isDryRun ? "would import " : "imported ")
+    /// The number of values that the input lacks, and that remain.
+    int kept() {
+        return kept;
+    }
+
+    /// The arguments are the verbs for both kinds of changes.
+    String summary(String written, String deleted) {
+        return written + " "
                 + InputKey.count(writes.size())
-                + (pruned.isEmpty() ? "" : (isDryRun ? ", would prune " : ", pruned ") + InputKey.count(pruned.size()))
+                + (pruned.isEmpty() ? "" : ", " + deleted + " " + InputKey.count(pruned.size()))
                 + (unchanged == 0 ? "" : ", " + Quantity.number(unchanged) + " unchanged");
     }
 
-    JsonObject counts() {
+    JsonObject counts(String written) {
         return new JsonObject()
-                .put("imported", writes.size())
+                .put(written, writes.size())
                 .put("pruned", pruned.size())
                 .put("unchanged", unchanged);
     }

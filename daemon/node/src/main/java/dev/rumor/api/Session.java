@@ -95,6 +95,9 @@ public interface Session {
 
     History history();
 
+    /// Begins nothing until the first part is requested.
+    BackupStream backup();
+
     // --- records
 
     CompletableFuture<Acknowledgement> broadcast(String topic, byte[] payload, Wait wait);

@@ -1,5 +1,6 @@
 package dev.rumor.requests;
 
+import dev.rumor.api.BackupStream;
 import dev.rumor.api.Batches;
 import dev.rumor.api.EncodedBroadcast;
 import dev.rumor.api.History;
@@ -148,6 +149,11 @@ sealed class ClientSession implements Session permits ApplicationSession {
     @Override
     public History history() {
         return new HistoryRequests(this, keys);
+    }
+
+    @Override
+    public BackupStream backup() {
+        return new BackupRequests(this);
     }
 
     @Override

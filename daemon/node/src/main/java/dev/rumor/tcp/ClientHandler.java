@@ -1,5 +1,6 @@
 package dev.rumor.tcp;
 
+import dev.rumor.api.BackupStream;
 import dev.rumor.api.Batches;
 import dev.rumor.api.EncodedBroadcast;
 import dev.rumor.api.NodeApi;
@@ -109,6 +110,9 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
     /// The last request about rollouts. The request and its reply can be large, so the next request waits for it.
     private CompletableFuture<Reply> rollout;
 
+    /// Null unless the oldest read is a backup that has started.
+    private BackupStream backup;
+
     /// The start of the oldest read.
     private CompletableFuture<? extends Batches<?>> opening;
 
@@ -198,7 +202,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
             case Request.Broadcast broadcast -> broadcast(id, broadcast);
             case Request.Write write -> write(write);
             case Request.Service service -> changeService(id, service, enqueue(bytes + RECORD_OVERHEAD_BYTES));
-            case Request.Read _, Request.Watch _, Request.Catalog _ -> {
+            case Request.Read _, Request.Watch _, Request.Catalog _, Request.Backup _ -> {
                 reads.add(request);
                 readQueue.add(this::continueRead);
             }
@@ -413,6 +417,12 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
                     services.next(list),
                     batch -> sendBatch(new Reply.Catalog(list.id(), batch), batch.isLast()),
                     failure -> sendBatch(failed(list.id(), failure), true));
+        } else if (reads.peek() instanceof Request.Backup(long id)) {
+            backup = backup == null ? session.backup() : backup;
+            await(
+                    backup.next(),
+                    part -> sendBatch(new Reply.Backup(id, part), part.end().isPresent()),
+                    failure -> sendBatch(failed(id, failure), true));
         } else if (reads.peek() instanceof Request.Read read) {
             Session reading = read.acceptsSuffixes() ? session.withCursorSuffixes() : session;
             open(
@@ -514,13 +524,22 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
         opening = null;
         rollouts.endRead();
         services.endRead();
+        endBackup();
         updateReading();
+    }
+
+    private void endBackup() {
+        if (backup != null) {
+            backup.close();
+            backup = null;
+        }
     }
 
     private void cancelReads() {
         reads.clear();
         rollouts.endRead();
         services.endRead();
+        endBackup();
         if (opening != null) {
             // Another thread may have opened the stream just now.
             unanswered.remove(opening);

@@ -10,6 +10,7 @@ import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.Wait;
+import dev.rumor.client.protocol.BackupMapper;
 import dev.rumor.client.protocol.CatalogMapper;
 import dev.rumor.client.protocol.DiagnosisMapper;
 import dev.rumor.client.protocol.HealthMapper;
@@ -85,6 +86,7 @@ public final class ClientCodec {
                         request.getVersions().getUser());
             case MEMBERS -> new Request.Members(id);
             case DIAGNOSIS -> new Request.Diagnosis(id, request.getDiagnosis().getName());
+            case BACKUP -> new Request.Backup(id);
             case STATUS -> new Request.Status(id);
             case RECEIPTS -> receipts(id, request.getReceipts());
             case LEAVE -> leave(id, request.getLeave());
@@ -111,7 +113,7 @@ public final class ClientCodec {
                         Reply.Failed.Code.UNSUPPORTED,
                         "unknown request: this node supports broadcast, read, members, status, receipts, leave, evict,"
                                 + " write, get, watch, history, revert, purge, rollout, gate, versions, service,"
-                                + " catalog and diagnosis",
+                                + " catalog, diagnosis and backup",
                         0));
         };
     }
@@ -303,6 +305,7 @@ public final class ClientCodec {
             case Reply.Versions versions -> message.setVersions(ProtobufMapper.toProtobuf(versions.versions()));
             case Reply.Members members -> message.setMembers(ProtobufMapper.membersToProtobuf(members.members()));
             case Reply.Diagnosis result -> message.setDiagnosis(DiagnosisMapper.toProtobuf(result.diagnosis()));
+            case Reply.Backup backup -> message.setBackup(BackupMapper.toProtobuf(backup.part()));
             case Reply.Status status -> {
                 StatusReply.Builder content = ProtobufMapper.toProtobuf(status.status()).toBuilder();
                 status.health().map(HealthMapper::toProtobuf).ifPresent(content::setHealth);

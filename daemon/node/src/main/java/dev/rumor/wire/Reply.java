@@ -9,6 +9,7 @@ import dev.rumor.client.Member;
 import dev.rumor.client.MemberDiagnosis;
 import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.Wait;
+import dev.rumor.client.protocol.BackupPart;
 import dev.rumor.client.protocol.CatalogBatch;
 import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.client.protocol.RecordBatch;
@@ -71,6 +72,9 @@ public sealed interface Reply {
     ///
     /// @param waitFor the wait of the broadcast request
     record Accepted(long id, Acknowledgement acknowledgement, Wait waitFor) implements Reply {}
+
+    /// The next part of a backup.
+    record Backup(long id, BackupPart part) implements Reply {}
 
     /// The node has written the keys.
     ///

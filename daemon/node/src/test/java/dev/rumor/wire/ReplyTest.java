@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.AttributedValue;
 import dev.rumor.client.Author;
+import dev.rumor.client.BackupSummary;
 import dev.rumor.client.CatalogMember;
 import dev.rumor.client.CheckState;
 import dev.rumor.client.CheckStatus;
@@ -30,6 +31,7 @@ import dev.rumor.client.ServiceInstance;
 import dev.rumor.client.Status;
 import dev.rumor.client.Versions;
 import dev.rumor.client.Wait;
+import dev.rumor.client.protocol.BackupPart;
 import dev.rumor.client.protocol.CatalogBatch;
 import dev.rumor.client.protocol.DiagnosisMapper;
 import dev.rumor.client.protocol.KeyBatch;
@@ -106,7 +108,8 @@ class ReplyTest {
                 new Reply.Evicted(8, "db", "", false),
                 new Reply.Service(13, true),
                 new Reply.Catalog(14, catalog()),
-                new Reply.Diagnosis(17, diagnosis(member)));
+                new Reply.Diagnosis(17, diagnosis(member)),
+                new Reply.Backup(60, backupPart()));
         assertThat(replies).extracting(reply -> (Object) reply.getClass()).containsExactlyInAnyOrder((Object[])
                 Reply.class.getPermittedSubclasses());
         Map<String, byte[]> frames = new LinkedHashMap<>();
@@ -119,6 +122,11 @@ class ReplyTest {
         MemberDiagnosis diagnosis = diagnosis(new Member("n2", "active", "absent", false, TIME, List.of(), "0.4.0"));
         assertThat(DiagnosisMapper.fromProtobuf(DiagnosisMapper.toProtobuf(diagnosis)))
                 .isEqualTo(diagnosis);
+    }
+
+    private static BackupPart backupPart() {
+        BackupSummary summary = new BackupSummary("n1", TIME, 1, 2, 3, 4, "ab", Optional.of(Duration.ZERO));
+        return new BackupPart(new byte[] {1, 2}, 5, Optional.of(summary));
     }
 
     private static MemberDiagnosis diagnosis(Member member) {

@@ -119,6 +119,7 @@ public final class RoundTrip {
                         .setMembers(catalog.listsMembers())
                         .setFollow(catalog.follows()));
             case Request.Members members -> request.setMembers(MembersRequest.getDefaultInstance());
+            case Request.Backup backup -> request.getBackupBuilder();
             case Request.Diagnosis diagnosis -> request.getDiagnosisBuilder().setName(diagnosis.member());
             case Request.Status status -> request.setStatus(StatusRequest.getDefaultInstance());
             case Request.Receipts receipts ->

@@ -144,6 +144,10 @@ public final class Replica {
         return shortage.usage();
     }
 
+    public List<Origin> stalledOrigins() {
+        return follower.stalled();
+    }
+
     public Phase phase() {
         return context.phase();
     }

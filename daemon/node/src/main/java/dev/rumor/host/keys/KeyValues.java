@@ -216,6 +216,10 @@ public final class KeyValues {
         return writer.isBehind();
     }
 
+    public List<Origin> stalledOrigins() {
+        return replica.stalledOrigins();
+    }
+
     public Contact contact() {
         return replica.contact();
     }

@@ -314,6 +314,14 @@ public final class LogFollower {
         return log != null && log.undecodable > map.applied(origin);
     }
 
+    /// The origins whose next records are missing, or cannot be decoded.
+    public List<Origin> stalled() {
+        List<Origin> missing = gaps();
+        return logs.keySet().stream()
+                .filter(each -> missing.contains(each) || isStopped(each))
+                .toList();
+    }
+
     public void reportStoppedLogs() {
         logs.forEach((origin, log) -> {
             if (isStopped(origin)) {

@@ -38,7 +38,9 @@ public record ClusterNotes(
         NO,
         YES,
         /// The store has lost keys.
-        LOST
+        LOST,
+        /// The keys come from a backup, so the node is the first of its cluster even if it has seeds.
+        RESTORED
     }
 
     /// The notes of a new directory. They also replace damaged ones, so the node synchronises again.
@@ -70,7 +72,8 @@ public record ClusterNotes(
 
     public static ClusterNotes decode(byte[] bytes) throws InvalidStateException {
         Decoder decoder = Decoder.begin(bytes);
-        Synchronised synchronised = Synchronised.values()[(int) decoder.number("state", Synchronised.LOST.ordinal())];
+        Synchronised synchronised =
+                Synchronised.values()[(int) decoder.number("state", Synchronised.RESTORED.ordinal())];
         long contactMillis = decoder.fixed();
         long clockCorrectionMillis = decoder.fixed();
         SortedMap<Origin, Long> hidden = new TreeMap<>();

@@ -33,6 +33,7 @@ final class Synchronisation {
     }
 
     private State state;
+    private boolean isRestored;
 
     /// Null until all seeds have answered.
     private @Nullable List<String> seeds;
@@ -59,7 +60,8 @@ final class Synchronisation {
                         && member.isActive()
                         && member.origin().equals(started.origin().orElse(null)));
         boolean wasSynchronised = saved == Synchronised.YES || saved == Synchronised.UNKNOWN && wasActive;
-        state = knowsOthers && wasSynchronised ? State.SYNCHRONISED : state;
+        isRestored = saved == Synchronised.RESTORED && !knowsOthers;
+        state = knowsOthers && wasSynchronised || saved == Synchronised.RESTORED ? State.SYNCHRONISED : state;
         state = saved == Synchronised.LOST && !hasAllKeysInLog(started) ? State.LOST : state;
     }
 
@@ -78,7 +80,7 @@ final class Synchronisation {
         return switch (state) {
             case WAITING -> Synchronised.NO;
             case LOST -> Synchronised.LOST;
-            case SAVING, SYNCHRONISED -> Synchronised.YES;
+            case SAVING, SYNCHRONISED -> isRestored ? Synchronised.RESTORED : Synchronised.YES;
         };
     }
 

@@ -42,6 +42,11 @@ public final class HistoryView {
         return horizon;
     }
 
+    /// Continues with this key of the prefix, or with the next one.
+    public void skipTo(String key) {
+        page = read(key);
+    }
+
     /// Returns the keys in their order, and then null.
     public @Nullable KeyTimeline next() {
         while (!page.hasNext() && next != null) {

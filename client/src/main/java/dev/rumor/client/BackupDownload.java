@@ -1,0 +1,51 @@
+package dev.rumor.client;
+
+import dev.rumor.client.protocol.BackupMapper;
+import dev.rumor.client.protocol.BackupPart;
+import dev.rumor.proto.client.v2.BackupRequest;
+import dev.rumor.proto.client.v2.ClientReply;
+import dev.rumor.proto.client.v2.ClientRequest;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.NullMarked;
+
+/// Receives a backup on a connection of its own. It has one part in memory, and does not interpret the bytes, so it
+/// also works with the formats of later releases.
+@NullMarked
+record BackupDownload(Connection connection) {
+
+    BackupSummary copyTo(OutputStream file, BiConsumer<Integer, Integer> progress) throws IOException {
+        connection.start(ClientRequest.newBuilder().setBackup(BackupRequest.getDefaultInstance()));
+        MessageDigest received = sha256();
+        BackupPart part;
+        do {
+            part = VersionExchange.requiring("backups", connection.address(), this::receive);
+            received.update(part.data());
+            file.write(part.data());
+            progress.accept(part.items(), part.data().length);
+        } while (part.end().isEmpty());
+        BackupSummary summary = part.end().get();
+        if (!HexFormat.of().formatHex(received.digest()).equals(summary.sha256())) {
+            throw RumorException.failed(
+                    "the backup was damaged on its way from " + connection.address() + ": checksum mismatch");
+        }
+        return summary;
+    }
+
+    private BackupPart receive() {
+        return connection.next(
+                ClientReply.AnsweredCase.BACKUP, false, reply -> BackupMapper.fromProtobuf(reply.getBackup()));
+    }
+
+    private static MessageDigest sha256() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-256", e);
+        }
+    }
+}

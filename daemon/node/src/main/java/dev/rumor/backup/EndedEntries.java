@@ -1,0 +1,44 @@
+package dev.rumor.backup;
+
+import dev.rumor.client.BackupSummary;
+import dev.rumor.client.cli.BackupContent;
+import dev.rumor.state.entry.KeyEntry;
+import dev.rumor.state.entry.RolloutEnd;
+import dev.rumor.state.entry.RolloutKeys;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/// Finds the entries that end with the old cluster.
+final class EndedEntries implements BackupFile.Visitor {
+
+    private final Set<String> openRollouts = new TreeSet<>();
+    private long whileUpValues;
+
+    /// The definition of a rollout precedes its end.
+    @Override
+    public void entry(KeyEntry entry) {
+        if (BackupFormat.isRolloutDefinition(entry)) {
+            openRollouts.add(RolloutKeys.idOf(entry.key()));
+        } else if (!entry.isTombstone() && isEndOfRollout(entry.key())) {
+            openRollouts.remove(RolloutKeys.idOf(entry.key()));
+        } else if (!entry.isTombstone() && entry.lifetime().isWhileUp()) {
+            whileUpValues++;
+        }
+    }
+
+    static boolean isEndOfRollout(String key) {
+        return RolloutKeys.contains(key)
+                && Stream.of(RolloutEnd.Cause.values())
+                        .anyMatch(cause -> key.equals(RolloutKeys.end(RolloutKeys.idOf(key), cause)));
+    }
+
+    List<String> openRollouts() {
+        return List.copyOf(openRollouts);
+    }
+
+    BackupContent.Restored result(BackupSummary summary) {
+        return new BackupContent.Restored(summary, whileUpValues, openRollouts());
+    }
+}

@@ -1,0 +1,67 @@
+package dev.rumor.requests;
+
+import dev.rumor.api.BackupStream;
+import dev.rumor.api.NodeException;
+import dev.rumor.backup.BackupSource;
+import dev.rumor.client.ErrorCode;
+import dev.rumor.client.protocol.BackupPart;
+import dev.rumor.client.security.Rights;
+import java.util.concurrent.CompletableFuture;
+
+/// One backup of a client. Each part checks the rights again.
+final class BackupRequests implements BackupStream {
+
+    private final ClientSession session;
+    private final NodeRequests parts;
+
+    /// Completes with the first request, or is cancelled before.
+    private final CompletableFuture<BackupSource> source = new CompletableFuture<>();
+
+    BackupRequests(ClientSession session) {
+        this.session = session;
+        this.parts = session.parts;
+    }
+
+    @Override
+    public CompletableFuture<BackupPart> next() {
+        return session.queryKeys(answer -> {
+            Checks.allow(session.keys.client().rights().denial(Rights.Action.ADMIN, ""));
+            if (source.isDone()) {
+                produce(answer);
+            } else {
+                session.keys.whenReadable("", answer, () -> answer.runOnLoop(() -> open(answer)));
+            }
+        });
+    }
+
+    private void open(Answer<BackupPart> answer) {
+        BackupSource opened = new BackupSource(
+                parts.keys(), parts.node().stateNow().settings().name(), this::runOnLoop);
+        if (!source.complete(opened)) {
+            opened.close();
+        }
+        produce(answer);
+    }
+
+    private void runOnLoop(Runnable task) {
+        if (!parts.node().submit(task)) {
+            throw new NodeException(ErrorCode.STOPPED, Answer.STOPPED);
+        }
+    }
+
+    private void produce(Answer<BackupPart> answer) {
+        source.thenCompose(BackupSource::next).whenComplete((part, failure) -> {
+            if (failure == null) {
+                answer.succeeded(part);
+            } else {
+                answer.failed(NodeException.of(failure));
+            }
+        });
+    }
+
+    @Override
+    public void close() {
+        source.completeExceptionally(new NodeException(ErrorCode.STOPPED, "the backup was cancelled"));
+        source.thenAccept(BackupSource::close);
+    }
+}
