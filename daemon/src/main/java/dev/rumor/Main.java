@@ -78,7 +78,7 @@ public final class Main implements Runnable {
         ClientCommands.of(stdio).forEach((name, command) -> {
             commands.put(name, command::get);
             if (name.equals("backup")) { // its counterpart needs the code of a node
-                commands.put("restore", () -> RestoreCommand.spec(stdio, new BackupFiles(Main::nodeName)));
+                commands.put("restore", () -> RestoreCommand.spec(stdio, new BackupFiles(Main::defaultNodeName)));
             }
         });
         commands.put("warm-up", () -> new WarmUpCommand());
@@ -88,10 +88,9 @@ public final class Main implements Runnable {
         return commands;
     }
 
-    private static String nodeName(String chosen) {
-        Map<String, String> settings =
-                chosen.isEmpty() ? Map.of("data-dir", ".") : Map.of("data-dir", ".", "name", chosen);
-        return dev.rumor.node.Config.of(settings).name();
+    /// The name of a daemon that is started with `--data-dir`, and without `--name`.
+    private static String defaultNodeName() {
+        return dev.rumor.node.Config.of(Map.of("data-dir", ".")).name();
     }
 
     @Override

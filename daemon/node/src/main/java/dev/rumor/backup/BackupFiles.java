@@ -2,22 +2,24 @@ package dev.rumor.backup;
 
 import dev.rumor.client.BackupSummary;
 import dev.rumor.client.cli.BackupContent;
+import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.Lifetime;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
+import java.util.function.Supplier;
 
 /// Gives `rumor restore` the content of a backup file.
-///
-/// @param nodeNames see [BackupContent#nodeName]
-public record BackupFiles(UnaryOperator<String> nodeNames) implements BackupContent {
+public record BackupFiles(Supplier<String> defaultName) implements BackupContent {
 
     @Override
     public String nodeName(String chosen) {
-        return nodeNames.apply(chosen);
+        if (!chosen.isEmpty() && !Origin.isName(chosen)) {
+            throw new IllegalArgumentException("must be 1 to 64 of A-Z a-z 0-9 . _ -, not '" + chosen + "'");
+        }
+        return chosen.isEmpty() ? defaultName.get() : chosen;
     }
 
     @Override

@@ -201,6 +201,7 @@ class BackupSourceTest extends BackupNodes {
     void aNodeThatIsNotReadyRefuses() throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             assertRefuses(nodes.start("n1", Map.of("seeds", "127.0.0.1:" + silent.getLocalPort())), "not ready");
+            nodes.close();
         }
     }
 

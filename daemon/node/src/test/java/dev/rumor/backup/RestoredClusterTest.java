@@ -197,14 +197,15 @@ class RestoredClusterTest extends BackupNodes {
                 members.add(start(name, name, "secret-file", secret, "seeds", TestNodes.address(members.getFirst())));
             }
             awaitCluster(members.toArray(Rumor[]::new));
+            assertThat(members).allSatisfy(each -> assertThat(each.list("")).isEqualTo(old.list("")));
+            assertThat(members.getLast()
+                            .write(List.of(change("key", "2")), ALL)
+                            .join()
+                            .reached())
+                    .isTrue();
+            assertThat(members).allMatch(each -> get(each, "key").equals("2"));
+            nodes.close();
         }
-        assertThat(members).allSatisfy(each -> assertThat(each.list("")).isEqualTo(old.list("")));
-        assertThat(members.getLast()
-                        .write(List.of(change("key", "2")), ALL)
-                        .join()
-                        .reached())
-                .isTrue();
-        assertThat(members).allMatch(each -> get(each, "key").equals("2"));
     }
 
     @Test
