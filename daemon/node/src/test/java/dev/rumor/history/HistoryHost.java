@@ -86,6 +86,11 @@ public final class HistoryHost implements AutoCloseable {
         return warnings;
     }
 
+    /// SQLite reads its file again.
+    public void dropCache() {
+        rows.close();
+    }
+
     void setDiskFull(boolean full) {
         rows.setFull(full);
     }

@@ -141,10 +141,15 @@ class ClusterVersionTest {
         Rumor node = startOnDisk(Map.of());
         node.set("small", new byte[1 << 20]).join();
         assertThat(node.versions().cluster()).isEqualTo("0.2");
-        assertThat(nodeFile()).contains("format=1\n");
-        node.set("large", new byte[8 << 20]).join();
-        assertThat(nodeFile()).contains("format=3\n");
+        assertThat(nodeFile()).contains("cluster-version=0.2\n");
         node.close();
+        assertThat(nodeFile()).contains("format=1\n");
+
+        node = startOnDisk(Map.of());
+        node.set("large", new byte[8 << 20]).join();
+        assertThat(nodeFile()).contains("cluster-version=0.3\n");
+        node.close();
+        assertThat(nodeFile()).contains("format=3\n");
 
         Rumor restarted = startOnDisk(Map.of("max-cluster-version", "0.2"));
         assertThat(restarted.versions().cluster()).isEqualTo("0.3");

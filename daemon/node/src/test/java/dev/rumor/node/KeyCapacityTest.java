@@ -228,12 +228,11 @@ class KeyCapacityTest {
     void aSavedMapThatIsTooLargeRemainsUntilTheNodeHasMoreMemory() throws IOException {
         try (Rumor first = nodes.start("n1", durable())) {
             set(first, "k", 10);
-            await().until(() -> Files.exists(directory.resolve("state")));
         }
         long size = Files.size(directory.resolve("state"));
         try (Rumor small = nodes.start("n1", durable("key-capacity", "1MiB", "retain-bytes", "1MiB"))) {
             assertThat(keys(small).problem())
-                    .contains("too small", "at least 9.0 MiB", "can hold 2 MiB", "--key-capacity");
+                    .contains("too small", "at least 10.0 MiB", "can hold 2 MiB", "--key-capacity");
             assertThatThrownBy(() -> small.get("k0")).hasMessageContaining("too small");
         }
         assertThat(directory.resolve("state")).hasSize(size);

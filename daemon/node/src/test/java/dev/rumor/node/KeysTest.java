@@ -13,7 +13,6 @@ import dev.rumor.client.RecordId;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.Wait;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -183,7 +182,7 @@ class KeysTest {
             fillLog(first);
             try (Rumor second = startDurable("n2", TestNodes.address(first))) {
                 awaitActiveMembers(second, 2);
-                await().until(() -> Files.exists(directory.resolve("n2/state")));
+                await().ignoreExceptions().until(() -> second.get("old").isPresent());
             }
         }
         assertThat(get(startDurable("n2", ""), "old")).isEqualTo("value");

@@ -15,8 +15,9 @@ import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.RolloutStatus.State;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
+import dev.rumor.state.store.RowStore;
+import dev.rumor.storage.keys.SqliteRowStore;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -82,7 +83,10 @@ class RolloutRestartTest {
         assertThat(plain.awaitRollout(soaking).join().state()).isEqualTo(State.FAILED);
         restarted.close();
 
-        Files.writeString(directory.resolve("rollouts"), "");
+        try (RowStore rows = new SqliteRowStore(directory)) {
+            rows.put(RowStore.Table.NOTES, "rollouts", null);
+            rows.commit();
+        }
         assertThat(startCanary(plain).list("")).isEmpty();
         assertThat(plain.awaitRollout(healthy).join().reason()).contains("lost its saved state");
     }

@@ -28,7 +28,7 @@ record KeyReadiness(
         boolean isTooSmall = replica.phase().isTooSmall();
         String reason = isTooSmall
                 ? KeyMemory.describeProblem(replica.usage(), isEphemeral)
-                : contact.hasLostKeys() && isWaiting ? LOST : isWaiting ? NodeException.NOT_SYNCHRONISED : "";
+                : contact.hasLostKeys() ? LOST : isWaiting ? NodeException.NOT_SYNCHRONISED : "";
         return new KeyReadiness(
                 isReadableNow, isReadableNow || wasReadable, reason, isWaiting, contact.outOfContactSince());
     }

@@ -387,6 +387,6 @@ public final class KeyValues {
 
     /// Waits for the last commit. Do not call it on the event loop.
     public void awaitEnd() {
-        host.storage().close();
+        host.storage().close(Duration.ofSeconds(20));
     }
 }

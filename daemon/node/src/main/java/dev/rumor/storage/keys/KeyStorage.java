@@ -32,8 +32,6 @@ import org.slf4j.Logger;
 /// Runs the commits of a replica and the queries of its history on one thread, in their order.
 public final class KeyStorage {
 
-    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(20);
-
     private final RowStore rows;
     private final StoredKeys keys;
     private final Store log;
@@ -140,14 +138,14 @@ public final class KeyStorage {
 
     /// Waits for the last commit, so do not call it on the event loop. If the time is over first, the lock of SQLite
     /// protects the database from the next process.
-    public void close() {
+    public void close(Duration timeout) {
         thread.shutdown();
         Thread closer = Thread.ofVirtual().name("rumor-keys-close").start(() -> {
             thread.close();
             rows.close();
         });
         try {
-            if (!closer.join(CLOSE_TIMEOUT)) {
+            if (!closer.join(timeout)) {
                 logger.warn("the disk is slow: the next start reads the last changes of keys from the record log");
             }
         } catch (InterruptedException e) {

@@ -16,7 +16,6 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.EnumMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -61,21 +60,21 @@ public final class SqliteRowStore implements RowStore {
 
     /// The first use opens the database, and creates it if it does not exist.
     public SqliteRowStore(Path directory) {
-        this(directory, NAME);
+        this(directory, Disk.of(directory));
     }
 
-    private SqliteRowStore(Path directory, String name) {
-        this.disk = Disk.of(directory);
-        this.file = directory.resolve(name);
+    public SqliteRowStore(Path directory, Disk disk) {
+        this(disk, directory.resolve(NAME));
+    }
+
+    private SqliteRowStore(Disk disk, Path file) {
+        this.disk = disk;
+        this.file = file;
     }
 
     private Connection connection() throws SQLException, IOException {
         if (connection == null) {
-            loadLibrary();
-            create(name(""));
-            Properties properties = new Properties();
-            properties.put("jdbc.get_generated_keys", "false");
-            connection = JDBC.createConnection("jdbc:sqlite:" + file.toUri(), properties);
+            connection = connect();
             execute("PRAGMA locking_mode = EXCLUSIVE; PRAGMA journal_mode = PERSIST; PRAGMA synchronous = FULL;"
                     + " PRAGMA journal_size_limit = 1048576; PRAGMA temp_store = MEMORY; PRAGMA cell_size_check = ON");
             if (Files.size(file) == 0) {
@@ -87,6 +86,14 @@ public final class SqliteRowStore implements RowStore {
             }
         }
         return connection;
+    }
+
+    private Connection connect() throws SQLException, IOException {
+        loadLibrary();
+        create(name(""));
+        Properties properties = new Properties();
+        properties.put("jdbc.get_generated_keys", "false");
+        return JDBC.createConnection("jdbc:sqlite:" + file.toUri(), properties);
     }
 
     /// The driver unpacks its library into the temporary directory, unless the launcher names an unpacked one.
@@ -262,6 +269,19 @@ public final class SqliteRowStore implements RowStore {
         close();
     }
 
+    @Override
+    public void verify(Table table) {
+        run(() -> {
+            try (Statement statement = connection().createStatement();
+                    ResultSet result = statement.executeQuery("PRAGMA integrity_check(" + table + ")")) {
+                if (!result.next() || !result.getString(1).equals("ok")) {
+                    throw new StoreException(file + ": the table " + table + " has a damaged page", true);
+                }
+                return true;
+            }
+        });
+    }
+
     /// SQLite leaves old bytes in free pages, in the gaps of used ones, and in the journal.
     @Override
     public void erase() {
@@ -278,9 +298,9 @@ public final class SqliteRowStore implements RowStore {
 
     @Override
     public void salvage() {
+        close();
         replace(() -> {
-            try (SqliteRowStore intact =
-                    new SqliteRowStore(Objects.requireNonNull(file.getParent()), name(TEMPORARY))) {
+            try (SqliteRowStore intact = new SqliteRowStore(disk, file.resolveSibling(name(TEMPORARY)))) {
                 for (Table table : Table.values()) {
                     copyIntactRows(table, intact);
                 }
@@ -301,8 +321,10 @@ public final class SqliteRowStore implements RowStore {
         for (long skipped = 1; skipped < 1L << 32; skipped *= 2, next += skipped) {
             String query =
                     "SELECT key, checksum, value, rowid FROM " + table + " WHERE rowid >= " + next + " ORDER BY rowid";
-            try (Statement statement = connection().createStatement();
-                    ResultSet row = statement.executeQuery(query)) {
+            try (Connection damaged = connect();
+                    Statement statement = damaged.createStatement()) {
+                statement.execute("PRAGMA writable_schema = ON"); // accepts a cut file and a damaged schema
+                ResultSet row = statement.executeQuery(query);
                 while (row.next()) {
                     if (visit(row, (key, value) -> target.put(table, key, value)) && row.getLong(4) > next) {
                         next = row.getLong(4);
@@ -311,7 +333,6 @@ public final class SqliteRowStore implements RowStore {
                 }
                 return;
             } catch (SQLException e) {
-                close();
                 if (OF_SYSTEM.contains(e.getErrorCode() & 0xff)) {
                     throw e;
                 }

@@ -21,7 +21,9 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.NullMarked;
 
@@ -44,8 +46,8 @@ final class HistoryFiles {
     private static final int DELETED = -1;
 
     /// @param checkpoints identify the latest saved maps whose writes are all in the files
-    /// @param files their names
-    record Manifest(long horizon, List<Long> checkpoints, List<String> files) {}
+    /// @param files their names and sizes
+    record Manifest(long horizon, List<Long> checkpoints, Map<String, Long> files) {}
 
     private HistoryFiles() {}
 
@@ -63,12 +65,12 @@ final class HistoryFiles {
 
     static Manifest decodeManifest(byte[] bytes) {
         LongBuffer in = ByteBuffer.wrap(bytes).asLongBuffer().position(1);
-        Manifest manifest = new Manifest(in.get(), new ArrayList<>(), new ArrayList<>());
+        Manifest manifest = new Manifest(in.get(), new ArrayList<>(), new LinkedHashMap<>());
         for (long count = in.get(); count > 0; count--) {
             manifest.checkpoints().add(in.get());
         }
-        for (; in.hasRemaining(); in.get()) { // skips the size
-            manifest.files().add(MANIFEST + "-" + in.get());
+        while (in.hasRemaining()) {
+            manifest.files().put(MANIFEST + "-" + in.get(), in.get());
         }
         return manifest;
     }
@@ -85,7 +87,7 @@ final class HistoryFiles {
 
     /// Visits the revisions before the first damage, and returns whether the file is intact. Each has the length
     /// and the checksum of its header, the header, and its value.
-    static boolean read(Path file, BiConsumer<String, Revision> visitor) throws IOException {
+    static boolean read(Path file, long expectedBytes, BiConsumer<String, Revision> visitor) throws IOException {
         try (DataInputStream in = new DataInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
             for (int first = in.read(); first >= 0; first = in.read()) {
                 int length = first << Byte.SIZE | in.readUnsignedByte();
@@ -102,7 +104,7 @@ final class HistoryFiles {
                 OldValue none = size == DELETED ? OldValue.None.DELETED : OldValue.None.MISSING;
                 visitor.accept(text(header), decode(header, size < 0 ? none : new OldValue.InMemory(bytes)));
             }
-            return true;
+            return Files.size(file) >= expectedBytes;
         } catch (EOFException | NoSuchFileException damaged) {
             return false;
         }

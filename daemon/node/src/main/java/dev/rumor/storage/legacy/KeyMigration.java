@@ -1,5 +1,7 @@
 package dev.rumor.storage.legacy;
 
+import static java.util.stream.Collectors.toMap;
+
 import dev.rumor.client.text.Quantity;
 import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.apply.Commit;
@@ -25,7 +27,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongConsumer;
@@ -70,7 +72,7 @@ public final class KeyMigration {
     /// @throws IOException with a message for the user; a later call can succeed
     public void upgrade(StoredHistory.Options history, boolean joins) throws IOException {
         if (!format.hasStore()) {
-            try (RowStore rows = new SqliteRowStore(path)) {
+            try (RowStore rows = new SqliteRowStore(path, disk)) {
                 try {
                     importAll(rows, history, joins);
                 } catch (StoreException failed) {
@@ -78,7 +80,6 @@ public final class KeyMigration {
                         throw failed;
                     }
                     rows.salvage();
-                    rows.put(Table.ENTRIES, RowStore.SUMMARY, null);
                     importAll(rows, history, joins);
                 }
                 format.switchToStore();
@@ -114,8 +115,10 @@ public final class KeyMigration {
         long downgradedMillis = downgrade.getLong();
         long checkpoint = downgrade.getLong();
         long fingerprint = downgrade.getLong();
-        if (fingerprint == 0 || fingerprint != fingerprint(rows)) {
-            checkpoint = importMap(rows);
+        if (fingerprint == 0
+                || fingerprint != fingerprint(rows)
+                || new StoredMap(rows).read(any -> {}).isEmpty()) {
+            checkpoint = importMap(rows, downgradedMillis > 0);
         }
         StoredKeys.write(rows, notes.readNotes(isNew));
         rows.commit();
@@ -124,7 +127,7 @@ public final class KeyMigration {
         }
     }
 
-    /// Differs if the file or the store has changed; 0 without an intact file.
+    /// Differs if the file or the store has changed; 0 without a file.
     private long fingerprint(RowStore rows) throws IOException {
         if (!disk.fileNames().contains(StateFile.NAME)) {
             return 0;
@@ -135,11 +138,14 @@ public final class KeyMigration {
         }
     }
 
-    /// Returns the checkpoint of the map.
-    private long importMap(RowStore rows) throws IOException {
+    /// Returns the checkpoint of the map. If keys are lost, the map gets no summary.
+    private long importMap(RowStore rows, boolean hadFile) throws IOException {
         StoredMap map = new StoredMap(rows);
         map.clear();
         if (!disk.fileNames().contains(StateFile.NAME)) {
+            if (hadFile) {
+                return -1;
+            }
             map.finish(StoredMap.Head.EMPTY);
             return 0;
         }
@@ -148,12 +154,12 @@ public final class KeyMigration {
             StoredMap.Head head = new StateFile(file).read(map::add);
             map.finish(head);
             if (map.read(any -> {}).isEmpty()) {
-                throw new IOException("the store returns other keys than it has received");
+                throw new StoreException("the store returns other keys than it has received", true);
             }
             return HistoryFiles.checkpoint(head.progress());
         } catch (InvalidStateException e) {
             log.warn("the file '{}' is damaged: {}; keeping its intact keys", StateFile.NAME, e.getMessage());
-            return -1; // without a summary, the replica knows that it has lost keys
+            return -1;
         }
     }
 
@@ -163,8 +169,10 @@ public final class KeyMigration {
             throws IOException {
         Optional<HistoryFiles.Manifest> manifest =
                 notes.read(HistoryFiles.MANIFEST).map(HistoryFiles::decodeManifest);
-        List<String> files = manifest.map(HistoryFiles.Manifest::files)
-                .orElse(disk.fileNames().stream().filter(HistoryFiles::isFile).toList());
+        Map<String, Long> files = manifest.map(HistoryFiles.Manifest::files)
+                .orElse(disk.fileNames().stream()
+                        .filter(HistoryFiles::isFile)
+                        .collect(toMap(name -> name, name -> 0L)));
         boolean isComplete = manifest.map(
                         each -> checkpoint == 0 || each.checkpoints().contains(checkpoint))
                 .orElse(checkpoint == 0 && !joins && files.isEmpty());
@@ -180,8 +188,8 @@ public final class KeyMigration {
             }
             batch[0] = new HistoryBatch(options.values());
         };
-        for (String name : files) {
-            boolean isIntact = HistoryFiles.read(path.resolve(name), (key, revision) -> {
+        for (String name : files.keySet()) {
+            boolean isIntact = HistoryFiles.read(path.resolve(name), files.get(name), (key, revision) -> {
                 batch[0].add(key, null, revision);
                 if (batch[0].memory() > options.batchMemory()) {
                     commit.accept(0);
@@ -207,7 +215,7 @@ public final class KeyMigration {
     public ClusterVersion downgrade() throws IOException {
         ClusterVersion version = format.load(ClusterVersion.V0_2);
         if (version.isBefore(ClusterVersion.V0_4) && format.hasStore()) {
-            try (RowStore rows = new SqliteRowStore(path)) {
+            try (RowStore rows = new SqliteRowStore(path, disk)) {
                 deleteOldFiles();
                 export(rows, version.isBefore(Format.TAGGED.clusterVersion) ? Format.POSITIONAL : Format.TAGGED);
             } catch (IOException | StoreException e) {

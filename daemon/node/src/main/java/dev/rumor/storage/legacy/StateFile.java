@@ -41,23 +41,20 @@ final class StateFile {
     private final Disk.File file;
     private long position;
 
-    /// A hash of the checksums of all chunks so far.
-    private long fingerprint;
-
     StateFile(Disk.File file) {
         this.file = file;
     }
 
-    /// Reads the rest of the file; 0 if it is damaged.
+    /// A hash of the lengths and checksums of all chunks. It ignores damage within a chunk.
     long fingerprint() throws IOException {
-        try {
-            while (position < file.size()) {
-                readChunk();
-            }
-            return fingerprint;
-        } catch (InvalidStateException damaged) {
-            return 0;
+        long hash = 0;
+        for (long next = 0; next < file.size(); ) {
+            ByteBuffer header = ByteBuffer.allocate(HEADER_BYTES);
+            file.read(header, next);
+            hash = Hash.combine(hash, header.getLong(0));
+            next += HEADER_BYTES + Integer.toUnsignedLong(header.getInt(0));
         }
+        return hash;
     }
 
     /// Passes the entries before a damage to the visitor.
@@ -75,7 +72,11 @@ final class StateFile {
                     case FORGOTTEN -> forgotten = ForgottenOrigins.decode(chunk);
                     case END -> {
                         MapProgress progress = new MapProgress(origins, chunk.timestamp(), forgotten, LostRecords.NONE);
-                        return new StoredMap.Head(progress, chunk.attributes().unloggedChanges());
+                        byte[] unlogged = chunk.attributes().unloggedChanges();
+                        if (chunk.hasMore()) {
+                            throw new InvalidStateException("there is more data after the end of the map");
+                        }
+                        return new StoredMap.Head(progress, unlogged);
                     }
                     default -> throw new InvalidStateException("an item has the kind 0");
                 }
@@ -90,7 +91,6 @@ final class StateFile {
         if (Block.checksum(chunk) != checksum) {
             throw new InvalidStateException("checksum mismatch before byte " + position);
         }
-        fingerprint = Hash.combine(fingerprint, checksum);
         return chunk.array();
     }
 
@@ -149,6 +149,5 @@ final class StateFile {
             throw new UncheckedIOException(e);
         }
         position += HEADER_BYTES + chunk.length;
-        fingerprint = Hash.combine(fingerprint, checksum);
     }
 }

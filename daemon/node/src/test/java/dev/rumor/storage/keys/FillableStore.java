@@ -53,6 +53,11 @@ public final class FillableStore implements RowStore {
     }
 
     @Override
+    public void verify(Table table) {
+        rows.verify(table);
+    }
+
+    @Override
     public void erase() {
         rows.erase();
     }

@@ -11,6 +11,7 @@ import dev.rumor.state.store.RowStore;
 import dev.rumor.state.store.RowStore.Table;
 import dev.rumor.state.store.StoreException;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
@@ -57,21 +58,22 @@ public final class StoredKeys {
 
     /// Removes [Commit.Notes#areFinal] from the store, because this process can leave a rollout without a commit.
     public Saved load(long maxMemory) {
-        Supplier<Saved> read = () -> salvaging(() -> new Saved(new StoredMap(store).load(maxMemory), notes(store)));
-        Saved saved = read.get();
-        if (!saved.map().isComplete() && store.get(Table.ENTRIES, RowStore.SUMMARY) != null) {
-            salvage("its keys do not match their number and hash");
-            saved = read.get();
-        }
-        savedProgress = saved.map().map().progress();
-        if (!saved.map().isComplete() || saved.map().unloadedMemory() > 0) {
-            unsaved = UnsavedKeys.all();
-        }
-        if (saved.notes().areFinal()) {
-            store.put(Table.NOTES, FINAL, null);
-            store.commit();
-        }
-        return saved;
+        return salvaging(() -> {
+            Saved saved = new Saved(new StoredMap(store).load(maxMemory), notes(store));
+            if (!saved.map().isComplete()) {
+                List.of(Table.ENTRIES, Table.ORIGINS).forEach(store::verify);
+                warnings.accept("the store has lost keys; the node is not ready until it has them again");
+            }
+            savedProgress = saved.map().map().progress();
+            if (!saved.map().isComplete() || saved.map().unloadedMemory() > 0) {
+                unsaved = UnsavedKeys.all();
+            }
+            if (saved.notes().areFinal()) {
+                store.put(Table.NOTES, FINAL, null);
+                store.commit();
+            }
+            return saved;
+        });
     }
 
     /// Replaces lost notes. No decoder accepts it.
@@ -102,19 +104,18 @@ public final class StoredKeys {
     ///
     /// @param isStopping whether to leave the shrinking to the next process
     public Commit.Result commit(Commit commit, BooleanSupplier isStopping) {
-        HistoryState state = commit.state();
         add(commit);
-        boolean isCommitted = false;
+        boolean[] isCommitted = {false};
         try {
-            isCommitted = salvaging(() -> write(commit));
-            salvaging(() -> {
-                history.erase(state);
-                history.shrink(state.nowMillis(), isStopping);
-                return true;
+            return salvaging(() -> {
+                write(commit);
+                isCommitted[0] = true;
+                history.erase(commit.state());
+                history.shrink(commit.state().nowMillis(), isStopping);
+                return new Commit.Result(true, "");
             });
-            return new Commit.Result(true, "");
         } catch (StoreException failed) {
-            return new Commit.Result(isCommitted, String.valueOf(failed.getMessage()));
+            return new Commit.Result(isCommitted[0] && !needsCommit(), String.valueOf(failed.getMessage()));
         }
     }
 
@@ -138,7 +139,7 @@ public final class StoredKeys {
         }
     }
 
-    private boolean write(Commit commit) {
+    private void write(Commit commit) {
         Snapshot map = commit.state().map();
         if (isDurable) {
             new StoredMap(store).write(map, unsaved, savedProgress);
@@ -149,7 +150,6 @@ public final class StoredKeys {
         history.committed();
         unsaved = new UnsavedKeys();
         savedProgress = map.progress();
-        return true;
     }
 
     /// Runs a task, and repeats it with the intact rows if it meets a damaged one. The next commit replaces lost
@@ -163,15 +163,12 @@ public final class StoredKeys {
                 if (!failed.isDamage() || !isFirst) {
                     throw failed;
                 }
-                salvage(failed.getMessage());
+                warnings.accept(
+                        "the store of the keys is damaged: " + failed.getMessage() + "; keeping its intact rows");
+                store.salvage();
+                unsaved = UnsavedKeys.all();
             }
         }
-    }
-
-    private void salvage(@Nullable String damage) {
-        warnings.accept("the store of the keys is damaged: " + damage + "; keeping its intact rows");
-        store.salvage();
-        unsaved = UnsavedKeys.all();
     }
 
     /// Whether the store lacks entries until the next commit.

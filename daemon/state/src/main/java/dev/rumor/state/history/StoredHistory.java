@@ -31,6 +31,7 @@ public final class StoredHistory {
     private HistoryBatch unsaved;
 
     private long horizon;
+    private boolean isVerified;
 
     /// The input of the current query. A commit replaces it, because the rows must not be newer than the map.
     private @Nullable HistoryState queried;
@@ -181,7 +182,12 @@ public final class StoredHistory {
         queried = state;
     }
 
+    /// The first query verifies the table, because a hidden row of a deleted key would not appear as a gap.
     public <T> T query(String key, boolean isPrefix, Runnable pause, Function<HistoryView, T> query) {
+        if (!isVerified) {
+            store.verify(Table.HISTORY);
+            isVerified = true;
+        }
         for (Runnable between = pause; ; between = () -> {}) {
             try {
                 return query.apply(new HistoryView(this, key, isPrefix, between));

@@ -38,6 +38,9 @@ public interface RowStore extends AutoCloseable {
 
     void rollback();
 
+    /// Throws if a damage hides rows of this table. Other methods find only damage in the rows that they return.
+    default void verify(Table table) {}
+
     /// Removes every trace of deleted and replaced rows. There must be no uncommitted changes.
     default void erase() {}
 
