@@ -169,18 +169,20 @@ public final class SqliteRowStore implements RowStore {
         return key;
     }
 
-    private static int checksum(byte[] key, byte[] value) {
+    /// A damaged pointer can lead to a page of another table, which has the same keys.
+    private static int checksum(Table table, byte[] key, byte[] value) {
         CRC32C crc = new CRC32C();
+        crc.update(table.ordinal());
         crc.update(key);
         crc.update(value);
         return (int) crc.getValue();
     }
 
     /// Returns whether the row is intact.
-    private static boolean visit(ResultSet row, BiConsumer<String, byte[]> visitor) throws SQLException {
+    private static boolean visit(Table table, ResultSet row, BiConsumer<String, byte[]> visitor) throws SQLException {
         byte[] key = row.getBytes(1);
         byte[] value = row.getBytes(3);
-        boolean isIntact = key != null && value != null && checksum(key, value) == row.getLong(2);
+        boolean isIntact = key != null && value != null && checksum(table, key, value) == row.getLong(2);
         if (isIntact) {
             visitor.accept(new String(reorder(key), UTF_8), value);
         }
@@ -211,7 +213,7 @@ public final class SqliteRowStore implements RowStore {
             boolean[] continues = {true};
             try (ResultSet row = scan.executeQuery()) {
                 while (continues[0] && row.next()) {
-                    if (!visit(row, (key, value) -> continues[0] = visitor.test(key, value))) {
+                    if (!visit(table, row, (key, value) -> continues[0] = visitor.test(key, value))) {
                         throw new StoreException(file + ": checksum mismatch in the table " + table, true);
                     }
                 }
@@ -233,7 +235,7 @@ public final class SqliteRowStore implements RowStore {
                 if (before / CHECK_BYTES < uncommittedBytes / CHECK_BYTES) {
                     requireSpace(value.length + Math.min(uncommittedBytes, MAX_SPARE_BYTES));
                 }
-                statement.setInt(2, checksum(encoded, value));
+                statement.setInt(2, checksum(table, encoded, value));
                 statement.setBytes(3, value);
             }
             return statement.executeUpdate();
@@ -326,7 +328,7 @@ public final class SqliteRowStore implements RowStore {
                 statement.execute("PRAGMA writable_schema = ON"); // accepts a cut file and a damaged schema
                 ResultSet row = statement.executeQuery(query);
                 while (row.next()) {
-                    if (visit(row, (key, value) -> target.put(table, key, value)) && row.getLong(4) > next) {
+                    if (visit(table, row, (key, value) -> target.put(table, key, value)) && row.getLong(4) > next) {
                         next = row.getLong(4);
                         skipped = 1;
                     }

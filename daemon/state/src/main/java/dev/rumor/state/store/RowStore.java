@@ -13,7 +13,7 @@ public interface RowStore extends AutoCloseable {
     /// The key of the row that describes the other rows of its table.
     String SUMMARY = "";
 
-    /// The names are part of the format.
+    /// The names and their order are part of the format.
     enum Table {
         ENTRIES,
         ORIGINS,
