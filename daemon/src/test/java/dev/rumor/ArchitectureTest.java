@@ -82,7 +82,7 @@ class ArchitectureTest {
         state      | state protocol
         simulation | simulation state protocol
         wire       | wire api state protocol proto client
-        storage    | storage wire state protocol
+        storage    | storage net wire state protocol client.text
         security   | security api client
         tcp        | tcp history rollouts services requests api net security host wire storage protocol client
         history    | history api net storage state protocol client

@@ -1,2 +1,3 @@
-/// The data directory of a node. Its subpackages are internal, and can change in any release.
+/// The data directory of a node.
+/// This package is internal and can change in any release.
 package dev.rumor.storage;

@@ -22,12 +22,7 @@
 ///
 /// **Formats** can grow, see [Format] and [Attributes].
 ///
-/// [LocalWrites] creates the records of this node, and checks conditions and limits.
-///
-/// **The host** passes all input, so the simulator runs the same code. At the start, it merges its last snapshot,
-/// applies the records that follow in the log, describes the members, and then creates [LocalWrites]. Every few
-/// seconds, it appends the record of [LocalWrites#announce], if there is one, and calls
-/// [StateMap#removeTombstones]. A new member starts with the snapshot of another one.
+/// **The host** passes events to the [Replica] and performs its effects, so the simulator runs the same code.
 ///
 /// This package is internal and can change in any release.
 package dev.rumor.state;

@@ -1,4 +1,5 @@
 /// The store of the keys on disk, and its thread.
+/// This package is internal and can change in any release.
 @NullMarked
 package dev.rumor.storage.keys;
 

@@ -32,7 +32,7 @@ public final class RolloutKeys {
         return definition(id) + "/takeover";
     }
 
-    public static String end(String id, RolloutEnd.Cause cause) {
+    public static String end(String id, Enum<?> cause) {
         return definition(id) + "/end/" + cause.name();
     }
 

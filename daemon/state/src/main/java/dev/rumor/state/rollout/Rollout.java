@@ -11,7 +11,6 @@ import dev.rumor.state.entry.InvalidStateException;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.Lifetime;
 import dev.rumor.state.entry.Rank;
-import dev.rumor.state.entry.RolloutEnd;
 import dev.rumor.state.entry.RolloutKeys;
 import dev.rumor.state.entry.StateEvent;
 import dev.rumor.state.entry.WriteVersion;

@@ -6,7 +6,6 @@ import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.Lifetime;
-import dev.rumor.state.entry.RolloutEnd;
 import dev.rumor.state.entry.RolloutKeys;
 import dev.rumor.state.rollout.RolloutProgress.HostPhase;
 import dev.rumor.state.rollout.RolloutProgress.HostProgress;

@@ -8,7 +8,6 @@ import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.Preparation;
 import dev.rumor.state.entry.Rank;
-import dev.rumor.state.entry.RolloutEnd;
 import dev.rumor.state.entry.RolloutKeys;
 import dev.rumor.state.entry.StateEvent;
 import java.time.Duration;

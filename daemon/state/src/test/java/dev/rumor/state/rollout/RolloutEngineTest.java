@@ -11,7 +11,6 @@ import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.Lifetime;
 import dev.rumor.state.entry.Limits;
 import dev.rumor.state.entry.Preparation;
-import dev.rumor.state.entry.RolloutEnd;
 import dev.rumor.state.entry.RolloutKeys;
 import dev.rumor.state.map.StateMap;
 import dev.rumor.state.rollout.RolloutCluster.Host;

@@ -1,5 +1,8 @@
-package dev.rumor.state.entry;
+package dev.rumor.state.rollout;
 
+import dev.rumor.state.entry.Decoder;
+import dev.rumor.state.entry.Encoder;
+import dev.rumor.state.entry.InvalidStateException;
 import dev.rumor.state.rollout.RolloutProgress.HostPhase;
 import dev.rumor.state.rollout.RolloutProgress.HostProgress;
 import dev.rumor.state.rollout.RolloutProgress.Phase;
