@@ -13,8 +13,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PhaseTest {
 
     /// Each word is a deviation from a healthy member.
-    private static final List<String> WORDS = List.of(
-            "no-origin alone behind old-gap own-behind needs-map waiting unsynchronised no-clock no-memory held verifies"
+    private static final List<String> WORDS =
+            List.of(("no-origin alone behind old-gap own-behind own-gap needs-map waiting unsynchronised"
+                            + " no-clock no-memory held verifies")
                     .split(" "));
 
     private record Facts(List<String> words) implements Phase.Conditions {
@@ -43,6 +44,11 @@ class PhaseTest {
         @Override
         public boolean hasAppliedOwnLog() {
             return !words.contains("own-behind");
+        }
+
+        @Override
+        public boolean lacksOwnWrites() {
+            return words.contains("own-gap");
         }
 
         @Override
@@ -91,6 +97,7 @@ class PhaseTest {
             COPYING,   needs-map waiting,        APPLY STAGE COMMIT
             COPYING,   needs-map waiting alone,  WRITE APPLY STAGE COMMIT
             SERVING,   ,                         READ WRITE APPLY ANSWER MAINTAIN STAGE COMMIT
+            SERVING,   own-gap,                  READ APPLY ANSWER MAINTAIN STAGE COMMIT
             SERVING,   no-clock,                 WRITE APPLY ANSWER MAINTAIN STAGE COMMIT
             SERVING,   unsynchronised,           WRITE APPLY ANSWER MAINTAIN STAGE COMMIT
             SERVING,   waiting,                  WRITE APPLY STAGE COMMIT
