@@ -269,7 +269,12 @@ public final class LogFollower {
             }
             if (isOwnAwaited && !isLoadingOwnLog()) {
                 isOwnAwaited = false;
-                readNext();
+                // Another read of the own log would make the others wait again.
+                new TreeMap<>(logs).forEach((each, waiting) -> {
+                    if (!each.equals(own)) {
+                        readNext(each, waiting);
+                    }
+                });
             }
         }
         return events;

@@ -2,6 +2,7 @@ package dev.rumor.state.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
@@ -10,10 +11,12 @@ import dev.rumor.state.TestReplicaHost;
 import dev.rumor.state.entry.Change;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.Lifetime;
+import dev.rumor.state.entry.Limits;
 import dev.rumor.state.entry.LoggedRecord;
 import dev.rumor.state.entry.StateRecord;
 import dev.rumor.state.entry.Writes;
 import dev.rumor.state.map.StateMap;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -69,5 +72,29 @@ class LogFollowerTest {
         map.skip(WRITER, 10);
         start(10, 20);
         assertThat(reads).containsExactly(10L);
+    }
+
+    /// The other log waits for the own one, whose next record is damaged.
+    @Test
+    void an_unreadable_own_log_is_not_read_in_a_loop() {
+        ArrayDeque<Runnable> answers = new ArrayDeque<>();
+        Change change = new Change("k", new byte[1_000], Lifetime.PERMANENT, new Writes(0, List.of()));
+        List<LoggedRecord> large = List.of(new LoggedRecord(1, 1, new StateRecord(1, List.of(change)).encode()));
+        TestReplicaHost small = new TestReplicaHost() {
+            @Override
+            public void read(long read, Origin origin, long after, long upTo) {
+                answers.add(() ->
+                        recordsRead(read, origin.equals(SELF) ? after : upTo, origin.equals(SELF) ? List.of() : large));
+            }
+        };
+        small.start(map.snapshot(), new Limits(100, 1 << 20, 1_000, 1_000, 2_000, List.of()));
+        small.performed(new Effect.Deliver(new Origin("other", 1), 0, 1));
+        small.performed(new Effect.Deliver(TestReplicaHost.SELF, 0, 1));
+        small.performed(new Effect.Ready(TestReplicaHost.SELF));
+        for (int k = 0; k < 100 && !answers.isEmpty(); k++) {
+            answers.remove().run();
+        }
+        assertThat(answers).isEmpty();
+        assertThat(small.replica.map().get("k")).isNotNull();
     }
 }
