@@ -75,16 +75,12 @@ public record Purges(Entries byKey) {
         return hash;
     }
 
-    /// Returns whether it has removed a value.
-    boolean applyTo(Revisions key) {
-        boolean hasRemoved = false;
+    void applyTo(Revisions key) {
         for (int k = 0; byKey.size() > 0 && k < key.all().size(); k++) {
             Revision each = key.all().get(k);
             if (each.hasValue() && covers(key.key(), each.timestamp())) {
                 key.removeValue(k);
-                hasRemoved = true;
             }
         }
-        return hasRemoved;
     }
 }

@@ -36,16 +36,6 @@ record Revisions(String key, List<Revision> all) {
         return memory(added);
     }
 
-    void addAll(Revisions other) {
-        for (Revision each : other.all) {
-            if (all.isEmpty() || each.timestamp() > all.getLast().timestamp()) {
-                all.add(each);
-            } else {
-                add(each);
-            }
-        }
-    }
-
     /// Returns the freed memory.
     long keepNewest(int count) {
         long freed = 0;

@@ -95,7 +95,7 @@ public final class StoredHistory {
         }
         for (Revisions added : unsaved.keys().values()) {
             growth += rows.update(rows.get(added.key()), key -> {
-                key.addAll(added);
+                added.all().forEach(key::add);
                 limit(key, state);
             });
         }

@@ -115,16 +115,6 @@ public final class RolloutEngine {
                 .toList();
     }
 
-    /// The id of the running or paused rollout of this key.
-    public Optional<String> runningFor(String key) {
-        return index.hasKey(key)
-                ? index.running().stream()
-                        .filter(each -> each.keys.contains(key))
-                        .map(each -> each.id)
-                        .findFirst()
-                : Optional.empty();
-    }
-
     /// Returns a sentence if a condition names a staged value, or an empty string.
     public String findProblem(List<Draft> drafts) {
         for (Draft draft : drafts) {
