@@ -2,9 +2,9 @@ package dev.rumor.state.history;
 
 import dev.rumor.protocol.log.Run;
 import dev.rumor.state.entry.KeyEntry;
-import dev.rumor.state.entry.WriteVersion;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /// The writes of one key, and the gaps between them.
@@ -42,10 +42,7 @@ public record KeyTimeline(
         }
         return switch (write.past()) {
             case UNKNOWN, REMOVED -> write.millis();
-            case REPLACED ->
-                write.earlier() > known && !contains(write.earlier())
-                        ? write.millis()
-                        : Math.min(latestDeletion(before), write.millis());
+            case REPLACED -> Math.min(latestDeletion(before), write.millis());
             case CREATED -> {
                 long forgotten = Math.min(horizon, write.earlier() >>> Run.CLOCK_COUNTER_BITS);
                 if (needsDeletion && write.earlier() >= known) {
@@ -67,15 +64,12 @@ public record KeyTimeline(
         return isDoubtful ? deletionsHorizon : 0;
     }
 
-    /// The map also names concurrent writes, which no other write names as its predecessor.
+    /// A concurrent write is not the predecessor of the next one, but the map or a later write can name it.
     private boolean lacksWriteBetween(long after, long before) {
-        List<WriteVersion> writes = entry == null ? List.of() : entry.writes().newest();
-        for (WriteVersion each : writes) {
-            if (each.timestamp() > after && each.timestamp() < before && !contains(each.timestamp())) {
-                return true;
-            }
-        }
-        return false;
+        LongPredicate isLacking = write -> write > after && write < before && !contains(write);
+        return entry != null && entry.writes().newest().stream().anyMatch(each -> isLacking.test(each.timestamp()))
+                || all.stream()
+                        .anyMatch(each -> each.past() == Revision.Past.REPLACED && isLacking.test(each.earlier()));
     }
 
     private boolean contains(long timestamp) {
