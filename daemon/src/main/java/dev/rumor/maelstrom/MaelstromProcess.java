@@ -40,7 +40,7 @@ public final class MaelstromProcess {
             OutputStream out,
             Consumer<String> log)
             throws IOException, InterruptedException {
-        run(options, settings -> ProtocolNode.of(settings, random), in, out, log);
+        run(options, settings -> new ProtocolNode(settings, random), in, out, log);
     }
 
     static void run(

@@ -71,7 +71,7 @@ final class WarmUp {
                     new MaelstromHost(
                             options,
                             1,
-                            settings -> ProtocolNode.of(settings, new SplittableRandom(1)),
+                            settings -> new ProtocolNode(settings, new SplittableRandom(1)),
                             out.andThen(lines::add),
                             ignored -> {}));
         }

@@ -43,7 +43,7 @@ public final class InProcessNode implements NodeUnderTest {
         host = new MaelstromHost(
                 options,
                 WALL_MILLIS,
-                settings -> ProtocolNode.of(settings, new SplittableRandom(seed)),
+                settings -> new ProtocolNode(settings, new SplittableRandom(seed)),
                 environment::send,
                 line -> {});
         environment.started();

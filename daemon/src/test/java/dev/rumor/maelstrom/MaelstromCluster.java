@@ -47,7 +47,7 @@ final class MaelstromCluster {
                     new MaelstromHost(
                             options,
                             1_763_600_000_000L,
-                            settings -> ProtocolNode.of(settings, new SplittableRandom(seed)),
+                            settings -> new ProtocolNode(settings, new SplittableRandom(seed)),
                             this::receive,
                             log::add));
         }

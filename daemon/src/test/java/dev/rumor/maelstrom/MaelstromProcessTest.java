@@ -4,7 +4,6 @@ import dev.rumor.host.HostContract;
 import dev.rumor.host.ProtocolNode;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
-import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.wire.MalformedException;
@@ -18,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -82,17 +82,19 @@ class MaelstromProcessTest extends HostContract {
     }
 
     /// Reports the first message of a peer, a ping, as a new connection.
-    private record PingDetector(ProtocolNode node) implements ProtocolNode {
+    private static final class PingDetector extends ProtocolNode {
+        private final ProtocolNode node;
+
+        PingDetector(ProtocolNode node) {
+            super(node.settings(), new SplittableRandom(0));
+            this.node = node;
+        }
+
         @Override
         public List<Effect> handle(Event event, long now) {
             boolean isNew = event instanceof Event.Received received
                     && received.message().equals(new Message.Ping(PING));
             return node.handle(isNew ? new Event.Connected(((Event.Received) event).link(), false) : event, now);
-        }
-
-        @Override
-        public Settings settings() {
-            return node.settings();
         }
 
         @Override

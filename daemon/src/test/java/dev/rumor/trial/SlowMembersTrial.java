@@ -13,7 +13,7 @@ import dev.rumor.bench.Metric;
 import dev.rumor.client.Address;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.host.ProtocolNode;
-import dev.rumor.host.keys.KeyValues;
+import dev.rumor.host.TestKeys;
 import dev.rumor.net.Sockets;
 import dev.rumor.protocol.Settings;
 import dev.rumor.storage.DataDirectory;
@@ -113,10 +113,10 @@ final class SlowMembersTrial implements Callable<Integer> {
                 seeds,
                 PLAN.payload(),
                 1_024,
-                KeyValues.Options.DEFAULT,
+                TestKeys.OPTIONS,
                 NodeObserver.NONE,
                 (post, loop) -> SlowDisk.store(data, post, loop),
-                bound -> ProtocolNode.of(
+                bound -> new ProtocolNode(
                         Settings.of("slow", "default", List.of(Sockets.text(bound)), false, "trial"),
                         new SplittableRandom())));
     }

@@ -43,6 +43,10 @@ public final class NodeException extends RuntimeException {
         this(code, message, index, null, Obstacle.NONE);
     }
 
+    public static NodeException stopped() {
+        return new NodeException(ErrorCode.STOPPED, "the node has stopped");
+    }
+
     /// @param currentId null if the key has no value
     public static NodeException conditionFailed(String message, @Nullable String currentId) {
         return new NodeException(ErrorCode.CONDITION_FAILED, message, 0, currentId, Obstacle.NONE);

@@ -49,7 +49,7 @@ public final class KeyHistory {
     /// @param task runs on the thread of the store, and again if it has met a damaged row
     public <T> void query(String key, boolean isPrefix, Function<HistoryView, T> task, CompletableFuture<T> answer) {
         if (isClosed) {
-            answer.completeExceptionally(stopped());
+            answer.completeExceptionally(NodeException.stopped());
         } else if (queries.size() >= MAX_QUERIES) {
             answer.completeExceptionally(new NodeException(
                     ErrorCode.OVERLOADED, "the limit of " + MAX_QUERIES + " requests for the history is reached"));
@@ -95,10 +95,6 @@ public final class KeyHistory {
         }
     }
 
-    private static NodeException stopped() {
-        return new NodeException(ErrorCode.STOPPED, "the node has stopped");
-    }
-
     /// Any thread can call this method.
     public Purges purges() {
         return recorder.purges();
@@ -127,7 +123,7 @@ public final class KeyHistory {
 
     public void close() {
         isClosed = true;
-        queries.forEach(each -> each.answer().completeExceptionally(stopped()));
+        queries.forEach(each -> each.answer().completeExceptionally(NodeException.stopped()));
         queries.clear();
     }
 }

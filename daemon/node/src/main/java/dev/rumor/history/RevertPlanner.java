@@ -95,17 +95,13 @@ public final class RevertPlanner {
                 Math.min(maxPayload + SPARE_BYTES, Settings.MAX_PAYLOAD - 2 * WriteNote.MAX_MESSAGE_BYTES);
     }
 
-    Planned plan(HistoryView view) {
-        return plan(view, step -> {});
-    }
-
     public Planned plan(HistoryView view, Consumer<RevertProgress> progress) {
         long millis = revert.time()
                 .map(time -> TimeUnit.MILLISECONDS.convert(Duration.between(Instant.EPOCH, time)))
                 .orElse(0L);
         KeyTimeline key = view.next();
         if (key == null && !revert.isPrefix()) {
-            throw new NodeException(ErrorCode.NOT_KNOWN, "this node has no history of the key '" + revert.key() + "'");
+            throw unknown("this node has no history of the key '" + revert.key() + "'");
         }
         for (int count = 1; key != null; key = view.next(), count++) {
             try {
@@ -177,10 +173,8 @@ public final class RevertPlanner {
     }
 
     private static NodeException wrongClock(String key, Revision write, String problem) {
-        return new NodeException(
-                ErrorCode.NOT_KNOWN,
-                "the clocks of the members disagree: the write "
-                        + write.version().id() + " of '" + key + "' has the time " + time(write) + ", " + problem);
+        return unknown("the clocks of the members disagree: the write "
+                + write.version().id() + " of '" + key + "' has the time " + time(write) + ", " + problem);
     }
 
     private static String time(Revision write) {

@@ -1,14 +1,12 @@
 package dev.rumor.host;
 
 import dev.rumor.api.NodeException;
-import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Health;
 import dev.rumor.client.Member;
 import dev.rumor.client.Receipts;
 import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
-import dev.rumor.client.RecordRange;
 import dev.rumor.client.Versions;
 import dev.rumor.client.Wait;
 import dev.rumor.client.protocol.HealthMapper;
@@ -40,8 +38,6 @@ public final class ApiMapper {
         return new RecordId(origin.toString(), number);
     }
 
-    /// The origin of a record.
-    ///
     /// @throws IllegalArgumentException if the id does not contain a valid origin; the message is for users
     public static Origin origin(RecordId id) {
         try {
@@ -49,12 +45,6 @@ public final class ApiMapper {
         } catch (MalformedException invalid) {
             throw new IllegalArgumentException(invalid.getMessage(), invalid);
         }
-    }
-
-    /// @param first the number of the first record
-    /// @param last the number of the last record
-    public static RecordRange range(Origin origin, long first, long last) {
-        return new RecordRange(id(origin, first), last);
     }
 
     public static ReceivedRecord record(StoredRecord record) {
@@ -87,13 +77,6 @@ public final class ApiMapper {
             case MAJORITY -> Quorum.MAJORITY;
             case ALL -> Quorum.ALL;
         };
-    }
-
-    /// @param isReached whether the members that the broadcast waited for have stored the records
-    /// @param receipts the members that have stored the last record, if known
-    public static Acknowledgement acknowledgement(
-            Effect.Acknowledge stored, boolean isReached, Optional<Receipts> receipts) {
-        return new Acknowledgement(id(stored.origin(), stored.first()), stored.count(), isReached, receipts);
     }
 
     /// Returns nothing if the node does not know which members have stored the record.

@@ -33,7 +33,7 @@ public final class KeyMemory {
     }
 
     /// The heap in MiB whose capacity is at least this memory.
-    static long neededHeapMib(long memory, boolean isEphemeral) {
+    private static long neededHeapMib(long memory, boolean isEphemeral) {
         return (long) Math.ceil(((isEphemeral ? 4 : 2) * (memory + MIB) + FIXED_BYTES) / SHARE / MIB);
     }
 

@@ -21,16 +21,6 @@ public record NodeState(
         Optional<Health> health,
         Optional<Connectivity> connectivity) {
 
-    public NodeState(
-            Settings settings, Status status, long records, List<String> laggingMembers, Optional<Health> health) {
-        this(settings, status, records, laggingMembers, health, Optional.empty());
-    }
-
-    /// A node without keys.
-    public NodeState(Settings settings, Status status, long records, List<String> laggingMembers) {
-        this(settings, status, records, laggingMembers, Optional.empty());
-    }
-
     public NodeState with(Connectivity faults) {
         return new NodeState(settings, status, records, laggingMembers, health, Optional.of(faults));
     }
@@ -45,7 +35,7 @@ public record NodeState(
     }
 
     /// The records of this node; empty if it has none.
-    public Optional<Status.LogStatus> ownLog() {
+    Optional<Status.LogStatus> ownLog() {
         return status.logs().stream()
                 .filter(log -> log.origin().equals(status.origin()))
                 .findAny();

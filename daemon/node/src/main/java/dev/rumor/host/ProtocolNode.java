@@ -15,132 +15,81 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/// The protocol of a node, as a state machine. It is a [Node], except in tests that replace it by a script.
-public interface ProtocolNode {
+/// The [Node] of a host. Tests override the methods to replace the protocol by a script.
+public class ProtocolNode {
 
-    /// @param now monotonic nanoseconds
-    List<Effect> handle(Event event, long now);
-
-    Settings settings();
-
-    Status status();
-
-    /// Empty for a script, which has no member list.
-    default Optional<KnownMembers> knownMembers() {
-        return Optional.empty();
-    }
-
-    /// See [Node#observations]. A script has none.
-    default Observations observations(Origin member) {
-        return new Observations(List.of(), new Observations.Verdict(false, 0, 0, List.of()));
-    }
-
-    /// See [Node#isOverloaded].
-    default boolean isOverloaded() {
-        return false;
-    }
-
-    /// See [Node#isLivenessKnown].
-    default boolean isLivenessKnown() {
-        return true;
-    }
-
-    /// A script knows no faults.
-    default Connectivity connectivity() {
-        return new Connectivity(List.of(), List.of(), List.of());
-    }
-
-    /// See [Node#membersVersion].
-    default long membersVersion() {
-        return 0;
-    }
-
-    /// The number of active members, including this node.
-    int activeMembers();
-
-    /// The active members that have not stored all records of this node, see [Node#laggingMembers].
-    List<String> laggingMembers();
-
-    /// Whether all connected peers have received the records that were broadcast here, so that the process can
-    /// end.
-    boolean isIdle();
+    private final Settings settings;
+    private final Node node;
+    private final Map<String, String> details;
 
     /// A node without security.
-    static ProtocolNode of(Settings settings, RandomGenerator random) {
-        return of(settings, random, null, Map.of());
+    public ProtocolNode(Settings settings, RandomGenerator random) {
+        this(settings, random, null, Map.of());
     }
 
     /// @param random the only source of random numbers
     /// @param signatures null without security
     /// @param details the node gets them with its start, so that its first entry in the member list has them
-    static ProtocolNode of(
-            Settings settings, RandomGenerator random, Signatures signatures, Map<String, String> details) {
-        Node node = new Node(settings, random, signatures);
-        return new ProtocolNode() {
-            @Override
-            public List<Effect> handle(Event event, long now) {
-                List<Effect> effects = node.handle(event, now);
-                if (event instanceof Event.Started) {
-                    details.forEach(
-                            (name, value) -> effects.addAll(node.handle(new Event.DetailChanged(name, value), now)));
-                }
-                return effects;
-            }
+    public ProtocolNode(Settings settings, RandomGenerator random, Signatures signatures, Map<String, String> details) {
+        this.settings = settings;
+        this.node = new Node(settings, random, signatures);
+        this.details = details;
+    }
 
-            @Override
-            public Settings settings() {
-                return settings;
-            }
+    /// @param now monotonic nanoseconds
+    public List<Effect> handle(Event event, long now) {
+        List<Effect> effects = node.handle(event, now);
+        if (event instanceof Event.Started) {
+            details.forEach((name, value) -> effects.addAll(node.handle(new Event.DetailChanged(name, value), now)));
+        }
+        return effects;
+    }
 
-            @Override
-            public Status status() {
-                return node.status();
-            }
+    public Settings settings() {
+        return settings;
+    }
 
-            @Override
-            public Optional<KnownMembers> knownMembers() {
-                return Optional.of(node.knownMembers());
-            }
+    public Status status() {
+        return node.status();
+    }
 
-            @Override
-            public Observations observations(Origin member) {
-                return node.observations(member);
-            }
+    /// Empty for a script, which has no member list.
+    public Optional<KnownMembers> knownMembers() {
+        return Optional.of(node.knownMembers());
+    }
 
-            @Override
-            public boolean isOverloaded() {
-                return node.isOverloaded();
-            }
+    Observations observations(Origin member) {
+        return node.observations(member);
+    }
 
-            @Override
-            public boolean isLivenessKnown() {
-                return node.isLivenessKnown();
-            }
+    public boolean isOverloaded() {
+        return node.isOverloaded();
+    }
 
-            @Override
-            public Connectivity connectivity() {
-                return node.connectivity();
-            }
+    public boolean isLivenessKnown() {
+        return node.isLivenessKnown();
+    }
 
-            @Override
-            public long membersVersion() {
-                return node.membersVersion();
-            }
+    public Connectivity connectivity() {
+        return node.connectivity();
+    }
 
-            @Override
-            public int activeMembers() {
-                return node.activeMembers();
-            }
+    public long membersVersion() {
+        return node.membersVersion();
+    }
 
-            @Override
-            public List<String> laggingMembers() {
-                return node.laggingMembers();
-            }
+    /// The number of active members, including this node.
+    public int activeMembers() {
+        return node.activeMembers();
+    }
 
-            @Override
-            public boolean isIdle() {
-                return node.isIdle();
-            }
-        };
+    /// The active members that have not stored all records of this node.
+    public List<String> laggingMembers() {
+        return node.laggingMembers();
+    }
+
+    /// Whether all connected peers have received the records that were broadcast here, so that the process can end.
+    public boolean isIdle() {
+        return node.isIdle();
     }
 }

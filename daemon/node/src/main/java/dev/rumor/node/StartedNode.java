@@ -162,7 +162,7 @@ final class StartedNode {
                 config.keys(),
                 observer,
                 store,
-                bound -> ProtocolNode.of(
+                bound -> new ProtocolNode(
                         adjust.apply(config.settings(bound)), randomGenerator(), signatures, MemberDetails.of(config)));
         return TcpHost.start(
                 options,

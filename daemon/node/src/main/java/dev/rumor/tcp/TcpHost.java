@@ -1,6 +1,5 @@
 package dev.rumor.tcp;
 
-import dev.rumor.api.NodeException;
 import dev.rumor.client.Address;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.MemberDiagnosis;
@@ -514,7 +513,7 @@ public final class TcpHost implements NodeLoop {
             case Effect.AppendOwn own -> append(signer.apply(RunCodec.encode(own)), true);
             case Effect.Skip skip -> {
                 store.skip(skip.origin(), skip.gap());
-                subscriptions.recordsSkipped(skip);
+                subscriptions.logs().skipped(skip);
             }
 
             case Effect.MoveRecords move -> {
@@ -527,11 +526,11 @@ public final class TcpHost implements NodeLoop {
             }
             case Effect.SaveEntry save -> {
                 store.saveEntry(save.entry());
-                subscriptions.entrySaved(save.entry());
+                subscriptions.logs().entrySaved(save.entry());
             }
             case Effect.DeleteEntry delete -> {
                 store.deleteEntry(delete.entry());
-                subscriptions.entryDeleted(delete.entry());
+                subscriptions.logs().entryDeleted(delete.entry());
             }
             case Effect.SaveClusterVersion save -> {
                 store.saveClusterVersion(save.version());
@@ -548,15 +547,8 @@ public final class TcpHost implements NodeLoop {
     }
 
     private void completeReadyWithKeys(Origin origin) {
-        Callback<Void> usable = new Callback<>() {
-            @Override
-            public void succeeded(Void none) {
-                ready.complete(origin);
-            }
-
-            @Override
-            public void failed(NodeException stopped) {} // the end of the stop completes the future
-        };
+        // After a failure, the end of the stop completes the future.
+        Callback<Void> usable = Callback.of(none -> ready.complete(origin), stopped -> {});
         keys.whenWritable(usable);
         keys.whenReadable(Map.of(), usable); // a node with a gap in its own log serves only reads while it is alone
     }
@@ -573,7 +565,7 @@ public final class TcpHost implements NodeLoop {
         } else {
             store.appendDeferred(run);
         }
-        subscriptions.runAppended(run);
+        subscriptions.logs().setAppended(run);
     }
 
     /// Reports the runs as sent as soon as they are in the send buffers. If a buffer is full, the node gets
@@ -705,7 +697,8 @@ public final class TcpHost implements NodeLoop {
                 status,
                 store.recordCount(),
                 node.laggingMembers(),
-                Optional.of(ApiMapper.health(status, keys, options.name())));
+                Optional.of(ApiMapper.health(status, keys, options.name())),
+                Optional.empty());
     }
 
     @Override

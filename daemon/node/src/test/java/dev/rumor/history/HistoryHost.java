@@ -226,7 +226,8 @@ public final class HistoryHost implements AutoCloseable {
 
     /// The values that the keys of the revert would have afterwards.
     public Map<String, String> after(Revert revert) {
-        var planned = query(revert.key(), revert.isPrefix(), view -> new RevertPlanner(revert, 1_000).plan(view));
+        var planned =
+                query(revert.key(), revert.isPrefix(), view -> new RevertPlanner(revert, 1_000).plan(view, step -> {}));
         Map<String, String> values = new TreeMap<>();
         map.list(revert.key()).forEach(each -> values.put(each.key(), new String(each.value(), UTF_8)));
         for (RevertPlanner.Part part : planned.parts()) {

@@ -68,7 +68,8 @@ class StoredHistoryTest {
     }
 
     private List<KeyChange> changes(Revert revert) {
-        var planned = host.query(revert.key(), revert.isPrefix(), new RevertPlanner(revert, 1 << 20)::plan);
+        var planned = host.query(
+                revert.key(), revert.isPrefix(), view -> new RevertPlanner(revert, 1 << 20).plan(view, step -> {}));
         return planned.parts().stream().flatMap(part -> part.changes().stream()).toList();
     }
 

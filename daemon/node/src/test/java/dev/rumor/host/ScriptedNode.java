@@ -2,16 +2,21 @@ package dev.rumor.host;
 
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
+import dev.rumor.protocol.KnownMembers;
 import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.Status;
+import dev.rumor.protocol.liveness.Connectivity;
+import dev.rumor.protocol.liveness.Observations;
 import dev.rumor.protocol.log.Origin;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// A node that responds to events with a script, and records the events.
-public class ScriptedNode implements ProtocolNode {
+public class ScriptedNode extends ProtocolNode {
 
     /// Returns the effects for an event.
     @FunctionalInterface
@@ -24,6 +29,7 @@ public class ScriptedNode implements ProtocolNode {
     private final List<Long> times = new ArrayList<>();
 
     public ScriptedNode(Script script) {
+        super(Settings.of("n1", "default", List.of(), false, ""), new SplittableRandom(0));
         this.script = script;
     }
 
@@ -39,8 +45,33 @@ public class ScriptedNode implements ProtocolNode {
     }
 
     @Override
-    public Settings settings() {
-        return Settings.of("n1", "default", List.of(), false, "");
+    public Optional<KnownMembers> knownMembers() {
+        return Optional.empty();
+    }
+
+    @Override
+    public boolean isOverloaded() {
+        return false;
+    }
+
+    @Override
+    public boolean isLivenessKnown() {
+        return true;
+    }
+
+    @Override
+    public Connectivity connectivity() {
+        return new Connectivity(List.of(), List.of(), List.of());
+    }
+
+    @Override
+    Observations observations(Origin member) {
+        return new Observations(List.of(), new Observations.Verdict(false, 0, 0, List.of()));
+    }
+
+    @Override
+    public long membersVersion() {
+        return 0;
     }
 
     /// The status of a node without records and other members.

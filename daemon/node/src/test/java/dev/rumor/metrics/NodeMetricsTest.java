@@ -336,7 +336,13 @@ class NodeMetricsTest {
                 0,
                 ClusterVersion.V0_2,
                 List.of("n2"));
-        return new NodeState(Settings.of("n1", "default", List.of(), false, "test"), status, 12, List.of("n2"));
+        return new NodeState(
+                Settings.of("n1", "default", List.of(), false, "test"),
+                status,
+                12,
+                List.of("n2"),
+                Optional.empty(),
+                Optional.empty());
     }
 
     private static Status.MemberStatus member(String name, Reachability reachability) {

@@ -14,6 +14,7 @@ import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -63,6 +64,8 @@ class HealthLogTest {
                 Settings.of("n0", "default", List.of(), false, "test"),
                 new Status(new Origin("n0", 1), true, members, List.of(), 0, 0),
                 0,
-                List.of());
+                List.of(),
+                Optional.empty(),
+                Optional.empty());
     }
 }

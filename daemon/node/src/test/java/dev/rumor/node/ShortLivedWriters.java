@@ -14,8 +14,8 @@ import dev.rumor.state.entry.Lifetime;
 import dev.rumor.state.entry.StateRecord;
 import dev.rumor.state.entry.Writes;
 import dev.rumor.storage.DataDirectory;
-import dev.rumor.storage.log.DurableStore;
 import dev.rumor.storage.log.Store;
+import dev.rumor.storage.log.TestStore;
 import dev.rumor.wire.RecordCodec;
 import dev.rumor.wire.RunCodec;
 import java.io.IOException;
@@ -55,8 +55,7 @@ final class ShortLivedWriters {
                 .join()
                 .close();
         try (ExecutorService loop = Executors.newSingleThreadExecutor()) {
-            try (Store store = new DurableStore(
-                    DataDirectory.open(path, "n1"), 1 << 28, event -> {}, loop, (count, nanos) -> {})) {
+            try (Store store = TestStore.create(DataDirectory.open(path, "n1"), 1 << 28, event -> {}, loop)) {
                 long start = System.currentTimeMillis() - writers;
                 store.open(start);
                 loop.execute(() -> store.saveClusterVersion(ClusterVersion.V0_3));

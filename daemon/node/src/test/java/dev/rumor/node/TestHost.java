@@ -32,6 +32,6 @@ public final class TestHost {
                 config.keys(),
                 NodeObserver.NONE,
                 store,
-                bound -> ProtocolNode.of(config.settings(bound), new SecureRandom())));
+                bound -> new ProtocolNode(config.settings(bound), new SecureRandom())));
     }
 }

@@ -56,7 +56,7 @@ class DataDirectoryTest {
     @Test
     void onlyTheOwnerCanReadTheFiles() throws IOException {
         DataDirectory directory = DataDirectory.open(path, "web-1");
-        DurableStore store = new DurableStore(directory, 1 << 20, event -> {}, Runnable::run, (records, nanos) -> {});
+        DurableStore store = TestStore.create(directory, 1 << 20, event -> {}, Runnable::run);
         store.open(1);
         store.close();
         assertThat(permissions(path)).isEqualTo("rwx------");
@@ -216,14 +216,12 @@ class DataDirectoryTest {
     @Test
     void aStoreRemembersItsOrigin() throws Exception {
         LinkedBlockingQueue<Event> events = new LinkedBlockingQueue<>();
-        try (Store store = new DurableStore(
-                DataDirectory.open(path, "web-1"), 1 << 20, events::add, Runnable::run, (records, nanos) -> {})) {
+        try (Store store = TestStore.create(DataDirectory.open(path, "web-1"), 1 << 20, events::add, Runnable::run)) {
             store.open(1);
             store.openOrigin(TestRuns.A);
             assertThat(events.take()).isEqualTo(new Event.OriginOpened());
         }
-        try (Store store = new DurableStore(
-                DataDirectory.open(path, "web-1"), 1 << 20, events::add, Runnable::run, (records, nanos) -> {})) {
+        try (Store store = TestStore.create(DataDirectory.open(path, "web-1"), 1 << 20, events::add, Runnable::run)) {
             assertThat(store.open(2).origin()).contains(TestRuns.A);
             assertThat(List.copyOf(events)).isEmpty();
         }

@@ -16,7 +16,7 @@ import dev.rumor.client.Wait;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.host.ProtocolNode;
 import dev.rumor.host.ScriptedNode;
-import dev.rumor.host.keys.KeyValues;
+import dev.rumor.host.TestKeys;
 import dev.rumor.node.Config;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestTimeout;
@@ -245,7 +245,7 @@ class ClientHandlerTest {
                 List.of(),
                 8 << 20,
                 1_024,
-                KeyValues.Options.DEFAULT,
+                TestKeys.OPTIONS,
                 NodeObserver.NONE,
                 (post, loop) -> new MemoryStore(post),
                 bound -> node));

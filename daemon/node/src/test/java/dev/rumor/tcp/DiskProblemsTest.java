@@ -11,7 +11,7 @@ import dev.rumor.client.Status;
 import dev.rumor.client.Wait;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.host.ProtocolNode;
-import dev.rumor.host.keys.KeyValues;
+import dev.rumor.host.TestKeys;
 import dev.rumor.node.TestTimeout;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
@@ -205,12 +205,12 @@ class DiskProblemsTest {
                 seeds,
                 1 << 20,
                 1_024,
-                KeyValues.Options.DEFAULT,
+                TestKeys.OPTIONS,
                 observer,
                 storeFactory,
                 bound -> {
                     List<String> addresses = List.of("127.0.0.1:" + bound.getPort());
-                    return ProtocolNode.of(
+                    return new ProtocolNode(
                             Settings.of(name, "test", addresses, !seeds.isEmpty(), "test"),
                             new SplittableRandom(name.hashCode()));
                 }));

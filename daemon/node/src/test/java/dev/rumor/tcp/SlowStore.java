@@ -115,11 +115,6 @@ final class SlowStore implements Store {
     }
 
     @Override
-    public List<LogRange> logs() {
-        return memory.logs();
-    }
-
-    @Override
     public void close() {
         memory.close();
     }

@@ -10,7 +10,7 @@ import dev.rumor.host.LinkedHostContract;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.host.ProtocolNode;
 import dev.rumor.host.ScriptedNode;
-import dev.rumor.host.keys.KeyValues;
+import dev.rumor.host.TestKeys;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.cluster.Absence;
@@ -256,7 +256,7 @@ class TcpHostTest extends LinkedHostContract {
                 seeds,
                 1 << 20,
                 1_024,
-                KeyValues.Options.DEFAULT,
+                TestKeys.OPTIONS,
                 NodeObserver.NONE,
                 (post, loop) -> new MemoryStore(post),
                 bound -> node));

@@ -56,16 +56,7 @@ public final class KeyValues {
             boolean isEphemeral,
             Duration hideAfter,
             boolean mustJoin,
-            HistoryOptions history) {
-
-        public static final Options DEFAULT = new Options(
-                new Limits(1_000_000, 512 << 20, 1 << 20),
-                () -> Limits.UNLIMITED,
-                false,
-                Duration.ofSeconds(30),
-                false,
-                HistoryOptions.inMemory());
-    }
+            HistoryOptions history) {}
 
     /// What this class needs from its node.
     public interface Node {
@@ -94,7 +85,6 @@ public final class KeyValues {
     private final Store store;
     private final ReadableLogs logs;
     private final RequestHandler requests;
-
     private final Node node;
     private final Replica replica;
     private final ReplicaHost host;
@@ -135,7 +125,6 @@ public final class KeyValues {
         this.store = store;
         this.logs = subscriptions.logs();
         this.requests = requests;
-
         this.node = node;
         this.options = options;
         this.host = new ReplicaHost(options, store, logs, loop, node, new Updates());
@@ -151,7 +140,7 @@ public final class KeyValues {
                 map::retiredOrigins,
                 () -> replica.isReady() && replica.contact().outOfContactSince() == 0);
         watchers.oldSnapshots().start(map.entries().memory(), options.limits().maxMemory());
-        this.owned = new OwnedEntries(this, replica, node::status, node::isLivenessKnown, loop);
+        this.owned = new OwnedEntries(this, replica, node, loop);
         this.rollouts = new RolloutAccess(writer, host);
         this.startDelay = new StartDelay(this::mayShowEndedRollout, loop, this::update);
     }

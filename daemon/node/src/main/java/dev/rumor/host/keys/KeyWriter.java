@@ -19,7 +19,6 @@ import dev.rumor.state.entry.Limits;
 import dev.rumor.state.entry.Preparation;
 import dev.rumor.state.entry.StateRecord;
 import dev.rumor.wire.RecordCodec;
-import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -31,16 +30,6 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class KeyWriter {
 
-    /// A record that the node has not got yet.
-    ///
-    /// @param cancel completes with a task that stops waiting for other members
-    private record Write(
-            StateRecord record,
-            Authorship by,
-            Wait waitFor,
-            Callback<Acknowledgement> callback,
-            CompletableFuture<Runnable> cancel) {}
-
     /// Writes are refused while the values that the map has not applied need more memory than this. Clients that
     /// [#isBehind] can pause never reach the limit.
     private static final long MAX_UNAPPLIED_MEMORY =
@@ -51,9 +40,6 @@ final class KeyWriter {
     private final MapWaiters waiters;
     private final Executor loop;
     private final Limits limits;
-
-    /// In the order of their timestamps.
-    private final ArrayDeque<Write> unwritten = new ArrayDeque<>();
 
     KeyWriter(Replica replica, RequestHandler requests, MapWaiters waiters, Executor loop, Limits limits) {
         this.replica = replica;
@@ -97,76 +83,61 @@ final class KeyWriter {
     }
 
     Runnable write(List<Draft> drafts, Authorship by, Wait wait, Callback<Acknowledgement> callback) {
+        return append(replica.prepare(drafts, by.attributes()), by, wait, callback);
+    }
+
+    /// Appends a record of the replica, for which no client waits.
+    void append(StateRecord record) {
+        append(new Preparation.Ready(record), Callback.of(result -> {}, failure -> {}));
+    }
+
+    /// The callback succeeds when the map has applied the record.
+    void append(Preparation prepared, Callback<Acknowledgement> callback) {
+        append(prepared, Authorship.NONE, Wait.local(), callback);
+    }
+
+    /// The event loop passes the records to the node in the order in which they were prepared, and not while the node
+    /// handles an event.
+    private Runnable append(Preparation prepared, Authorship by, Wait wait, Callback<Acknowledgement> callback) {
         CompletableFuture<Runnable> cancel = new CompletableFuture<>();
-        switch (replica.prepare(drafts, by.attributes())) {
-            case Preparation.Ready(StateRecord record) -> append(new Write(record, by, wait, callback, cancel));
+        switch (prepared) {
+            case Preparation.Ready(StateRecord record) ->
+                loop.execute(() -> cancel.complete(broadcast(record, by, wait, callback)));
             case Preparation.ConditionFailed failed -> callback.failed(KeyMapper.failure(failed));
             case Preparation.Rejected rejected -> callback.failed(KeyMapper.failure(rejected));
         }
         return () -> cancel.thenAccept(Runnable::run);
     }
 
-    /// Passes the records to the node in the order in which they were prepared, and not while the node handles an
-    /// event.
-    private void append(Write write) {
-        unwritten.add(write);
-        loop.execute(() -> {
-            Write next = unwritten.remove();
-            Run.Draft draft = encode(next).withFreesSpace(replica.freesSpace(next.record()));
-            RequestHandler.PendingBroadcast pending = requests.broadcast(draft, next.waitFor(), new Callback<>() {
-                @Override
-                public void succeeded(Acknowledgement result) {
-                    Origin origin = ApiMapper.origin(result.first());
-                    // A map that is too small may never apply an announcement.
-                    boolean hasChanges = !next.record().changes().isEmpty();
-                    waiters.whenApplied(new MapWaiters.Waiting(
-                            hasChanges ? Map.of(origin, result.first().number()) : Map.of(),
-                            () -> next.callback().succeeded(result),
-                            reason -> next.callback().succeeded(result)));
-                }
+    /// @return a task that stops waiting for other members
+    private Runnable broadcast(StateRecord record, Authorship by, Wait wait, Callback<Acknowledgement> callback) {
+        Run.Draft draft = encode(record, by).withFreesSpace(replica.freesSpace(record));
+        Callback<Acknowledgement> stored =
+                Callback.of(result -> succeedWhenApplied(record, result, callback), failure -> {
+                    replica.rejected(record);
+                    callback.failed(failure);
+                });
+        RequestHandler.PendingBroadcast pending = requests.broadcast(draft, wait, stored);
+        return () -> {
+            if (pending.cancel()) {
+                replica.rejected(record);
+            }
+        };
+    }
 
-                @Override
-                public void failed(NodeException failure) {
-                    replica.rejected(next.record());
-                    next.callback().failed(failure);
-                }
-            });
-            next.cancel().complete(() -> {
-                if (pending.cancel()) {
-                    replica.rejected(next.record());
-                }
-            });
-        });
+    private void succeedWhenApplied(StateRecord record, Acknowledgement result, Callback<Acknowledgement> callback) {
+        // A map that is too small may never apply an announcement.
+        Map<Origin, Long> position = record.changes().isEmpty()
+                ? Map.of()
+                : Map.of(ApiMapper.origin(result.first()), result.first().number());
+        waiters.whenApplied(new MapWaiters.Waiting(
+                position, () -> callback.succeeded(result), reason -> callback.succeeded(result)));
     }
 
     /// The author and the message do not count towards the size limit.
-    private Run.Draft encode(Write write) {
-        Run.Draft draft = RecordCodec.draft(write.record(), write.by().label());
-        long added = write.by().encodedBytes();
+    private Run.Draft encode(StateRecord record, Authorship by) {
+        Run.Draft draft = RecordCodec.draft(record, by.label());
+        long added = by.encodedBytes();
         return added == 0 ? draft : RecordCodec.allowing(limits.maxValueBytes() + added, draft);
-    }
-
-    /// Appends a prepared record. The callback succeeds when the map has applied it.
-    private void append(StateRecord record, Callback<Acknowledgement> callback) {
-        append(new Write(record, Authorship.NONE, Wait.local(), callback, new CompletableFuture<>()));
-    }
-
-    void append(Preparation prepared, Callback<Acknowledgement> callback) {
-        switch (prepared) {
-            case Preparation.Ready(StateRecord record) -> append(record, callback);
-            case Preparation.ConditionFailed failed -> callback.failed(KeyMapper.failure(failed));
-            case Preparation.Rejected rejected -> callback.failed(KeyMapper.failure(rejected));
-        }
-    }
-
-    /// Appends a record of the replica, for which no client waits.
-    void append(StateRecord record) {
-        append(record, new Callback<>() {
-            @Override
-            public void succeeded(Acknowledgement result) {}
-
-            @Override
-            public void failed(NodeException failure) {}
-        });
     }
 }

@@ -24,8 +24,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -59,7 +57,7 @@ public final class OwnedEntries {
 
     private final KeyValues keys;
     private final Replica replica;
-    private final Supplier<Status> status;
+    private final KeyValues.Node node;
     private final ScheduledExecutorService loop;
     private final List<Subscriber> subscribers = new ArrayList<>();
     private final StartDelay startDelay;
@@ -69,17 +67,12 @@ public final class OwnedEntries {
     private long membersVersion;
     private int memberCount;
 
-    OwnedEntries(
-            KeyValues keys,
-            Replica replica,
-            Supplier<Status> status,
-            BooleanSupplier isLivenessKnown,
-            ScheduledExecutorService loop) {
+    OwnedEntries(KeyValues keys, Replica replica, KeyValues.Node node, ScheduledExecutorService loop) {
         this.keys = keys;
         this.replica = replica;
-        this.status = status;
+        this.node = node;
         this.loop = loop;
-        this.startDelay = new StartDelay(() -> !isLivenessKnown.getAsBoolean(), loop, this::reportMembers);
+        this.startDelay = new StartDelay(() -> !node.isLivenessKnown(), loop, this::reportMembers);
     }
 
     // --- observers
@@ -145,7 +138,7 @@ public final class OwnedEntries {
 
     private void reportMembers() {
         isReportScheduled = false;
-        Status current = status.get();
+        Status current = node.status();
         memberCount = current.members().size();
         subscribers.forEach(each -> each.observer().membersChanged(current, startDelay.pass()));
     }
@@ -162,14 +155,14 @@ public final class OwnedEntries {
         List<Draft> drafts = new ArrayList<>();
         changes.forEach((path, value) ->
                 drafts.add(new Draft(SystemKeys.ownedBy(member, path), value.orElse(null), Lifetime.WHILE_UP, null)));
-        Result<Void> writable = new Result<>();
+        CompletableFuture<Void> writable = new CompletableFuture<>();
         CompletableFuture<Void> written = writable.thenCompose(done -> writeNow(drafts, isLimited));
         try {
             loop.execute(() -> keys.whyNotReady()
                     .filter(problem -> !keys.acceptsWrites())
-                    .ifPresentOrElse(writable::failed, () -> keys.whenWritable(writable)));
+                    .ifPresentOrElse(writable::completeExceptionally, () -> keys.whenWritable(completing(writable))));
         } catch (RejectedExecutionException ended) {
-            writable.failed(new NodeException(ErrorCode.STOPPED, "the node has stopped"));
+            writable.completeExceptionally(NodeException.stopped());
         }
         return written;
     }
@@ -195,21 +188,12 @@ public final class OwnedEntries {
     }
 
     private CompletableFuture<?> append(List<Draft> drafts) {
-        Result<Acknowledgement> result = new Result<>();
-        keys.writer().append(replica.prepare(drafts, Attributes.NONE), result);
+        CompletableFuture<Acknowledgement> result = new CompletableFuture<>();
+        keys.writer().append(replica.prepare(drafts, Attributes.NONE), completing(result));
         return result;
     }
 
-    private static final class Result<T> extends CompletableFuture<Boolean> implements Callback<T> {
-
-        @Override
-        public void succeeded(T result) {
-            complete(true);
-        }
-
-        @Override
-        public void failed(NodeException failure) {
-            completeExceptionally(failure);
-        }
+    private static <T> Callback<T> completing(CompletableFuture<T> result) {
+        return Callback.of(result::complete, result::completeExceptionally);
     }
 }

@@ -1,5 +1,6 @@
 package dev.rumor.host.records;
 
+import dev.rumor.client.RecordRange;
 import dev.rumor.client.protocol.RecordBatch;
 import dev.rumor.host.ApiMapper;
 import dev.rumor.host.records.ReaderPosition.Unread;
@@ -27,7 +28,7 @@ public final class LogReader implements AutoCloseable {
 
     /// If no record arrives within this time, the reader returns an empty batch, which shows that the node is
     /// alive.
-    public static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(2);
+    static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(2);
 
     private static final long REPAIR_TIMEOUT_NANOS = Duration.ofSeconds(5).toNanos();
     private static final long REPAIR_RETRY_MILLIS = 50;
@@ -93,9 +94,8 @@ public final class LogReader implements AutoCloseable {
         return isInProcess;
     }
 
-    /// The last record of this origin that the reader has received or skipped.
-    long number(Origin origin) {
-        return position.number(origin);
+    ReaderPosition position() {
+        return position;
     }
 
     /// For a caller in the process of the node: it needs no heartbeats, and the node keeps its unread records.
@@ -128,11 +128,6 @@ public final class LogReader implements AutoCloseable {
         return passed == run.end().number();
     }
 
-    /// See [ReaderPosition#extend(Origin, long, long)].
-    void extend(Origin origin, long begin, long upTo) {
-        position.extend(origin, begin, upTo);
-    }
-
     /// All records of `from` that follow this number belong to another origin now.
     void move(Origin from, long after, Origin to) {
         batch.end();
@@ -145,11 +140,6 @@ public final class LogReader implements AutoCloseable {
         batch.end();
         merger.remove(origin);
         position.remove(origin, isRetired);
-    }
-
-    /// This origin has no log and no list any more, so later cursors omit it.
-    void forget(Origin origin) {
-        position.remove(origin, false);
     }
 
     void reduceMemory() {
@@ -274,7 +264,7 @@ public final class LogReader implements AutoCloseable {
     private void addGap(Unread unread, long upTo) {
         missingSince = 0;
         if (upTo > unread.after()) {
-            batch.addGap(ApiMapper.range(unread.origin(), unread.after() + 1, upTo));
+            batch.addGap(new RecordRange(ApiMapper.id(unread.origin(), unread.after() + 1), upTo));
             position.advance(unread.origin(), upTo);
         }
     }
@@ -282,15 +272,12 @@ public final class LogReader implements AutoCloseable {
     private void pause(long millis) {
         paused = true;
         readBytes = 0;
-        subscriptions
-                .loop()
-                .schedule(
-                        () -> {
-                            paused = false;
-                            continueReading();
-                        },
-                        millis,
-                        TimeUnit.MILLISECONDS);
+        subscriptions.loop().schedule(this::resume, millis, TimeUnit.MILLISECONDS);
+    }
+
+    private void resume() {
+        paused = false;
+        continueReading();
     }
 
     private String cursor() {

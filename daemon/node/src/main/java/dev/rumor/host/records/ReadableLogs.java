@@ -9,6 +9,7 @@ import dev.rumor.protocol.log.Gap;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -72,20 +73,6 @@ public final class ReadableLogs {
         return log == null ? number : log.availableAfter(number);
     }
 
-    /// Whether all records that follow `after`, up to and including `upTo`, are in the log.
-    public boolean contains(Origin origin, long after, long upTo) {
-        if (upTo <= after) {
-            return true;
-        }
-        ReadableLog log = logs.get(origin);
-        return log != null
-                && log.begin <= after
-                && log.last >= upTo
-                && log.skipped.stream()
-                        .noneMatch(gap ->
-                                gap.upTo().number() > after && gap.after().number() < upTo);
-    }
-
     /// The number of the last record of each log.
     Map<Origin, Long> newest() {
         Map<Origin, Long> numbers = new TreeMap<>();
@@ -113,7 +100,7 @@ public final class ReadableLogs {
 
     // --- changes
 
-    void entrySaved(Entry entry) {
+    public void entrySaved(Entry entry) {
         if (entry instanceof Removal removal) {
             removals.put(removal.origin(), removal.storedUpTo());
             members.remove(removal.origin());
@@ -122,7 +109,7 @@ public final class ReadableLogs {
         }
     }
 
-    void entryDeleted(Entry entry) {
+    public void entryDeleted(Entry entry) {
         if (entry instanceof Removal) {
             removals.remove(entry.origin());
         }
@@ -144,11 +131,11 @@ public final class ReadableLogs {
         return logs.computeIfAbsent(origin, any -> new ReadableLog());
     }
 
-    void setAppended(Run run) {
+    public void setAppended(Run run) {
         appended = run;
     }
 
-    public void delivered(Effect.Deliver effect) {
+    void delivered(Effect.Deliver effect) {
         ReadableLog log = log(effect.origin());
         log.last = Math.max(log.last, effect.upTo());
     }
@@ -157,8 +144,7 @@ public final class ReadableLogs {
         ReadableLog log = log(effect.origin());
         List<Gap> skipped = new ArrayList<>(log.skipped);
         skipped.add(effect.gap());
-        skipped.sort(
-                (one, other) -> Long.compare(one.after().number(), other.after().number()));
+        skipped.sort(Comparator.comparingLong(gap -> gap.after().number()));
         log.skipped = skipped;
     }
 

@@ -146,8 +146,8 @@ final class RecordMerger {
         Head head = new Head(unread.origin(), unread.after(), runs);
         remove(head.origin);
         put(head);
-        while (bytes > maxBytes && latest().bytes < bytes) {
-            unload(latest());
+        while (bytes > maxBytes && inMemory.last().bytes < bytes) {
+            unload(inMemory.last());
         }
     }
 
@@ -155,12 +155,8 @@ final class RecordMerger {
     /// processes a batch, because this can take a long time.
     void reduceMemory(long maxBytes) {
         while (bytes > maxBytes) {
-            unload(latest());
+            unload(inMemory.last());
         }
-    }
-
-    private Head latest() {
-        return inMemory.last();
     }
 
     private void unload(Head head) {

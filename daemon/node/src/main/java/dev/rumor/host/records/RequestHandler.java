@@ -4,6 +4,7 @@ import dev.rumor.api.NodeException;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Receipts;
+import dev.rumor.client.RecordId;
 import dev.rumor.client.Wait;
 import dev.rumor.host.ApiMapper;
 import dev.rumor.host.Callback;
@@ -132,23 +133,17 @@ public final class RequestHandler {
             }
             long last = stored.first() + stored.count() - 1;
             eventHandler.accept(new Event.WaitCancelled(request));
-            requestReceipts(stored.origin(), last, new Callback<>() {
-                @Override
-                public void succeeded(Optional<Receipts> receipts) {
-                    complete(false, receipts);
-                }
-
-                @Override
-                public void failed(NodeException failure) {
-                    complete(false, Optional.empty());
-                }
-            });
+            requestReceipts(
+                    stored.origin(),
+                    last,
+                    Callback.of(receipts -> complete(false, receipts), failure -> complete(false, Optional.empty())));
         }
 
         private void complete(boolean isReached, Optional<Receipts> receipts) {
             if (!isDone) {
                 end();
-                callback.succeeded(ApiMapper.acknowledgement(stored, isReached, receipts));
+                RecordId first = ApiMapper.id(stored.origin(), stored.first());
+                callback.succeeded(new Acknowledgement(first, stored.count(), isReached, receipts));
             }
         }
 

@@ -6,7 +6,6 @@ import dev.rumor.host.ProtocolNode;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Settings;
-import dev.rumor.protocol.cluster.Entry;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.state.map.RetiredOrigins;
@@ -34,10 +33,10 @@ import java.util.function.Supplier;
 public final class Subscriptions {
 
     /// Starts a reader at the oldest record that the node has stored.
-    public static final String FROM_START = "start";
+    private static final String FROM_START = "start";
 
     /// Starts a reader after the newest record.
-    public static final String FROM_NOW = "now";
+    private static final String FROM_NOW = "now";
 
     /// Maximum size of the records that all readers together keep in memory between two batches.
     /// The batches of subscribers in this process can take 1.5 times this size in addition.
@@ -86,7 +85,7 @@ public final class Subscriptions {
         RetiredOrigins current = retired.get();
         for (Origin origin : current.droppedSince(lastRetired)) {
             if (logs.last(origin) == 0 && !logs.isInMemberList(origin)) {
-                readers.forEach(each -> each.forget(origin));
+                readers.forEach(each -> each.position().remove(origin, false));
             }
         }
         lastRetired = current.detached();
@@ -99,12 +98,8 @@ public final class Subscriptions {
     /// @param topic selects the records of one topic
     /// @param limit maximum number of records
     /// @param follow whether the reader also receives new records; it then ends only at the limit
-    /// @throws MalformedException with a sentence for the user if the cursor is invalid
-    public LogReader open(String from, Optional<String> topic, long limit, boolean follow) throws MalformedException {
-        return open(from, topic, limit, follow, any -> true);
-    }
-
     /// @param mayRead selects the topics that the client may read
+    /// @throws MalformedException with a sentence for the user if the cursor is invalid
     public LogReader open(String from, Optional<String> topic, long limit, boolean follow, Predicate<String> mayRead)
             throws MalformedException {
         ReaderPosition position = switch (from) {
@@ -220,10 +215,6 @@ public final class Subscriptions {
         }
     }
 
-    public void runAppended(Run run) {
-        logs.setAppended(run);
-    }
-
     /// Notifies readers that these records are available, or that they are lost.
     public void recordsDelivered(Effect.Deliver effect) {
         Origin origin = effect.origin();
@@ -231,7 +222,7 @@ public final class Subscriptions {
         Run run = logs.appended(origin, effect.after(), effect.upTo());
         for (LogReader reader : readers) {
             if (reader.follows() && (run == null || !reader.offer(run))) {
-                reader.extend(origin, logs.availableAfter(origin, 0), effect.upTo());
+                reader.position().extend(origin, logs.availableAfter(origin, 0), effect.upTo());
             }
         }
         if (!notificationScheduled && !readers.isEmpty()) {
@@ -258,12 +249,8 @@ public final class Subscriptions {
     private long lastReadInProcess(Origin origin) {
         return readers.stream()
                 .filter(LogReader::isInProcess)
-                .mapToLong(reader -> reader.number(origin))
+                .mapToLong(reader -> reader.position().number(origin))
                 .reduce(Long.MAX_VALUE, Math::min);
-    }
-
-    public void recordsSkipped(Effect.Skip effect) {
-        logs.skipped(effect);
     }
 
     public void recordsMoved(Effect.MoveRecords effect) {
@@ -276,14 +263,6 @@ public final class Subscriptions {
         Long end = readers.isEmpty() ? null : retired().ends().get(origin);
         boolean isRetired = end != null && logs.isClosed(origin, end);
         readers.forEach(each -> each.remove(origin, isRetired));
-    }
-
-    public void entrySaved(Entry entry) {
-        logs.entrySaved(entry);
-    }
-
-    public void entryDeleted(Entry entry) {
-        logs.entryDeleted(entry);
     }
 
     private void scheduleHeartbeat() {

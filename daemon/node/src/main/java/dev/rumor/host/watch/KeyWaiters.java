@@ -2,7 +2,6 @@ package dev.rumor.host.watch;
 
 import dev.rumor.api.NodeException;
 import dev.rumor.client.AttributedValue;
-import dev.rumor.client.ErrorCode;
 import dev.rumor.state.entry.StateEvent;
 import dev.rumor.state.entry.SystemKeys;
 import java.util.ArrayList;
@@ -53,7 +52,7 @@ public final class KeyWaiters {
     /// See [dev.rumor.api.KeyView#awaitChange]. Any thread can call this method.
     public synchronized CompletableFuture<Boolean> await(ShownKeys since, String key, boolean isPrefix) {
         if (isClosed) {
-            return CompletableFuture.failedFuture(stopped());
+            return CompletableFuture.failedFuture(NodeException.stopped());
         }
         Waiter waiter = new Waiter(key, isPrefix, new CompletableFuture<>());
         index.add(key, waiter);
@@ -94,10 +93,6 @@ public final class KeyWaiters {
 
     synchronized void close() {
         isClosed = true;
-        index.all().forEach(each -> each.change().completeExceptionally(stopped()));
-    }
-
-    private static NodeException stopped() {
-        return new NodeException(ErrorCode.STOPPED, "the node has stopped");
+        index.all().forEach(each -> each.change().completeExceptionally(NodeException.stopped()));
     }
 }

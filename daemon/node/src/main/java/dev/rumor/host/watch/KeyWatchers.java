@@ -29,10 +29,10 @@ import org.jspecify.annotations.Nullable;
 public final class KeyWatchers {
 
     /// The number of conflicts that wait for the executor, and for each slow client. Older ones are dropped.
-    static final int MAX_CONFLICTS = 1_000;
+    private static final int MAX_CONFLICTS = 1_000;
 
     /// The size of their values, which only the conflicts keep in memory.
-    static final long MAX_CONFLICT_BYTES = 4 << 20;
+    private static final long MAX_CONFLICT_BYTES = 4 << 20;
 
     /// The number of changed keys that all watchers together remember. Each needs about 50 bytes.
     static final int MAX_REMEMBERED = 200_000;
@@ -88,12 +88,9 @@ public final class KeyWatchers {
 
     // --- on the event loop
 
-    /// @param events all changes since the last call
-    public synchronized void publish(Snapshot current, List<StateEvent> events) {
-        publish(current, shown.staged(), events);
-    }
-
     /// Also replaces the staged values, so that no reader sees the old stable value at the end of a rollout.
+    ///
+    /// @param events all changes since the last call
     public synchronized void publish(Snapshot current, StagedKeys staged, List<StateEvent> events) {
         StagedKeys before = shown.staged();
         shown = new ShownKeys(current, staged);
@@ -127,7 +124,7 @@ public final class KeyWatchers {
         if (isSuspended != suspended) {
             isSuspended = suspended;
             needsReset = true;
-            publish(current, List.of());
+            publish(current, shown.staged(), List.of());
             waiters.wakeAll();
         }
     }

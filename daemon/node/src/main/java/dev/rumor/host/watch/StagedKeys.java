@@ -53,7 +53,7 @@ public final class StagedKeys {
     }
 
     /// The value that a reader sees.
-    public Optional<AttributedValue> get(String key, @Nullable KeyEntry stable) {
+    Optional<AttributedValue> get(String key, @Nullable KeyEntry stable) {
         AttributedValue staged = find(key);
         if (staged == null) {
             return stable == null ? Optional.empty() : Optional.of(KeyMapper.attributed(stable));

@@ -1,5 +1,6 @@
 package dev.rumor.storage.log;
 
+import dev.rumor.net.Loops;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.storage.DataDirectory;
 import dev.rumor.storage.Disk;
@@ -10,7 +11,6 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -69,7 +69,7 @@ final class BackgroundReader implements AutoCloseable {
     /// @param runs consecutive runs
     /// @param callback receives the result on the event loop
     void read(Origin origin, List<StoredRun> runs, int maxBytes, Consumer<ReadResult> callback) {
-        runInBackground(() -> tryRead(origin, runs, maxBytes, callback, 1));
+        Loops.post(thread, () -> tryRead(origin, runs, maxBytes, callback, 1));
     }
 
     private void tryRead(
@@ -78,17 +78,17 @@ final class BackgroundReader implements AutoCloseable {
         try {
             ReadResult result = segments.read(origin, runs, maxBytes, attempt >= MAX_ATTEMPTS);
             long end = System.nanoTime();
-            runOnEventLoop(() -> {
+            Loops.post(eventLoop, () -> {
                 failing = false;
                 callback.accept(result);
             });
             throttle(start, end);
         } catch (IOException e) {
-            runOnEventLoop(() -> reportReadError(e));
+            Loops.post(eventLoop, () -> reportReadError(e));
             sleep(TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS));
-            runInBackground(() -> tryRead(origin, runs, maxBytes, callback, attempt + 1));
+            Loops.post(thread, () -> tryRead(origin, runs, maxBytes, callback, attempt + 1));
         } catch (RuntimeException e) {
-            runOnEventLoop(() -> onFailure.accept("the log cannot be read: " + e));
+            Loops.post(eventLoop, () -> onFailure.accept("the log cannot be read: " + e));
         }
     }
 
@@ -108,7 +108,7 @@ final class BackgroundReader implements AutoCloseable {
     private void throttle(long readStart, long readEnd) {
         Semaphore processed = new Semaphore(0);
         AtomicBoolean pauses = new AtomicBoolean();
-        runOnEventLoop(() -> {
+        Loops.post(eventLoop, () -> {
             pauses.set(isWriting.getAsBoolean());
             processed.release();
         });
@@ -131,28 +131,12 @@ final class BackgroundReader implements AutoCloseable {
 
     /// Closes the files of deleted segments, so that the operating system frees their space.
     void closeFiles(List<Segment> deleted) {
-        runInBackground(() -> segments.close(deleted));
+        Loops.post(thread, () -> segments.close(deleted));
     }
 
     @Override
     public void close() {
-        runInBackground(segments::close);
+        Loops.post(thread, segments::close);
         thread.shutdown();
-    }
-
-    private void runInBackground(Runnable task) {
-        try {
-            thread.execute(task);
-        } catch (RejectedExecutionException e) {
-            // The store is closed.
-        }
-    }
-
-    private void runOnEventLoop(Runnable task) {
-        try {
-            eventLoop.execute(task);
-        } catch (RejectedExecutionException e) {
-            // The node has ended.
-        }
     }
 }

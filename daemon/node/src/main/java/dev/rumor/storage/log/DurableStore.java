@@ -1,5 +1,6 @@
 package dev.rumor.storage.log;
 
+import dev.rumor.net.Loops;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.cluster.Entry;
@@ -25,7 +26,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 import org.slf4j.Logger;
@@ -95,18 +95,7 @@ public final class DurableStore implements Store {
 
     private final DirectoryFormat format;
 
-    /// @param directory is closed by this store
-    /// @param retainBytes amount of data to retain, which determines the size of a segment
     /// @param post receives the events on the event loop
-    public DurableStore(
-            DataDirectory directory,
-            long retainBytes,
-            Consumer<Event> post,
-            Executor eventLoop,
-            StoreObserver observer) {
-        this(StoreOptions.of(directory, directory, retainBytes), post, eventLoop, observer);
-    }
-
     public DurableStore(StoreOptions options, Consumer<Event> post, Executor eventLoop, StoreObserver observer) {
         this.options = options;
         this.post = post;
@@ -114,7 +103,6 @@ public final class DurableStore implements Store {
         this.observer = observer;
         this.log = LoggerFactory.getLogger("rumor." + options.name());
         this.format = new DirectoryFormat(options.disk());
-
         this.reader = new BackgroundReader(
                 options.name(), options.disk(), eventLoop, this::isWriting, observer, this::fail, log);
     }
@@ -133,7 +121,7 @@ public final class DurableStore implements Store {
             writer = new LogWriter(
                     options,
                     format,
-                    ReservedSpace.open(options.disk()),
+                    new ReservedSpace(options.disk()),
                     segmentWriter,
                     recovery.state(),
                     new LogWriter.Callbacks(eventLoop, this::reportDurable, this::reportDiskFull, this::fail));
@@ -376,9 +364,8 @@ public final class DurableStore implements Store {
         return index.nextReadable(origin, after, upTo);
     }
 
-    @Override
-    public List<LogRange> logs() {
-        return index.ranges();
+    LogIndex index() {
+        return index;
     }
 
     @Override
@@ -429,11 +416,8 @@ public final class DurableStore implements Store {
             List<Segment> closed = segments.closed();
             Thread.ofVirtual().name("rumor-scan-" + options.name()).start(() -> {
                 boolean isComplete = hasRolled && closed.stream().allMatch(segment -> scan(segment, visitor));
-                try {
-                    eventLoop.execute(() -> done.accept(isComplete));
-                } catch (RejectedExecutionException ended) {
-                    // The next start scans the log again.
-                }
+                // If the node has ended, the next start scans the log again.
+                Loops.post(eventLoop, () -> done.accept(isComplete));
             });
         }));
     }
@@ -444,9 +428,7 @@ public final class DurableStore implements Store {
             for (Block block = Block.findNext(file, segment.salt, Segment.HEADER_BYTES);
                     block != null;
                     block = Block.findNext(file, segment.salt, block.end())) {
-                Run run = block.kind() == Block.Kind.RUN && block.content() != null
-                        ? RunBlock.decode(block.content())
-                        : null;
+                Run run = RunBlock.decode(block);
                 if (run != null) {
                     visitor.accept(run, segment.number);
                 }
@@ -470,7 +452,6 @@ public final class DurableStore implements Store {
     /// needs longer, another thread unlocks the directory later. Do not call this method on an event loop.
     @Override
     public void close() {
-
         reader.close();
         if (writer == null || writer.close(options.closeTimeout())) {
             unlock();

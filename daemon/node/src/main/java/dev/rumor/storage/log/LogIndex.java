@@ -36,11 +36,6 @@ final class LogIndex {
         return Collections.unmodifiableMap(new TreeMap<>(logs));
     }
 
-    /// In no particular order.
-    Collection<OriginIndex> all() {
-        return Collections.unmodifiableCollection(logs.values());
-    }
-
     // --- changes
 
     /// Adds a run, and keeps it in memory.
@@ -115,13 +110,6 @@ final class LogIndex {
     long nextReadable(Origin origin, long after, long upTo) {
         OriginIndex log = logs.get(origin);
         return log == null ? upTo + 1 : log.nextReadable(after, upTo);
-    }
-
-    List<Store.LogRange> ranges() {
-        List<Store.LogRange> ranges = new ArrayList<>(logs.size());
-        logs().forEach((origin, log) -> ranges.add(
-                new Store.LogRange(origin, log.begin().number(), log.end().number())));
-        return ranges;
     }
 
     long recordCount() {

@@ -1,5 +1,6 @@
 package dev.rumor.storage.log;
 
+import dev.rumor.net.Loops;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.storage.DataDirectory;
@@ -11,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedTransferQueue;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
@@ -48,15 +48,7 @@ public final class LogWriter {
         /// @param obsoleteSegments are deleted when the changes are durable
         /// @param onDurable runs on the event loop
         record UpdateState(List<StateChange> changes, List<Segment> obsoleteSegments, Runnable onDurable)
-                implements WriteRequest {
-
-            /// Whether the changes refer to the runs that were appended before, and not to those that follow.
-            /// [Recovery] applies the runs of a group first, so runs that follow must be in the next group.
-            boolean dependsOnOrder() {
-                return changes.stream()
-                        .anyMatch(each -> each instanceof StateChange.Moved || each instanceof StateChange.Forgotten);
-            }
-        }
+                implements WriteRequest {}
 
         /// Starts a new segment if the current one contains records.
         ///
@@ -210,8 +202,10 @@ public final class LogWriter {
         } catch (IOException | RuntimeException | Error e) {
             failed = true;
             String reason = e instanceof IOException error ? DataDirectory.reason(error) : e.toString();
-            runOnEventLoop(() -> callbacks.onFailure.accept(
-                    "the log cannot be written: " + reason + "; nothing more will be acknowledged"));
+            Loops.post(
+                    callbacks.eventLoop,
+                    () -> callbacks.onFailure.accept(
+                            "the log cannot be written: " + reason + "; nothing more will be acknowledged"));
         }
         if (failed) {
             group.clear();
@@ -268,8 +262,12 @@ public final class LogWriter {
         return request instanceof WriteRequest.AppendRun append ? append.run.cost() : 0;
     }
 
+    /// Whether the request refers to the runs that were appended before, and not to those that follow. [Recovery]
+    /// applies the runs of a group first, so runs that follow must be in the next group.
     private static boolean dependsOnOrder(WriteRequest request) {
-        return request instanceof WriteRequest.UpdateState update && update.dependsOnOrder();
+        return request instanceof WriteRequest.UpdateState update
+                && update.changes().stream()
+                        .anyMatch(each -> each instanceof StateChange.Moved || each instanceof StateChange.Forgotten);
     }
 
     private void processGroup() throws IOException {
@@ -290,7 +288,7 @@ public final class LogWriter {
         if (full != reportedFull) {
             boolean isFull = full;
             reportedFull = isFull;
-            runOnEventLoop(() -> callbacks.onDiskFull.accept(isFull));
+            Loops.post(callbacks.eventLoop, () -> callbacks.onDiskFull.accept(isFull));
         }
     }
 
@@ -408,7 +406,7 @@ public final class LogWriter {
         }
         WrittenGroup result = new WrittenGroup(List.copyOf(group), written.runs(), segmentWriter.segment(), nanos);
         group.clear();
-        runOnEventLoop(() -> callbacks.onWritten.accept(result));
+        Loops.post(callbacks.eventLoop, () -> callbacks.onWritten.accept(result));
     }
 
     private void writeSyncedOffset() throws IOException {
@@ -447,14 +445,6 @@ public final class LogWriter {
         if (group.isEmpty()) {
             group.add(new WriteRequest.UpdateState(List.of(new StateChange.CleanShutdown()), List.of(), () -> {}));
             writeOrPostpone();
-        }
-    }
-
-    private void runOnEventLoop(Runnable task) {
-        try {
-            callbacks.eventLoop.execute(task);
-        } catch (RejectedExecutionException e) {
-            // The node has ended.
         }
     }
 }

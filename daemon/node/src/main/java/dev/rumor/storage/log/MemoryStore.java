@@ -8,6 +8,7 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -72,19 +73,14 @@ public final class MemoryStore implements Store {
     }
 
     /// The first run of a log that can be removed.
-    private record Candidate(OriginIndex log, Effect.Removable removable, StoredRun first)
-            implements Comparable<Candidate> {
-        @Override
-        public int compareTo(Candidate other) {
-            return Long.compare(first.location(), other.first.location());
-        }
-    }
+    private record Candidate(OriginIndex log, Effect.Removable removable, StoredRun first) {}
 
     /// Compares the first runs of all logs, removes the run that was appended first, and repeats this.
     @Override
     public void trim(List<Effect.Removable> removable, long maxBytes, long maxAgeMillis) {
         long minClock = maxAgeMillis == 0 ? 0 : wallMillis.getAsLong() - maxAgeMillis << Run.CLOCK_COUNTER_BITS;
-        PriorityQueue<Candidate> candidates = new PriorityQueue<>();
+        PriorityQueue<Candidate> candidates =
+                new PriorityQueue<>(Comparator.comparingLong(each -> each.first.location()));
         removable.forEach(each -> addCandidate(each, 0, candidates));
         Map<Origin, Candidate> lastRemoved = new TreeMap<>();
         long bytesBefore = bytes;
@@ -153,9 +149,8 @@ public final class MemoryStore implements Store {
         return index.nextReadable(origin, after, upTo);
     }
 
-    @Override
-    public List<LogRange> logs() {
-        return index.ranges();
+    LogIndex index() {
+        return index;
     }
 
     /// Each run is a part.

@@ -106,7 +106,7 @@ final class Recovery {
     /// it deleted the file.
     private void deleteObsoleteSegments() throws IOException {
         Set<Long> used = new HashSet<>();
-        for (OriginIndex log : index.all()) {
+        for (OriginIndex log : index.logs().values()) {
             log.forEachRun(0, (end, location) -> used.add(Segment.numberAt(location)));
         }
         for (Segment segment : List.copyOf(segments)) {
@@ -149,10 +149,7 @@ final class Recovery {
     Event.Started describe(long wallMillis) {
         List<Event.StoredLog> logs = new ArrayList<>();
         index.logs().forEach((origin, log) -> logs.add(MigratedRuns.withMissingRunEnds(log.describe(origin))));
-        long bytes = 0;
-        for (Segment segment : segments) {
-            bytes += segment.cost();
-        }
+        long bytes = Segment.totalCost(segments);
         return new Event.Started(state.origin(), state.lastClock(), logs, bytes, state.entries(), wallMillis);
     }
 }

@@ -16,16 +16,12 @@ public final class ReservedSpace {
     private final Disk disk;
     private int size;
 
-    private ReservedSpace(Disk disk, int size) {
+    ReservedSpace(Disk disk) throws IOException {
         this.disk = disk;
-        this.size = size;
-    }
-
-    static ReservedSpace open(Disk disk) throws IOException {
         try (Disk.File file = disk.open(FILE_NAME)) {
-            return new ReservedSpace(disk, (int) Math.min(BYTES, file.size()));
+            size = (int) Math.min(BYTES, file.size());
         } catch (NoSuchFileException e) {
-            return new ReservedSpace(disk, 0);
+            size = 0;
         }
     }
 

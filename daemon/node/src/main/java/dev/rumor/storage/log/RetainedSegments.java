@@ -50,7 +50,7 @@ final class RetainedSegments {
     /// Whether the log exceeds this size, and the newest segment contains most of it. A small log could otherwise
     /// never delete anything, because other members keep adding records to its only segment.
     boolean isNewestTooLarge(long maxBytes) {
-        long bytes = segments.values().stream().mapToLong(Segment::cost).sum();
+        long bytes = Segment.totalCost(segments.values());
         return bytes > maxBytes && newest().cost() > bytes / 2;
     }
 
@@ -70,10 +70,7 @@ final class RetainedSegments {
             long upTo = removable.getOrDefault(origin, 0L);
             log.forEachRun(upTo, (last, location) -> required.add(Segment.numberAt(location)));
         });
-        long bytes = 0;
-        for (Segment segment : segments.values()) {
-            bytes += segment.cost();
-        }
+        long bytes = Segment.totalCost(segments.values());
         List<Segment> result = new ArrayList<>();
         for (Segment segment : segments.values()) {
             boolean exceedsLimits = bytes > limits.maxBytes
@@ -94,11 +91,9 @@ final class RetainedSegments {
         List<Segment> removed = new ArrayList<>(found);
         removed.remove(newest());
         Set<Long> numbers = new HashSet<>();
-        long bytes = 0;
         for (Segment segment : removed) {
             segments.remove(segment.number);
             numbers.add(segment.number);
-            bytes += segment.cost();
         }
         List<Event.LogBegin> logs = new ArrayList<>();
         for (Effect.Removable each : removable) {
@@ -112,6 +107,6 @@ final class RetainedSegments {
                 logs.add(new Event.LogBegin(each.origin(), log.begin()));
             }
         }
-        return new TrimResult(removed, logs, bytes);
+        return new TrimResult(removed, logs, Segment.totalCost(removed));
     }
 }

@@ -21,8 +21,12 @@ final class RunBlock {
         return new ByteBuffer[] {header.flip(), ByteBuffer.wrap(run.bytes())};
     }
 
-    /// @return null if the content is not a valid run
-    static Run decode(ByteBuffer content) {
+    /// @return null if the block has another kind, is damaged, or does not contain a valid run
+    static Run decode(Block block) {
+        ByteBuffer content = block.content();
+        if (block.kind() != Block.Kind.RUN || content == null) {
+            return null;
+        }
         try {
             return RunCodec.decodeBlock(getOrigin(content), content);
         } catch (MalformedException e) {

@@ -3,6 +3,7 @@ package dev.rumor.storage.log;
 import dev.rumor.protocol.log.Run;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Collection;
 
 /// One file of the log. It starts with two copies of its header, because blocks cannot be found without the
 /// salt:
@@ -51,7 +52,7 @@ public final class Segment {
         return PREFIX + String.format("%08d", number) + SUFFIX;
     }
 
-    public String fileName() {
+    String fileName() {
         return fileName(number);
     }
 
@@ -148,6 +149,10 @@ public final class Segment {
     /// The total [Run#cost] of the runs, including damaged runs.
     long cost() {
         return cost;
+    }
+
+    static long totalCost(Collection<Segment> segments) {
+        return segments.stream().mapToLong(Segment::cost).sum();
     }
 
     /// Whether all records are older than this time in milliseconds since 1970.

@@ -35,7 +35,6 @@ final class SegmentReader implements AutoCloseable {
     /// Open segments by number, the least recently used first.
     private final LinkedHashMap<Long, OpenSegment> segments = new LinkedHashMap<>(MAX_OPEN_FILES, 0.75f, true);
 
-    /// @param salt see [Segment#salt]
     private record OpenSegment(Disk.File file, long salt) {}
 
     /// The part of a request that is in one segment.
@@ -64,8 +63,8 @@ final class SegmentReader implements AutoCloseable {
             if (block != null && !runs.isEmpty() && cost + block.size() > maxBytes) {
                 break;
             }
-            Run run = decode(block, next);
-            if (run == null) {
+            Run run = block == null ? null : RunBlock.decode(block);
+            if (run == null || !run.end().equals(next.end())) {
                 if (part != null) {
                     checkReadErrors(part.number, part.file, isLastAttempt);
                 }
@@ -167,14 +166,5 @@ final class SegmentReader implements AutoCloseable {
         long position = Segment.positionAt(expected.location());
         long readAhead = Math.clamp(part.lastPosition - position, 0, READ_AHEAD_BYTES) + EXPECTED_RUN_BYTES;
         return Block.read(part.file, part.salt, position, (int) readAhead);
-    }
-
-    /// @return null if the block is damaged or does not contain this run
-    private static Run decode(Block block, StoredRun expected) {
-        if (block == null || block.kind() != Block.Kind.RUN || block.content() == null) {
-            return null;
-        }
-        Run run = RunBlock.decode(block.content());
-        return run != null && run.end().equals(expected.end()) ? run : null;
     }
 }

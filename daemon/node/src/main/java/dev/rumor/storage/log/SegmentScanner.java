@@ -126,7 +126,7 @@ final class SegmentScanner {
         switch (block.kind()) {
             case GROUP -> addGroupHeader(block);
             case RUN -> {
-                Run run = block.content() == null ? null : RunBlock.decode(block.content());
+                Run run = RunBlock.decode(block);
                 if (run != null) {
                     foundRuns.add(new FoundRun(run, block.position()));
                 } else {

@@ -21,12 +21,6 @@ import java.util.function.ObjLongConsumer;
 /// node and the methods with the same names have the same meaning, see [Effect].
 public interface Store extends AutoCloseable {
 
-    /// The stored log of an origin. It can contain damaged and skipped records.
-    ///
-    /// @param begin number of the last record before the log
-    /// @param last number of the last record; equal to `begin` if the log is empty
-    record LogRange(Origin origin, long begin, long last) {}
-
     /// Reads the existing records. Must be called once, before all other methods except [#close].
     ///
     /// @param wallMillis milliseconds since 1970, for the returned event
@@ -91,9 +85,6 @@ public interface Store extends AutoCloseable {
     /// Returns the number of the next readable record after `after`. If all records are lost, returns `upTo + 1`.
     /// The records before it are not available, so a reader has to report a gap.
     long nextReadable(Origin origin, long after, long upTo);
-
-    /// The logs of all origins, ordered by origin.
-    List<LogRange> logs();
 
     /// Visits all runs that the store still contains in any form, with the number of their *part*. The store deletes a
     /// part as a whole, and later runs go into higher parts.

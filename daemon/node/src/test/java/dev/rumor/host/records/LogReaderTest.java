@@ -93,22 +93,22 @@ class LogReaderTest {
         Stream.of("old1", "old2", "old3", "old4").forEach(name -> append(name, 1));
         setLists(0, groups);
         String cursor = cursorOfNow();
-        LogReader open = subscriptions.open(cursor, Optional.empty(), ALL, true);
+        LogReader open = subscriptions.open(cursor, Optional.empty(), ALL, true, any -> true);
         for (String name : List.of("old1", "old2")) {
             Removal removal = new Removal(origin(name), Removal.Reason.LEFT, 1, 1);
-            subscriptions.entrySaved(removal);
+            subscriptions.logs().entrySaved(removal);
             subscriptions.logForgotten(origin(name));
-            subscriptions.entryDeleted(removal);
+            subscriptions.logs().entryDeleted(removal);
         }
         setLists(1, groups);
         assertThat(startCursor(open)).contains("_.r.").doesNotContain("old");
-        subscriptions.entrySaved(new Removal(origin("late"), Removal.Reason.LEFT, 1, 0));
+        subscriptions.logs().entrySaved(new Removal(origin("late"), Removal.Reason.LEFT, 1, 0));
         append("late", 2);
         assertThat(readIds(cursor)).containsExactly("late/1");
     }
 
     private String cursorOfNow() throws MalformedException {
-        return startCursor(subscriptions.open("now", Optional.empty(), ALL, true));
+        return startCursor(subscriptions.open("now", Optional.empty(), ALL, true, any -> true));
     }
 
     private static String startCursor(LogReader reader) {
@@ -134,9 +134,9 @@ class LogReaderTest {
     @Test
     void aNewReaderSkipsOnlyTheRemovedOriginsThatItsNodeWillNotReceive() throws MalformedException {
         retire("closed1", "closed2", "late");
-        subscriptions.entrySaved(new Removal(origin("closed1"), Removal.Reason.LEFT, 1, 1));
-        subscriptions.entrySaved(new Removal(origin("closed2"), Removal.Reason.LEFT, 1, 1));
-        subscriptions.entrySaved(new Removal(origin("late"), Removal.Reason.LEFT, 1, 0));
+        subscriptions.logs().entrySaved(new Removal(origin("closed1"), Removal.Reason.LEFT, 1, 1));
+        subscriptions.logs().entrySaved(new Removal(origin("closed2"), Removal.Reason.LEFT, 1, 1));
+        subscriptions.logs().entrySaved(new Removal(origin("late"), Removal.Reason.LEFT, 1, 0));
         String cursor = readAfter("n1", 2);
         assertThat(cursor).contains("_.r.").doesNotContain("closed");
         append("late", 1);
@@ -190,7 +190,7 @@ class LogReaderTest {
         append("n1", 10, 30);
         append("n2", 20);
         List<Read> read = new ArrayList<>();
-        collect(subscriptions.open("start", Optional.empty(), ALL, true), read, new AtomicBoolean());
+        collect(subscriptions.open("start", Optional.empty(), ALL, true, any -> true), read, new AtomicBoolean());
         append("n3", 40);
         append("n2", 15);
         assertThat(read).extracting(Read::id).containsExactly("n1/1", "n2/1", "n1/2", "n3/1", "n2/2");
@@ -200,7 +200,7 @@ class LogReaderTest {
     @ValueSource(booleans = {true, false})
     void onlyAReaderWithHeartbeatsNeedsATimer(boolean sendsHeartbeats) throws MalformedException {
         loop.freezeTime();
-        LogReader reader = subscriptions.open("now", Optional.empty(), ALL, true);
+        LogReader reader = subscriptions.open("now", Optional.empty(), ALL, true, any -> true);
         if (!sendsHeartbeats) {
             reader.setInProcess();
         }
@@ -211,7 +211,7 @@ class LogReaderTest {
     @Test
     void eachCursorOfAFollowingReaderContinuesAfterItsRecord() throws MalformedException {
         List<Read> read = new ArrayList<>();
-        collect(subscriptions.open("start", Optional.empty(), ALL, true), read, new AtomicBoolean());
+        collect(subscriptions.open("start", Optional.empty(), ALL, true, any -> true), read, new AtomicBoolean());
         for (int clock = 1; clock <= 9; clock++) {
             append("n" + clock % 3, clock);
         }
@@ -252,7 +252,7 @@ class LogReaderTest {
     @Test
     void aNewReaderGetsNoGapForRecordsThatThisNodeHasNeverHad() throws MalformedException {
         List<Read> followed = new ArrayList<>();
-        collect(subscriptions.open("now", Optional.empty(), ALL, true), followed, new AtomicBoolean());
+        collect(subscriptions.open("now", Optional.empty(), ALL, true, any -> true), followed, new AtomicBoolean());
         String cursor = readAfter("n2", 10);
         skip("n1", 5);
         append("n1", 30);
@@ -267,7 +267,7 @@ class LogReaderTest {
         Position firstEnd = end(origin("n1"));
         append("n1", 20);
         List<Read> read = new ArrayList<>();
-        collect(subscriptions.open("start", Optional.empty(), ALL, true), read, new AtomicBoolean());
+        collect(subscriptions.open("start", Optional.empty(), ALL, true, any -> true), read, new AtomicBoolean());
         Effect.MoveRecords move = new Effect.MoveRecords(origin("n1"), firstEnd, origin("n1b"));
         store.moveRecords(move.from(), move.after(), move.to());
         subscriptions.recordsMoved(move);
@@ -302,7 +302,7 @@ class LogReaderTest {
     @Test
     void aFollowingReaderGetsAllRecordsOfItsTopicEvenIfARunExceedsABatch() throws MalformedException {
         List<Read> read = new ArrayList<>();
-        collect(subscriptions.open("now", Optional.of("odd"), ALL, true), read, new AtomicBoolean());
+        collect(subscriptions.open("now", Optional.of("odd"), ALL, true, any -> true), read, new AtomicBoolean());
         List<Run> all = appendRandomRuns(new SplittableRandom(1));
         assertThat(read).extracting(Read::id).containsExactlyInAnyOrderElementsOf(merged(all, Optional.of("odd")));
     }
@@ -367,7 +367,7 @@ class LogReaderTest {
         Run run = RunCodec.encode(
                 new Effect.AppendOwn(origin, end(origin), first, clock, List.of(new Run.Draft(records))));
         store.append(run);
-        subscriptions.runAppended(run);
+        subscriptions.logs().setAppended(run);
         deliver(origin, run.end());
         return run;
     }
@@ -384,7 +384,7 @@ class LogReaderTest {
         Origin origin = origin(name);
         Gap gap = new Gap(end(origin), new Position(upTo, upTo));
         store.skip(origin, gap);
-        subscriptions.recordsSkipped(new Effect.Skip(origin, gap));
+        subscriptions.logs().skipped(new Effect.Skip(origin, gap));
         deliver(origin, gap.upTo());
     }
 
@@ -401,7 +401,7 @@ class LogReaderTest {
     private List<Read> readAll(String from, Optional<String> topic, long limit) throws MalformedException {
         List<Read> read = new ArrayList<>();
         AtomicBoolean ended = new AtomicBoolean();
-        collect(subscriptions.open(from, topic, limit, false), read, ended);
+        collect(subscriptions.open(from, topic, limit, false, any -> true), read, ended);
         while (!ended.get()) {
             loop.runPendingTasks();
         }

@@ -43,7 +43,7 @@ class KeyWatchersTest {
         Change change = new Change(
                 key, value == null ? null : value.getBytes(UTF_8), Lifetime.PERMANENT, new Writes(last, List.of()));
         var events = map.apply(new StateRecordId(ORIGIN, last), 0, new StateRecord(last, List.of(change)));
-        watchers.publish(map.snapshot(), events);
+        watchers.publish(map.snapshot(), watchers.shown().staged(), events);
     }
 
     /// Applies the batches of a watcher to a copy of its keys.
@@ -182,7 +182,7 @@ class KeyWatchersTest {
         Client client = new Client("");
         client.receive();
         client.values.put("stale", "v");
-        watchers.publish(map.snapshot(), List.of(new StateEvent.Reset()));
+        watchers.publish(map.snapshot(), watchers.shown().staged(), List.of(new StateEvent.Reset()));
         assertThat(client.receive().events()).hasSize(3).first().isEqualTo(new KeyEvent.Reset());
         assertThat(client.values).containsOnlyKeys("kept");
         client.assertCatchesUp();

@@ -15,9 +15,9 @@ import dev.rumor.protocol.log.Run;
 import dev.rumor.storage.Disk;
 import dev.rumor.storage.log.FaultyDisk;
 import dev.rumor.storage.log.LogLines;
+import dev.rumor.storage.log.LogRange;
 import dev.rumor.storage.log.SampleData;
 import dev.rumor.storage.log.Segment;
-import dev.rumor.storage.log.Store;
 import dev.rumor.storage.log.StoreOptions;
 import dev.rumor.storage.log.TestStore;
 import dev.rumor.wire.RecordCodec;
@@ -80,7 +80,7 @@ class Format1MigrationTest {
     private static Map<String, String> records(Disk disk) throws IOException {
         Map<String, String> records = new TreeMap<>();
         try (TestStore store = TestStore.open(disk)) {
-            for (Store.LogRange log : store.durableStore.logs()) {
+            for (LogRange log : LogRange.allOf(store.durableStore)) {
                 long next = store.durableStore.nextReadable(log.origin(), 0, log.last());
                 while (next <= log.last()) {
                     List<Run> runs = store.read(log.origin(), next - 1, log.last());
@@ -169,7 +169,7 @@ class Format1MigrationTest {
         try (TestStore store = TestStore.open(disk)) {
             // Release 0.1 has counted 70,180 bytes for the same records, in 300 runs.
             assertThat(store.started.bytes()).isEqualTo(70_180 - 300 * Run.RUN_OVERHEAD_BYTES);
-            Effect.Removable[] all = store.durableStore.logs().stream()
+            Effect.Removable[] all = LogRange.allOf(store.durableStore).stream()
                     .map(log -> new Effect.Removable(log.origin(), log.last()))
                     .toArray(Effect.Removable[]::new);
             assertThat(store.trim(0, 0, all).bytes()).isEqualTo(store.started.bytes());

@@ -42,7 +42,7 @@ class CrashIT {
                 truncated.replace(segment, Arrays.copyOf(whole, length));
                 long last;
                 try (TestStore reopened = TestStore.open(truncated)) {
-                    last = reopened.durableStore.logs().getFirst().last();
+                    last = LogRange.allOf(reopened.durableStore).getFirst().last();
                     assertThat(last).isIn(3L, 5L, 9L);
                     assertThat(reopened.damaged(A)).isEmpty();
                     assertThat(reopened.readable(A)).isEqualTo("1.." + last);
@@ -210,7 +210,7 @@ class CrashIT {
         disk.replace(name, old);
         try (TestStore reopened = TestStore.open(disk)) {
             assertThat(reopened.started.bytes()).isZero();
-            assertThat(reopened.durableStore.logs()).containsExactly(new Store.LogRange(A, 3, 3));
+            assertThat(LogRange.allOf(reopened.durableStore)).containsExactly(new LogRange(A, 3, 3));
             assertThat(reopened.started.logs().getFirst().begin()).isEqualTo(position(A, 3));
             assertThat(disk.segmentNames()).hasSize(1).doesNotContain(name);
         }

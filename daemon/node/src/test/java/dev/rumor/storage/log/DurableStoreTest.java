@@ -62,7 +62,7 @@ class DurableStoreTest {
             assertThat(store.read(A, 0, 3)).containsExactly(run(A, 1, 3));
             store.appendAndWait();
             assertThat(store.events).containsExactly(new Event.Stored(A, position(A, 0), position(A, 3)));
-            assertThat(store.durableStore.logs()).containsExactly(new Store.LogRange(A, 0, 3));
+            assertThat(LogRange.allOf(store.durableStore)).containsExactly(new LogRange(A, 0, 3));
         }
     }
 
@@ -241,7 +241,7 @@ class DurableStoreTest {
             assertThat(trimmed.logs()).containsExactly(new Event.LogBegin(A, position(A, begin)));
             assertThat(trimmed.bytes()).isBetween(3_000_000L, 4_100_000L);
             assertThat(disk.segmentNames()).hasSizeLessThan(segmentsBefore);
-            assertThat(store.durableStore.logs()).containsExactly(new Store.LogRange(A, begin, 30));
+            assertThat(LogRange.allOf(store.durableStore)).containsExactly(new LogRange(A, begin, 30));
             assertThat(store.readable(A)).isEqualTo(begin + 1 + "..30");
         }
         try (TestStore reopened = TestStore.open(disk)) {
@@ -273,13 +273,13 @@ class DurableStoreTest {
             Event.Trimmed trimmed = store.trim(0, 0, new Removable(A, 3), new Removable(B, 1));
             assertThat(trimmed.bytes())
                     .isEqualTo(run(A, 1, 3).cost() + run(B, 1, 1).cost());
-            assertThat(store.durableStore.logs())
-                    .containsExactly(new Store.LogRange(A, 3, 3), new Store.LogRange(B, 1, 1));
+            assertThat(LogRange.allOf(store.durableStore))
+                    .containsExactly(new LogRange(A, 3, 3), new LogRange(B, 1, 1));
             assertThat(disk.segmentNames()).hasSize(1);
             store.durableStore.forget(B);
         }
         try (TestStore reopened = TestStore.open(disk)) {
-            assertThat(reopened.durableStore.logs()).containsExactly(new Store.LogRange(A, 3, 3));
+            assertThat(LogRange.allOf(reopened.durableStore)).containsExactly(new LogRange(A, 3, 3));
             assertThat(reopened.started.lastClock())
                     .as("the clock survives the deletion of its record")
                     .isEqualTo(run(A, 1, 3).clock());
@@ -325,8 +325,8 @@ class DurableStoreTest {
             appendLargeRuns(store);
             store.trim(0, 0, new Removable(A, 30));
             assertThat(disk.segmentNames()).as("the first and the newest").hasSize(2);
-            assertThat(store.durableStore.logs())
-                    .containsExactly(new Store.LogRange(A, 30, 30), new Store.LogRange(B, 0, 1));
+            assertThat(LogRange.allOf(store.durableStore))
+                    .containsExactly(new LogRange(A, 30, 30), new LogRange(B, 0, 1));
             store.appendAndWait(run(A, 31, 31));
         }
         try (TestStore reopened = TestStore.open(disk)) {
@@ -367,7 +367,7 @@ class DurableStoreTest {
             }
         }
         try (TestStore reopened = TestStore.open(disk)) {
-            assertThat(reopened.durableStore.logs()).containsExactly(new Store.LogRange(A, 0, 1_000));
+            assertThat(LogRange.allOf(reopened.durableStore)).containsExactly(new LogRange(A, 0, 1_000));
             assertThat(disk.segmentNames()).hasSize(1);
         }
     }
@@ -395,7 +395,7 @@ class DurableStoreTest {
         LogWriter writer = new LogWriter(
                 new StoreOptions("test", disk, () -> {}, 1 << 20, () -> 0, () -> 1, TestTimeout.LIMIT),
                 new DirectoryFormat(disk),
-                ReservedSpace.open(disk),
+                new ReservedSpace(disk),
                 recovery.openWriter(() -> 1),
                 recovery.state(),
                 new LogWriter.Callbacks(Runnable::run, group -> {}, full -> {}, reason -> {}));

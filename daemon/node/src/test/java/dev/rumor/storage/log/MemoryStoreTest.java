@@ -33,7 +33,7 @@ class MemoryStoreTest {
         assertThat(store.open(77)).isEqualTo(Event.Started.empty(77));
         store.openOrigin(A);
         assertThat(events).containsExactly(new Event.OriginOpened());
-        assertThat(store.logs()).isEmpty();
+        assertThat(LogRange.allOf(store)).isEmpty();
     }
 
     @Test
@@ -45,7 +45,7 @@ class MemoryStoreTest {
                         new Event.Stored(A, position(A, 0), position(A, 3)),
                         new Event.Stored(A, position(A, 3), position(A, 6)));
         assertThat(read(A, 0, 6, 10_000)).containsExactly(run(A, 1, 3), run(A, 4, 6));
-        assertThat(store.logs()).containsExactly(new Store.LogRange(A, 0, 6));
+        assertThat(LogRange.allOf(store)).containsExactly(new LogRange(A, 0, 6));
         assertThat(store.recordCount()).isEqualTo(6);
     }
 
@@ -53,7 +53,7 @@ class MemoryStoreTest {
     void expiredRunsAreRemovedFromASmallLog() {
         List.of(run(A, 1, 3), run(B, 1, 3), run(B, 4, 6)).forEach(store::append);
         store.trim(List.of(new Removable(A, 3), new Removable(B, 5, true)), 1 << 20, 0);
-        assertThat(store.logs()).containsExactly(new Store.LogRange(A, 0, 3), new Store.LogRange(B, 3, 6));
+        assertThat(LogRange.allOf(store)).containsExactly(new LogRange(A, 0, 3), new LogRange(B, 3, 6));
     }
 
     @Test
@@ -118,7 +118,7 @@ class MemoryStoreTest {
                 .containsExactly(new Event.Trimmed(
                         List.of(new Event.LogBegin(A, position(A, 3)), new Event.LogBegin(B, position(B, 3))),
                         2 * cost));
-        assertThat(store.logs()).containsExactly(new Store.LogRange(A, 3, 6), new Store.LogRange(B, 3, 3));
+        assertThat(LogRange.allOf(store)).containsExactly(new LogRange(A, 3, 6), new LogRange(B, 3, 3));
         assertThat(read(A, 0, 6, 10_000)).isEmpty();
         assertThat(store.nextReadable(A, 0, 6)).isEqualTo(4);
     }
@@ -129,7 +129,7 @@ class MemoryStoreTest {
         store.append(run(B, 1, 3));
         store.append(run(B, 4, 6));
         store.trim(List.of(new Removable(A, 2), new Removable(B, 6)), 0, 0);
-        assertThat(store.logs()).containsExactly(new Store.LogRange(A, 0, 3), new Store.LogRange(B, 6, 6));
+        assertThat(LogRange.allOf(store)).containsExactly(new LogRange(A, 0, 3), new LogRange(B, 6, 6));
     }
 
     @Test
@@ -139,9 +139,9 @@ class MemoryStoreTest {
         store.append(runWithTime(100_000, A, 7, 9, RECORD_BYTES));
         store.append(runWithTime(100_000, B, 1, 3, RECORD_BYTES));
         store.trim(List.of(new Removable(A, 9)), Long.MAX_VALUE, 500_000);
-        assertThat(store.logs())
+        assertThat(LogRange.allOf(store))
                 .as("only runs at the begin of a log are trimmed")
-                .containsExactly(new Store.LogRange(A, 3, 9), new Store.LogRange(B, 0, 3));
+                .containsExactly(new LogRange(A, 3, 9), new LogRange(B, 0, 3));
     }
 
     @Test
@@ -151,7 +151,7 @@ class MemoryStoreTest {
         store.moveRecords(A, position(A, 3), BRANCH);
         assertThat(read(A, 0, 6, 10_000)).containsExactly(run(A, 1, 3));
         assertThat(read(BRANCH, 3, 6, 10_000)).containsExactly(run(A, 4, 6).withOrigin(BRANCH));
-        assertThat(store.logs()).containsExactly(new Store.LogRange(A, 0, 3), new Store.LogRange(BRANCH, 3, 6));
+        assertThat(LogRange.allOf(store)).containsExactly(new LogRange(A, 0, 3), new LogRange(BRANCH, 3, 6));
     }
 
     @Test
@@ -162,7 +162,7 @@ class MemoryStoreTest {
         store.trim(List.of(new Removable(A, 6)), 0, 0);
         store.moveRecords(A, position(A, 3), BRANCH);
         assertThat(read(BRANCH, 6, 9, 10_000)).containsExactly(run(A, 7, 9).withOrigin(BRANCH));
-        assertThat(store.logs()).containsExactly(new Store.LogRange(A, 3, 3), new Store.LogRange(BRANCH, 6, 9));
+        assertThat(LogRange.allOf(store)).containsExactly(new LogRange(A, 3, 3), new LogRange(BRANCH, 6, 9));
     }
 
     @Test

@@ -36,8 +36,7 @@ public final class SampleData {
     /// to these fixed ports, on which a real daemon can listen.
     public static void removeAddresses(Path dataDir) throws IOException {
         DataDirectory directory = DataDirectory.open(dataDir, "unused");
-        try (DurableStore store =
-                new DurableStore(directory, 256 << 20, event -> {}, task -> {}, (count, nanos) -> {})) {
+        try (DurableStore store = TestStore.create(directory, 256 << 20, event -> {}, task -> {})) {
             for (Entry entry : store.open(System.currentTimeMillis()).entries()) {
                 if (entry instanceof Member old) {
                     store.saveEntry(new Member(

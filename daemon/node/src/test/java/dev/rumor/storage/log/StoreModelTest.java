@@ -325,7 +325,7 @@ class StoreModelTest {
         found.forEach(TestRuns::checkContent);
         assertThat(store.nextReadable(log.origin(), after, upTo)).isEqualTo(nextReadable(runs, after, upTo));
         assertThat(store.recordCount()).isEqualTo(recordCount());
-        assertThat(store.logs()).isEqualTo(ranges());
+        assertThat(LogRange.allOf(store)).isEqualTo(ranges());
     }
 
     private List<Run> read(Origin origin, long after, long upTo, int maxBytes) {
@@ -353,11 +353,11 @@ class StoreModelTest {
                 .sum();
     }
 
-    private List<Store.LogRange> ranges() {
-        List<Store.LogRange> ranges = new ArrayList<>();
+    private List<LogRange> ranges() {
+        List<LogRange> ranges = new ArrayList<>();
         for (Event.StoredLog log : model.describe().logs()) {
             Position end = log.runEnds().isEmpty() ? log.begin() : log.runEnds().getLast();
-            ranges.add(new Store.LogRange(log.origin(), log.begin().number(), end.number()));
+            ranges.add(new LogRange(log.origin(), log.begin().number(), end.number()));
         }
         return ranges;
     }

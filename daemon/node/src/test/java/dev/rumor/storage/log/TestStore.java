@@ -9,6 +9,7 @@ import dev.rumor.protocol.log.Gap;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.log.Run;
+import dev.rumor.storage.DataDirectory;
 import dev.rumor.storage.Disk;
 import dev.rumor.storage.legacy.Format1Migration;
 import java.io.IOException;
@@ -18,9 +19,11 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /// An open [DurableStore]. The thread of the test is its event loop.
 public final class TestStore implements AutoCloseable {
@@ -138,9 +141,9 @@ public final class TestStore implements AutoCloseable {
     ///
     /// @return the readable records, such as `1..4 7..9`
     String readable(Origin origin) {
-        long upTo = durableStore.logs().stream()
+        long upTo = LogRange.allOf(durableStore).stream()
                 .filter(log -> log.origin().equals(origin))
-                .mapToLong(Store.LogRange::last)
+                .mapToLong(LogRange::last)
                 .findAny()
                 .orElse(0);
         StringBuilder ranges = new StringBuilder();
@@ -204,5 +207,10 @@ public final class TestStore implements AutoCloseable {
     public void close() {
         durableStore.close();
         runPendingTasks();
+    }
+
+    /// Returns a store that is not open yet, and that closes the directory.
+    public static DurableStore create(DataDirectory directory, long retainBytes, Consumer<Event> post, Executor loop) {
+        return new DurableStore(StoreOptions.of(directory, directory, retainBytes), post, loop, (records, nanos) -> {});
     }
 }
