@@ -29,7 +29,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -219,6 +221,11 @@ record HistoryRequests(ClientSession session, KeyRequests keys) implements Histo
     }
 
     private void confirm(String key, Acknowledgement stored, Answer<Purged> answer) {
+        if (keys.parts().keys().rollouts().hasPurgedPlan(key)) { // a member is about to delete it
+            Executor later = CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS);
+            later.execute(() -> answer.runOnLoop(() -> confirm(key, stored, answer)));
+            return;
+        }
         List<String> places = new ArrayList<>();
         keys.parts().keys().rollouts().list().stream()
                 .filter(rollout -> !rollout.phase().hasEnded()

@@ -39,7 +39,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /// The keys and values of a node, for clients and for the application.
@@ -90,7 +89,7 @@ public final class KeyValues {
     private final ReplicaHost host;
     private final KeyHistory history;
     private final LogEraser eraser;
-    private final ScheduledExecutorService loop;
+
     private final MapWaiters waiters;
     private final KeyWriter writer;
     private final KeyWatchers watchers;
@@ -131,7 +130,7 @@ public final class KeyValues {
         this.replica = host.replica();
         StateMap map = replica.map();
         this.history = new KeyHistory(replica.history(), host.storage(), loop, host::commit);
-        this.loop = loop;
+
         this.eraser = new LogEraser(store, replica.history(), node, loop);
         this.waiters = new MapWaiters(map, this::servesReads, replica::acceptsWrites, loop);
         this.writer = new KeyWriter(replica, requests, waiters, loop, options.limits());
@@ -358,11 +357,6 @@ public final class KeyValues {
 
     /// Completes when the store lacks the purged values of this key, with whether they remain in the log.
     public CompletableFuture<Boolean> erase(String key) {
-        if (replica.rollouts().hasPurgedPlan(key) && closeReason.isEmpty()) { // a member is about to delete it
-            return CompletableFuture.supplyAsync(
-                            () -> erase(key), CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS, loop))
-                    .thenCompose(later -> later);
-        }
         return host.commit().thenCombine(eraser.erase(key), (result, remains) -> {
             if (!result.problem().isEmpty()) {
                 throw new NodeException(ErrorCode.NOT_READY, result.problem());

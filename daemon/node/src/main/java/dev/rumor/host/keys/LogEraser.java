@@ -133,15 +133,14 @@ final class LogEraser {
 
     private void step() {
         timer = CompletableFuture.completedFuture(true);
-        if (isClosed) {
-            return;
-        } else if (needsScan()) {
-            scan();
-        } else if (lastPart > 0 && !isBusy) {
+        if (lastPart > 0 && !isBusy) {
             Optional<List<Effect.Removable>> records = log.expireParts(lastPart);
             lastPart = records.isPresent() ? lastPart : 0;
             records.filter(each -> node.nanos() >= graceEnd || areCommitted(each))
                     .ifPresent(each -> node.handle(new Event.ErasureRequested(each)));
+        }
+        if (needsScan()) {
+            scan();
         }
         update();
     }
@@ -170,7 +169,7 @@ final class LogEraser {
                 result.completeExceptionally(new NodeException(ErrorCode.NOT_READY, "the disk is full or unreadable"));
                 scannedRecords = -1;
                 timer.cancel(false);
-                timer = loop.schedule(this::step, GRACE_NANOS, TimeUnit.NANOSECONDS);
+                timer = isClosed ? timer : loop.schedule(this::step, GRACE_NANOS, TimeUnit.NANOSECONDS);
             }
             update();
         });
@@ -179,5 +178,6 @@ final class LogEraser {
     void close() {
         isClosed = true;
         timer.cancel(false);
+        next.completeExceptionally(NodeException.stopped());
     }
 }

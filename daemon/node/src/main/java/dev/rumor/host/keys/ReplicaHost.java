@@ -1,5 +1,6 @@
 package dev.rumor.host.keys;
 
+import dev.rumor.api.NodeException;
 import dev.rumor.history.ChangeLines;
 import dev.rumor.history.HistoryOptions;
 import dev.rumor.host.DropReason;
@@ -149,6 +150,9 @@ final class ReplicaHost implements ReplicaInputs {
     /// Completes when a commit of the current state has ended.
     CompletableFuture<Commit.Result> commit() {
         CompletableFuture<Commit.Result> result = new CompletableFuture<>();
+        if (isClosed) {
+            result.completeExceptionally(NodeException.stopped());
+        }
         commitRequests.add(result);
         handle(ReplicaEvent.Signal.COMMIT_NEEDED);
         return result;

@@ -58,6 +58,11 @@ public final class RolloutAccess {
         return engine.list();
     }
 
+    /// See [RolloutEngine#hasPurgedPlan].
+    public boolean hasPurgedPlan(String key) {
+        return engine.hasPurgedPlan(key);
+    }
+
     public StagedValues staged() {
         return engine.staged();
     }

@@ -415,7 +415,11 @@ public final class DurableStore implements Store {
             boolean hasRolled = segments.newest() != used; // a full disk prevents a new segment
             List<Segment> closed = segments.closed();
             Thread.ofVirtual().name("rumor-scan-" + options.name()).start(() -> {
-                boolean isComplete = hasRolled && closed.stream().allMatch(segment -> scan(segment, visitor));
+                boolean isComplete = hasRolled
+                        && closed.stream()
+                                .filter(segment -> !scan(segment, visitor))
+                                .toList()
+                                .isEmpty();
                 // If the node has ended, the next start scans the log again.
                 Loops.post(eventLoop, () -> done.accept(isComplete));
             });
@@ -433,8 +437,8 @@ public final class DurableStore implements Store {
                     visitor.accept(run, segment.number);
                 }
             }
-            return true;
-        } catch (IOException failed) {
+            return !file.hasReadErrors();
+        } catch (IOException | RuntimeException failed) {
             return failed instanceof NoSuchFileException; // a trim has deleted the segment
         }
     }
