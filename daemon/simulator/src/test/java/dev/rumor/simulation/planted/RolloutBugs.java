@@ -40,13 +40,13 @@ final class RolloutBugs {
                     "rollouts: a member returns to the staged values after a restart",
                     12,
                     "state/rollout/RolloutNotes.java",
-                    "notes.putAll(RolloutNote.decode(saved.bytes()));",
-                    "RolloutNote.decode(saved.bytes());"),
+                    "notes.putAll(RolloutNote.decode(saved.rollouts()));",
+                    "RolloutNote.decode(saved.rollouts());"),
             new PlantedBug(
                     "rollouts: a member trusts its saved notes after a crash",
                     157,
                     "state/rollout/RolloutNotes.java",
-                    "afterRestart(note, saved.isComplete())",
+                    "afterRestart(note, saved.areFinal())",
                     "afterRestart(note, true)"),
             new PlantedBug(
                     "rollouts: a member shows the staged values before it has saved a note",
@@ -75,7 +75,7 @@ final class RolloutBugs {
             new PlantedBug(
                     "rollouts: the final write of a rollout wins against an abort",
                     65,
-                    "state/entry/RolloutEnd.java",
+                    "state/rollout/RolloutEnd.java",
                     "compareTo(COMPLETED) < 0",
                     "compareTo(COMPLETED) < 0 && this != ABORTED"),
             new PlantedBug(
