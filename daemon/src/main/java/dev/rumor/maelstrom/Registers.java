@@ -1,6 +1,7 @@
 package dev.rumor.maelstrom;
 
 import dev.rumor.state.apply.LocalWrites;
+import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Change;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.KeyEntry;
@@ -79,7 +80,7 @@ final class Registers {
     Operation.Write prepare(Map<String, JsonValue> writes, long wallMillis) throws MalformedException {
         List<Draft> drafts = new ArrayList<>();
         writes.forEach((key, value) -> drafts.add(Draft.put(key, encode(value))));
-        return switch (localWrites.prepare(drafts, wallMillis)) {
+        return switch (localWrites.prepare(drafts, Attributes.NONE, wallMillis)) {
             case Preparation.Ready(StateRecord record) -> {
                 localWrites.finish(record); // only conditional writes depend on the time of this call
                 yield new Operation.Write(new JsonValue.Fields(writes), record.timestamp());

@@ -93,9 +93,7 @@ final class BackupFormat {
     private BackupFormat() {}
 
     static boolean isRolloutDefinition(KeyEntry entry) {
-        return !entry.isTombstone()
-                && RolloutKeys.contains(entry.key())
-                && entry.key().equals(RolloutKeys.definition(RolloutKeys.idOf(entry.key())));
+        return !entry.isTombstone() && RolloutKeys.isDefinition(entry.key());
     }
 
     static MessageDigest sha256() {

@@ -8,6 +8,7 @@ import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.apply.StoredKeys;
 import dev.rumor.state.cluster.ClusterNotes;
+import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Format;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.Lifetime;
@@ -168,7 +169,9 @@ final class RestoredStore implements BackupFile.Visitor {
         Writes seen = new Writes(applied.removedTimestamp(), List.of(version));
         for (String id : openRollouts) {
             String key = RolloutKeys.end(id, RolloutEnd.Cause.ABORTED);
-            ends.put(key, new KeyEntry(key, version, nowMillis, value, Lifetime.PERMANENT, false, seen));
+            ends.put(
+                    key,
+                    new KeyEntry(key, version, nowMillis, value, Lifetime.PERMANENT, false, seen, Attributes.NONE));
         }
     }
 

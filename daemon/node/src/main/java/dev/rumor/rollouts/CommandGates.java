@@ -4,7 +4,7 @@ import dev.rumor.api.NodeException;
 import dev.rumor.api.Rollouts;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.security.Rights;
-import dev.rumor.state.map.StagedMarks;
+import dev.rumor.state.map.StagedValues;
 import dev.rumor.state.rollout.RolloutHost.Gate;
 import dev.rumor.state.rollout.RolloutHost.Verdict;
 import dev.rumor.wire.CursorCodec;
@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 
 /// The commands of the watchers on this member. Any thread can use this class.
 ///
-/// The [marks][StagedMarks] in the cursor of a result name the staged values with which the command has run.
+/// The [marks][StagedValues#marks] in the cursor of a result name the staged values with which the command has run.
 final class CommandGates {
 
     /// A watcher reconnects when it reloads its credentials.
@@ -85,7 +85,7 @@ final class CommandGates {
 
     private Set<Long> marks(String cursor) {
         try {
-            return shown.isEmpty() ? Set.of() : StagedMarks.in(cursors.decode(cursor));
+            return shown.isEmpty() ? Set.of() : StagedValues.marksIn(cursors.decode(cursor));
         } catch (MalformedException invalid) {
             return Set.of();
         }

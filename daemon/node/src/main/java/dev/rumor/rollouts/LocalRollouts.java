@@ -14,7 +14,6 @@ import dev.rumor.services.CheckResults;
 import dev.rumor.services.PublishedCatalog;
 import dev.rumor.services.ServiceEngine;
 import dev.rumor.state.entry.KeyEntry;
-import dev.rumor.state.map.StagedMarks;
 import dev.rumor.state.map.StagedValues;
 import dev.rumor.state.rollout.RolloutProgress.HostPhase;
 import java.time.Duration;
@@ -181,7 +180,7 @@ public final class LocalRollouts implements RolloutAccess.Local {
 
     private Shown describe(String rollout, KeyEntry staged) {
         Duration soak = parts().access().status(rollout).orElseThrow().soak();
-        return new Shown(StagedMarks.of(staged.version().id()), soak);
+        return new Shown(StagedValues.markOf(staged), soak);
     }
 
     @Override

@@ -22,6 +22,7 @@ import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
+import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.Lifetime;
 import dev.rumor.state.entry.StateRecordId;
@@ -68,7 +69,14 @@ class RestoredClusterTest extends BackupNodes {
         BackupEncoder file = new BackupEncoder(
                 new BackupFormat.Header("n1", millis, Optional.empty(), StoredMap.Head.EMPTY.progress()));
         file.add(new KeyEntry(
-                "key", version, millis, "old".getBytes(UTF_8), lifetime, false, new Writes(0, List.of(version))));
+                "key",
+                version,
+                millis,
+                "old".getBytes(UTF_8),
+                lifetime,
+                false,
+                new Writes(0, List.of(version)),
+                Attributes.NONE));
         return Files.write(directory.resolve("made.backup"), file.finish(0).data());
     }
 

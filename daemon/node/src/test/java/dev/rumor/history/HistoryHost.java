@@ -23,6 +23,7 @@ import dev.rumor.state.entry.Writes;
 import dev.rumor.state.history.HistoryRecorder;
 import dev.rumor.state.history.HistoryView;
 import dev.rumor.state.history.StoredHistory;
+import dev.rumor.state.map.ExpiryTime;
 import dev.rumor.state.map.StateMap;
 import dev.rumor.state.map.StoredMap;
 import dev.rumor.state.map.WriterState;
@@ -142,7 +143,7 @@ public final class HistoryHost implements AutoCloseable {
         beforeGap = new StateMap(map.snapshot());
         writes.run();
         List<StateEvent> events = new ArrayList<>();
-        for (KeyEntry before : beforeGap.list("")) {
+        for (KeyEntry before : beforeGap.stream("").toList()) {
             KeyEntry after = map.find(before.key());
             if (!before.equals(after)) {
                 events.add(new StateEvent.Changed(before, after == null ? tombstone(before) : after));
@@ -169,7 +170,7 @@ public final class HistoryHost implements AutoCloseable {
     }
 
     void setClusterTime(long millis) {
-        map.expire(millis);
+        map.expire(ExpiryTime.confirmed(millis));
     }
 
     public void purge(long millis, String key) {
@@ -228,7 +229,7 @@ public final class HistoryHost implements AutoCloseable {
     public Map<String, String> after(Revert revert) {
         var planned = query(revert.key(), revert.isPrefix(), view -> new RevertPlanner(revert, 1_000).plan(view));
         Map<String, String> values = new TreeMap<>();
-        map.list(revert.key()).forEach(each -> values.put(each.key(), new String(each.value(), UTF_8)));
+        map.stream(revert.key()).forEach(each -> values.put(each.key(), new String(each.value(), UTF_8)));
         for (RevertPlanner.Part part : planned.parts()) {
             for (KeyChange each : part.changes()) {
                 values.compute(each.key(), (key, old) -> each.value() == null ? null : new String(each.value(), UTF_8));

@@ -36,7 +36,7 @@ final class RemovedWritersBenchmark {
             Snapshot saved = new StoredMap(rows).load(Long.MAX_VALUE).map();
             System.out.printf(
                     "%d origins, a cursor of %d characters, a store of %d bytes%n",
-                    saved.versionVector().size(),
+                    saved.progress().origins().size(),
                     new CursorCodec("default").encode(saved.cursor()).length(),
                     Files.size(path.resolve(SqliteRowStore.NAME)));
         }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.api.Rollouts;
 import dev.rumor.client.security.Rights;
-import dev.rumor.state.map.StagedMarks;
+import dev.rumor.state.map.StagedValues;
 import dev.rumor.state.rollout.RolloutHost;
 import dev.rumor.state.rollout.RolloutHost.Verdict;
 import dev.rumor.wire.CursorCodec;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class CommandGatesTest {
 
     private static final long MARK = -7;
-    private static final String CURSOR = new CursorCodec("test").encode(StagedMarks.add(Map.of(), Set.of(MARK)));
+    private static final String CURSOR = new CursorCodec("test").encode(StagedValues.withMarks(Map.of(), Set.of(MARK)));
 
     private final AtomicLong nanos = new AtomicLong();
     private final CommandGates gates = new CommandGates("test", nanos::get, () -> {});

@@ -39,7 +39,6 @@ import dev.rumor.state.entry.RolloutKeys;
 import dev.rumor.state.entry.StateEvent;
 import dev.rumor.state.entry.StateRecord;
 import dev.rumor.state.history.HistoryRecorder;
-import dev.rumor.state.map.RepairNotice;
 import dev.rumor.state.map.StagedValues;
 import dev.rumor.state.map.StateMap;
 import dev.rumor.state.rollout.RolloutEngine;
@@ -63,7 +62,6 @@ public final class Replica {
     private final Phase.Conditions conditions = new Conditions();
     private final ReplicaContext context;
     private final StateMap map;
-    private final HistoryRecorder history;
     private final CommitPlanner commits;
     private final OwnRecords records;
     private final LogFollower follower;
@@ -89,23 +87,22 @@ public final class Replica {
     public Replica(ReplicaOptions options, ReplicaInputs inputs, RolloutHost gates, StoredKeys.Saved saved) {
         ClusterNotes notes = ClusterNotes.decodeOrNew(saved.notes().cluster());
         notes = saved.map().isComplete() ? notes : notes.with(ClusterNotes.Synchronised.LOST);
-        context = new ReplicaContext(options, inputs, conditions);
-        context.enter(saved.map().unloadedMemory() > 0 ? Phase.EMPTIED : Phase.STARTING);
         map = new StateMap(saved.map().map());
-        history = new HistoryRecorder(map, options.history().values(), inputs::wallMillis);
-        commits = new CommitPlanner(context, map, history);
-        records = new OwnRecords(context, map);
-        follower = new LogFollower(context, map, history);
-        pending = new PendingChanges(context, map, follower, commits);
-        members = new Members(context, map, notes.hidden());
+        context = new ReplicaContext(options, inputs, conditions, map);
+        context.enter(saved.map().unloadedMemory() > 0 ? Phase.EMPTIED : Phase.STARTING);
+        commits = new CommitPlanner(context);
+        records = new OwnRecords(context);
+        follower = new LogFollower(context);
+        pending = new PendingChanges(context, follower, commits);
+        members = new Members(context, notes.hidden());
         clock = new ClusterClock(context, notes);
-        returning = new ReturningValues(map, follower, notes.origins());
+        returning = new ReturningValues(context, follower, notes.origins());
         contact = new Contact(context, commits, notes, clock, members, returning);
         shortage = new MemoryShortage(
-                context, map, follower, records.limits(), saved.map().unloadedMemory());
-        tombstones = new TombstoneRetention(map, options.limits(), shortage, follower);
-        catchUp = new CatchUp(context, map, follower, commits, contact, shortage);
-        rollouts = new RolloutEngine(context, gates, map, history, records, clock, commits, saved.notes());
+                context, follower, records.limits(), saved.map().unloadedMemory());
+        tombstones = new TombstoneRetention(context, shortage, follower);
+        catchUp = new CatchUp(context, follower, commits, contact, shortage);
+        rollouts = new RolloutEngine(context, gates, records, clock, commits, saved.notes());
     }
 
     // --- questions
@@ -115,7 +112,7 @@ public final class Replica {
     }
 
     public HistoryRecorder history() {
-        return history;
+        return context.history();
     }
 
     public RolloutEngine rollouts() {
@@ -364,7 +361,6 @@ public final class Replica {
     private void receive(long link, byte[] message) {
         expire();
         List<StateEvent> events = new ArrayList<>();
-
         catchUp.received(link, message, events);
         publish(events, false);
         rollouts.contactChanged();
@@ -386,7 +382,7 @@ public final class Replica {
             if (events.stream().anyMatch(Retirement::changesChain)) {
                 updateSoon();
             }
-            history.changed(events, areRecorded);
+            context.history().changed(events, areRecorded);
             rollouts.changed(events);
             changes.addAll(events);
         }
@@ -451,7 +447,7 @@ public final class Replica {
             map.removeTombstones();
         }
         if (shortage.tryAgain()) {
-            history.recordsMissed();
+            context.history().recordsMissed();
             context.emit(new ReplicaEffect.Cleared());
         }
     }
@@ -476,7 +472,7 @@ public final class Replica {
     private void advance(Origin own) {
         catchUp.finishVerifiedCopy();
         if (map.takePassedDeletions()) {
-            history.recordsMissed();
+            context.history().recordsMissed();
         }
         shortage.copyStopped(catchUp.copier().takeExcess());
         enter(phase().next(conditions));
@@ -484,9 +480,9 @@ public final class Replica {
         pending.reportProgress();
         if (context.may(Action.MAINTAIN)) {
             if (map.takeMissedValue()) {
-                records.repeat(List.of(RepairNotice.draft()));
+                records.repeat(List.of(Draft.put(StateMap.REPAIR_NOTICE, new byte[0])));
             }
-            returning.restore(own, context, records);
+            returning.restore(own, records);
         }
     }
 
@@ -511,7 +507,7 @@ public final class Replica {
 
         @Override
         public boolean hasLinks() {
-            return catchUp.copier().hasLinks();
+            return catchUp.hasLinks();
         }
 
         @Override

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.state.apply.LocalWrites;
+import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.InvalidStateException;
 import dev.rumor.state.entry.KeyEntry;
@@ -92,7 +93,7 @@ public final class TestNode {
     }
 
     public Logged write(Draft... drafts) {
-        StateRecord record = ((Preparation.Ready) writes.prepare(List.of(drafts), now)).record();
+        StateRecord record = ((Preparation.Ready) writes.prepare(List.of(drafts), Attributes.NONE, now)).record();
         Logged logged = append(record);
         writes.finish(record);
         return logged;
@@ -153,7 +154,7 @@ public final class TestNode {
 
     /// The visible values as `key=value`.
     public List<String> values() {
-        return map.list("").stream()
+        return map.stream("").toList().stream()
                 .map(entry -> entry.key() + "=" + text(entry))
                 .toList();
     }

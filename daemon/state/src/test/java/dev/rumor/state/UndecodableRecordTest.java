@@ -121,7 +121,7 @@ class UndecodableRecordTest {
     }
 
     private static List<String> keys(StateMap map) {
-        return map.list("").stream().map(KeyEntry::key).toList();
+        return map.stream("").toList().stream().map(KeyEntry::key).toList();
     }
 
     @Test

@@ -160,8 +160,8 @@ public final class OwnedEntries {
     /// @param isLimited whether the capacity of the members limits this write
     public CompletableFuture<Void> write(String member, Map<String, Optional<byte[]>> changes, boolean isLimited) {
         List<Draft> drafts = new ArrayList<>();
-        changes.forEach((path, value) ->
-                drafts.add(new Draft(SystemKeys.ownedBy(member, path), value.orElse(null), Lifetime.WHILE_UP, null)));
+        changes.forEach((path, value) -> drafts.add(
+                Draft.put(SystemKeys.ownedBy(member, path), value.orElse(null)).with(Lifetime.WHILE_UP)));
         Result<Void> writable = new Result<>();
         CompletableFuture<Void> written = writable.thenCompose(done -> writeNow(drafts, isLimited));
         try {

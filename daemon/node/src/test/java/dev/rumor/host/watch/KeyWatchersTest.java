@@ -82,7 +82,7 @@ class KeyWatchersTest {
                 batch = receive();
             } while (!end.equals(values.get(prefix + "end")) || !(batch.events().getLast() instanceof KeyEvent.Live));
             Map<String, String> expected = new TreeMap<>();
-            map.list(prefix).forEach(entry -> expected.put(entry.key(), new String(entry.value(), UTF_8)));
+            map.stream(prefix).toList().forEach(entry -> expected.put(entry.key(), new String(entry.value(), UTF_8)));
             assertThat(values).isEqualTo(expected);
         }
     }

@@ -29,7 +29,9 @@ class OldSnapshotsTest {
             last++;
             Change change = new Change("k" + k, new byte[VALUE_BYTES], Lifetime.PERMANENT, new Writes(last, List.of()));
             StateRecordId id = new StateRecordId(new Origin("n1", 1), last);
-            snapshots.changed(map.apply(id, 0, new StateRecord(last, List.of(change))), map.cost());
+            snapshots.changed(
+                    map.apply(id, 0, new StateRecord(last, List.of(change))),
+                    map.entries().cost());
         }
     }
 

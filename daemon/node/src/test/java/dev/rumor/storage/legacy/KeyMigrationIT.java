@@ -35,7 +35,7 @@ class KeyMigrationIT {
     @BeforeEach
     void create() throws IOException {
         Files.writeString(directory.resolve("node"), "format=3\nname=n1\n");
-        hash = KeyMigrationTest.writeState(directory, 4_000, 10_000).hash();
+        hash = KeyMigrationTest.writeState(directory, 4_000, 10_000).entries().hash();
     }
 
     @AfterEach
@@ -77,7 +77,7 @@ class KeyMigrationIT {
         try (RowStore rows = new SqliteRowStore(KeyMigrationTest.upgrade(directory))) {
             StoredMap.Loaded loaded = new StoredMap(rows).load(Long.MAX_VALUE);
             assertThat(loaded.isComplete()).isTrue();
-            assertThat(new StateMap(loaded.map()).hash()).isEqualTo(hash);
+            assertThat(new StateMap(loaded.map()).entries().hash()).isEqualTo(hash);
         }
     }
 

@@ -193,7 +193,8 @@ class KeyMigrationTest {
         StateMap written = writeState(directory, 3, 1);
         Map<String, String> rows = rows(upgrade(directory));
 
-        assertThat(new StateMap(load().map()).hash()).isEqualTo(written.hash());
+        assertThat(new StateMap(load().map()).entries().hash())
+                .isEqualTo(written.entries().hash());
         assertThat(rows.get("HISTORY ")).isNotEqualTo(expected.get("HISTORY "));
         assertThat(rows.keySet())
                 .containsAll(expected.keySet().stream()

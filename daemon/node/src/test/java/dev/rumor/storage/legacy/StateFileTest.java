@@ -3,10 +3,12 @@ package dev.rumor.storage.legacy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Format;
 import dev.rumor.state.entry.InvalidStateException;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.Lifetime;
+import dev.rumor.state.map.ExpiryTime;
 import dev.rumor.state.map.StateMap;
 import dev.rumor.state.map.StoredMap;
 import dev.rumor.state.store.MemoryRowStore;
@@ -90,7 +92,14 @@ class StateFileTest {
         StoredMap map = new StoredMap(new MemoryRowStore());
         for (int k = 0; k < 200; k++) {
             map.add(new KeyEntry(
-                    "k" + k, model.version(), 0, new byte[10_000], Lifetime.PERMANENT, false, model.writes()));
+                    "k" + k,
+                    model.version(),
+                    0,
+                    new byte[10_000],
+                    Lifetime.PERMANENT,
+                    false,
+                    model.writes(),
+                    Attributes.NONE));
         }
         map.finish(StoredMap.Head.EMPTY);
         ByteBuffer file = ByteBuffer.wrap(write(map, Format.TAGGED));
@@ -100,7 +109,8 @@ class StateFileTest {
         }
 
         assertThat(sizes).hasSize(8).allMatch(size -> size < (256 << 10) + 10_100);
-        assertThat(load(read(file.array())).hash()).isEqualTo(load(map).hash());
+        assertThat(load(read(file.array())).entries().hash())
+                .isEqualTo(load(map).entries().hash());
     }
 
     @Test
@@ -141,7 +151,7 @@ class StateFileTest {
                 bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
             }
             try {
-                load(read(file(bytes))).expire(1);
+                load(read(file(bytes))).expire(ExpiryTime.confirmed(1));
                 decoded++;
             } catch (InvalidStateException e) {
                 assertThat(e).hasMessageNotContaining("null");

@@ -73,7 +73,7 @@ final class MapConvergence {
     private boolean mustBeRemoved(SimulatedHost host, KeyEntry entry) {
         StateMap map = host.replica().map();
         return entry.value() == null
-                ? map.size() >= roomForEntries || entry.version().timestamp() <= map.removedTimestamp()
+                ? map.entries().size() >= roomForEntries || entry.version().timestamp() <= map.removedTimestamp()
                 : entry.isHidden() || hasEnded(host, entry);
     }
 

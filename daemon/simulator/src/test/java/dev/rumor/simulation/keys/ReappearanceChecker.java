@@ -86,7 +86,7 @@ final class ReappearanceChecker implements SimulationObserver {
     @Override
     public void readinessChanged(SimulatedHost host, boolean isReady) {
         if (isReady && !disappeared(host).isEmpty()) {
-            host.replica().map().list("").forEach(entry -> check(host, entry));
+            host.replica().map().stream("").toList().forEach(entry -> check(host, entry));
         }
     }
 

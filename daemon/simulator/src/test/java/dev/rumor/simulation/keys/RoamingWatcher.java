@@ -146,7 +146,7 @@ final class RoamingWatcher implements SimulationObserver {
         if (isLive) {
             Map<String, String> differences = new TreeMap<>();
             view.forEach((key, value) -> differences.put(key, value + " instead of nothing"));
-            for (KeyEntry entry : host.replica().map().list("")) {
+            for (KeyEntry entry : host.replica().map().stream("").toList()) {
                 String value = describe(entry);
                 String seen = view.getOrDefault(entry.key(), "nothing");
                 differences.compute(entry.key(), (_, _) -> value.equals(seen) ? null : seen + " instead of " + value);

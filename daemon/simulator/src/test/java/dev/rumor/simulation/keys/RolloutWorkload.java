@@ -179,7 +179,7 @@ public final class RolloutWorkload {
 
     /// A full map refuses new keys, also in a rollout.
     private boolean hasRoom() {
-        return simulation.host(0).replica().map().size()
+        return simulation.host(0).replica().map().entries().size()
                 < simulation.keyLimits().maxKeys();
     }
 

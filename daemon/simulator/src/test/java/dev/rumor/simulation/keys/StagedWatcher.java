@@ -58,7 +58,7 @@ final class StagedWatcher implements SimulationObserver {
     }
 
     private void resume() {
-        Map<Origin, Long> cursor = map == null ? null : staged.cursor(map);
+        Map<Origin, Long> cursor = map == null ? null : staged.position(map).cursor();
         readHost();
         if (cursor != null && staged.canResume(map, cursor)) {
             receive(map.changesSince(cursor, ""));

@@ -234,7 +234,7 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "a member never announces that it has sent its older writes",
                     7,
                     "state/map/StateMap.java",
-                    "return newest > 0 && newest >= progressOf(own).timestamp();",
+                    "return newest > 0 && newest >= progress.of(own).timestamp();",
                     "return newest < 0;"),
             new PlantedBug(
                     "a lost update is not reported",

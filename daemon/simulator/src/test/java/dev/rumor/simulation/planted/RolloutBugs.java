@@ -58,14 +58,14 @@ final class RolloutBugs {
                     "rollouts: a watcher keeps staged values at a member that lacks them",
                     3,
                     "state/map/StagedValues.java",
-                    "StagedMarks.in(cursor).equals(marks)",
-                    "StagedMarks.in(cursor).containsAll(marks)"),
+                    "marksIn(cursor).equals(marks)",
+                    "marksIn(cursor).containsAll(marks)"),
             new PlantedBug(
                     "rollouts: a watcher keeps stable values at a selected member",
                     2,
                     "state/map/StagedValues.java",
-                    "StagedMarks.in(cursor).equals(marks)",
-                    "marks.containsAll(StagedMarks.in(cursor))"),
+                    "marksIn(cursor).equals(marks)",
+                    "marks.containsAll(marksIn(cursor))"),
             new PlantedBug(
                     "rollouts: a member ignores a failed gate until its next alarm",
                     8,

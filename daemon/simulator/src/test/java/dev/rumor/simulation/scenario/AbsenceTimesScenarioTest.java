@@ -136,7 +136,7 @@ class AbsenceTimesScenarioTest {
         simulation.hosts().forEach(host -> host.install(release));
         simulation.start();
         simulation.run(ofSeconds(30));
-        simulation.host(4).write(List.of(new Draft("up", new byte[1], Lifetime.WHILE_UP, null)));
+        simulation.host(4).write(List.of(Draft.put("up", new byte[1]).with(Lifetime.WHILE_UP)));
         simulation.run(ofSeconds(2));
         simulation.host(4).powerOff();
         int seconds = 0;

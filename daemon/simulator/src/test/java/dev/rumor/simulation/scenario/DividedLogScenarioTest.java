@@ -80,7 +80,7 @@ class DividedLogScenarioTest {
         cluster.restart(2);
         cluster.run(5);
 
-        assertThat(cluster.map(2).list("")).extracting(KeyEntry::key).containsExactly("first", "second");
+        assertThat(cluster.map(2).stream("").toList()).extracting(KeyEntry::key).containsExactly("first", "second");
     }
 
     @Test

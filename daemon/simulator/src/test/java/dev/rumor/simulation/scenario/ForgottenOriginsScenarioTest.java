@@ -54,7 +54,7 @@ class ForgottenOriginsScenarioTest {
         cluster.run(120);
         for (int k = 0; k < ACTIVE_HOSTS; k++) {
             Snapshot map = cluster.host(k).replica().map().snapshot();
-            assertThat(map.versionVector()).doesNotContainKey(early).hasSizeLessThan(WRITERS / 2);
+            assertThat(map.progress().origins()).doesNotContainKey(early).hasSizeLessThan(WRITERS / 2);
             assertThat(map.cursor()).hasSizeLessThan(20);
         }
         assertThat(keys(cluster.host(0))).isEqualTo(expected);

@@ -50,7 +50,7 @@ class LateWriteScenarioTest {
 
     private void assertAllHave(String... keys) {
         for (SimulatedHost host : cluster.simulation.hosts()) {
-            assertThat(host.replica().map().list(""))
+            assertThat(host.replica().map().stream("").toList())
                     .as("%s", host)
                     .extracting(KeyEntry::key)
                     .containsExactly(keys);
@@ -89,14 +89,14 @@ class LateWriteScenarioTest {
         cluster.run(90);
 
         for (SimulatedHost host : cluster.simulation.hosts()) {
-            assertThat(host.replica().map().size()).isEqualTo(TombstoneRetention.KEPT);
+            assertThat(host.replica().map().entries().size()).isEqualTo(TombstoneRetention.KEPT);
             assertThat(host.replica().map().find("oldest")).isNull();
         }
 
         // The deletions of one record have the same age, and must not exceed the limit together.
         write(0, Draft.delete("newest"));
         cluster.run(90);
-        assertThat(cluster.host(1).replica().map().size()).isOne();
+        assertThat(cluster.host(1).replica().map().entries().size()).isOne();
     }
 
     @Test

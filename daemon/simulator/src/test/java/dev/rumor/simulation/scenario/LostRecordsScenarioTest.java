@@ -119,7 +119,8 @@ class LostRecordsScenarioTest {
         cluster.restart(1);
         cluster.runUntil(() -> writer.replica().isReady());
 
-        assertThat(writer.write(List.of(put("key", "second").ifAbsent()))).isNegative();
+        assertThat(writer.write(List.of(put("key", "second").ifMatch(Draft.ABSENT))))
+                .isNegative();
 
         cluster.reconnect(1);
         cluster.run(90);

@@ -129,7 +129,7 @@ class MembershipScenarioTest {
         cluster.run(20);
         for (SimulatedHost host : cluster.simulation.hosts()) {
             Snapshot map = host.replica().map().snapshot();
-            assertThat(map.versionVector()).hasSizeGreaterThan(40);
+            assertThat(map.progress().origins()).hasSizeGreaterThan(40);
             assertThat(map.cursor()).hasSizeLessThan(15);
             assertThat(map.contains(early)).isTrue();
             assertThat(map.stream("").map(KeyEntry::key))

@@ -50,7 +50,7 @@ class TrueAnswersScenarioTest {
     }
 
     private void set(int host, String key, Lifetime lifetime) {
-        host(host).write(List.of(new Draft(key, "value".getBytes(UTF_8), lifetime, null)));
+        host(host).write(List.of(Draft.put(key, "value".getBytes(UTF_8)).with(lifetime)));
         cluster.run(1);
     }
 
@@ -245,7 +245,8 @@ class TrueAnswersScenarioTest {
             @Override
             public void eventHandled(SimulatedHost host, Event event, List<Effect> effects) {
                 if (effects.stream().anyMatch(effect -> effect instanceof Effect.Confirm && host == host(0))) {
-                    wasReadable.add(host(2).replica().map().list("key").size() == 100);
+                    wasReadable.add(
+                            host(2).replica().map().stream("key").toList().size() == 100);
                 }
             }
         });
@@ -264,7 +265,7 @@ class TrueAnswersScenarioTest {
             @Override
             public void eventHandled(SimulatedHost any, Event event, List<Effect> effects) {
                 if (host(host).isUp() && host(host).replica().isReady()) {
-                    host(host).replica().map().list("").forEach(entry -> visible.add(entry.key()));
+                    host(host).replica().map().stream("").toList().forEach(entry -> visible.add(entry.key()));
                 }
             }
 

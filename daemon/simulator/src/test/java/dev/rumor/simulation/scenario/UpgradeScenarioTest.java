@@ -60,7 +60,9 @@ class UpgradeScenarioTest {
     }
 
     private static List<String> keys(SimulatedHost host) {
-        return host.replica().map().list("").stream().map(KeyEntry::key).toList();
+        return host.replica().map().stream("").toList().stream()
+                .map(KeyEntry::key)
+                .toList();
     }
 
     private List<String> warnings() {

@@ -2,7 +2,6 @@ package dev.rumor.state.apply;
 
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.log.Origin;
-import dev.rumor.state.history.HistoryRecorder;
 import dev.rumor.state.history.Purges;
 import dev.rumor.state.map.MapProgress;
 import dev.rumor.state.map.StateMap;
@@ -20,8 +19,6 @@ public final class CommitPlanner {
     private static final int MAX_BATCHES = 3;
 
     private final ReplicaContext context;
-    private final StateMap map;
-    private final HistoryRecorder history;
 
     /// The numbers of the last commits that have begun, that have ended, and that are durable.
     private long begun;
@@ -40,20 +37,17 @@ public final class CommitPlanner {
 
     private MapProgress begunProgress;
     private MapProgress durableProgress;
-    private Purges begunPurges;
+    private Purges begunPurges = Purges.NONE;
 
     /// The trim that waits for the commit with this number.
     private Effect.@Nullable Trim trim;
 
     private long trimNumber;
 
-    public CommitPlanner(ReplicaContext context, StateMap map, HistoryRecorder history) {
+    public CommitPlanner(ReplicaContext context) {
         this.context = context;
-        this.map = map;
-        this.history = history;
-        this.begunProgress = map.progress();
+        this.begunProgress = context.map().progress();
         this.durableProgress = begunProgress;
-        this.begunPurges = Purges.NONE;
         this.hasProblem = context.options().isDurable();
     }
 
@@ -69,11 +63,11 @@ public final class CommitPlanner {
 
     /// Returns the number of the commit that contains the current map.
     public long requestIfChanged() {
-        return map.unsavedKeys().isEmpty()
-                        && history.memory() == 0
-                        && map.progress().equals(begunProgress)
-                ? begun
-                : request();
+        StateMap map = context.map();
+        boolean isSaved = map.unsavedKeys().isEmpty()
+                && context.history().memory() == 0
+                && map.progress().equals(begunProgress);
+        return isSaved ? begun : request();
     }
 
     public boolean isDurable(long number) {
@@ -94,14 +88,14 @@ public final class CommitPlanner {
     }
 
     private long unsavedMemory() {
-        return map.unsavedKeys().memory() + history.memory();
+        return context.map().unsavedKeys().memory() + context.history().memory();
     }
 
     public boolean isDue() {
         if (!context.may(Phase.Action.COMMIT)) {
             return false;
         }
-        boolean isUrgent = requested > begun || history.purges() != begunPurges;
+        boolean isUrgent = requested > begun || context.history().purges() != begunPurges;
         return ended == begun
                 && (isUrgent && !isPaused
                         || unsavedMemory() > context.options().history().batchMemory());
@@ -115,9 +109,10 @@ public final class CommitPlanner {
 
     public void begin(Commit.Notes notes) {
         begun++;
-        begunProgress = map.progress();
-        begunPurges = history.purges();
-        context.emit(new ReplicaEffect.Save(new Commit(history.take(), map.takeUnsavedKeys(), notes)));
+        begunProgress = context.map().progress();
+        begunPurges = context.history().purges();
+        context.emit(new ReplicaEffect.Save(
+                new Commit(context.history().take(), context.map().takeUnsavedKeys(), notes)));
     }
 
     public void ended(Commit.Result result) {
@@ -154,7 +149,7 @@ public final class CommitPlanner {
 
     /// The saved number of a divided log can belong to the other continuation.
     private long lastDurable(Origin origin) {
-        return map.dividedOrigins().contains(origin)
+        return context.map().dividedOrigins().contains(origin)
                 ? 0
                 : durableProgress.of(origin).number();
     }

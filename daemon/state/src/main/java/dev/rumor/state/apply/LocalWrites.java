@@ -57,12 +57,8 @@ public final class LocalWrites {
     /// Creates the record for a write. Call [#finish] when the map has applied it, or when it was not written.
     ///
     /// @param drafts changes that become visible at the same time
-    /// @param nowMillis milliseconds since 1970
-    public Preparation prepare(List<Draft> drafts, long nowMillis) {
-        return prepare(drafts, Attributes.NONE, nowMillis);
-    }
-
     /// @param attributes those of all changes
+    /// @param nowMillis milliseconds since 1970
     public Preparation prepare(List<Draft> drafts, Attributes attributes, long nowMillis) {
         Entries entries = map.entries();
         TreeMap<String, Change> changes = new TreeMap<>();
@@ -111,7 +107,7 @@ public final class LocalWrites {
     }
 
     /// Whether a record for this key was created, but not [finished][#finish].
-    public boolean isWriting(String key) {
+    boolean isWriting(String key) {
         return unfinished.containsKey(key);
     }
 
@@ -120,7 +116,7 @@ public final class LocalWrites {
         if (unfinished.containsKey(key)) {
             return null;
         }
-        return entry != null && entry.isVisible() ? entry.version().id().toString() : Draft.ABSENT;
+        return entry != null && entry.isVisible() ? entry.id().toString() : Draft.ABSENT;
     }
 
     private long nextTimestamp(long nowMillis) {
@@ -145,7 +141,7 @@ public final class LocalWrites {
         return map.needsAnnouncement(own) ? Optional.of(announcement(nowMillis)) : Optional.empty();
     }
 
-    public StateRecord announcement(long nowMillis) {
+    StateRecord announcement(long nowMillis) {
         return new StateRecord(nextTimestamp(nowMillis), List.of());
     }
 }

@@ -13,7 +13,6 @@ import dev.rumor.state.entry.StateEvent;
 import dev.rumor.state.entry.StateRecord;
 import dev.rumor.state.entry.StateRecordId;
 import dev.rumor.state.entry.WriteVersion;
-import dev.rumor.state.history.HistoryRecorder;
 import dev.rumor.state.map.StateMap;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -67,7 +66,6 @@ public final class LogFollower {
 
     private final ReplicaContext context;
     private final StateMap map;
-    private final HistoryRecorder history;
     private final Limits limits;
     private final Map<Origin, Log> logs = new LinkedHashMap<>();
 
@@ -91,11 +89,14 @@ public final class LogFollower {
 
     private long lastRead;
 
-    public LogFollower(ReplicaContext context, StateMap map, HistoryRecorder history) {
+    public LogFollower(ReplicaContext context) {
         this.context = context;
-        this.map = map;
-        this.history = history;
-        this.limits = context.options().limits();
+        this.map = context.map();
+        this.limits = context.limits();
+    }
+
+    private Log log(Origin origin) {
+        return logs.computeIfAbsent(origin, any -> new Log());
     }
 
     public void setOwnOrigin(Origin origin) {
@@ -118,8 +119,7 @@ public final class LogFollower {
     }
 
     private boolean isMember(Origin origin) {
-        return context.status().members().stream()
-                .anyMatch(each -> each.member().origin().equals(origin));
+        return context.members().anyMatch(each -> each.origin().equals(origin));
     }
 
     /// The map is empty now.
@@ -211,7 +211,7 @@ public final class LogFollower {
 
     /// The records up to this number can be read, unless they were trimmed or lost.
     public void extended(Origin origin, long upTo) {
-        Log log = logs.computeIfAbsent(origin, any -> new Log());
+        Log log = log(origin);
         log.available = Math.max(log.available, upTo);
         readNext(origin, log);
     }
@@ -290,7 +290,7 @@ public final class LogFollower {
                         + ", so this node skips its writes that are older than a forgotten deletion;"
                         + " set a key again if it is missing");
             }
-            history.applying(id, logged, whole);
+            context.history().applying(id, logged, whole);
             if (context.options().reportsRecords()) {
                 context.emit(new ReplicaEffect.Applied(id, logged.topic(), whole));
             }
@@ -350,7 +350,7 @@ public final class LogFollower {
             Log log = logs.get(origin);
             log.read = 0;
             log.missingUpTo = upTo;
-            history.recordsMissed();
+            context.history().recordsMissed();
             if (map.precedesBranch(new StateRecordId(origin, upTo))) {
                 map.skip(origin, upTo);
             }
@@ -363,7 +363,7 @@ public final class LogFollower {
     }
 
     public void skipped(Origin origin, Gap gap) {
-        List<Gap> skipped = logs.computeIfAbsent(origin, any -> new Log()).newlySkipped;
+        List<Gap> skipped = log(origin).newlySkipped;
         skipped.removeIf(each -> each.upTo().number() <= map.applied(origin));
         // A map that has stopped must not collect gaps without a limit.
         boolean joinsLast = skipped.size() >= MAX_GAPS
@@ -462,8 +462,8 @@ public final class LogFollower {
         if (log != null) {
             long available = log.available;
             forgotten(from);
-            logs.computeIfAbsent(from, any -> new Log()).position = Math.min(log.position, after);
-            logs.computeIfAbsent(to, any -> new Log()).position = log.position;
+            log(from).position = Math.min(log.position, after);
+            log(to).position = log.position;
             extended(from, Math.min(available, after));
             extended(to, available);
         }

@@ -5,7 +5,6 @@ import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.Preparation;
 import dev.rumor.state.entry.StateRecord;
-import dev.rumor.state.map.StateMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -17,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 public final class OwnRecords {
 
     private final ReplicaContext context;
-    private final StateMap map;
     private final LocalWrites writes;
 
     /// By timestamp.
@@ -29,10 +27,9 @@ public final class OwnRecords {
     /// Null until the node accepts records.
     private @Nullable Origin origin;
 
-    public OwnRecords(ReplicaContext context, StateMap map) {
+    public OwnRecords(ReplicaContext context) {
         this.context = context;
-        this.map = map;
-        this.writes = new LocalWrites(map, context.options().limits());
+        this.writes = new LocalWrites(context.map(), context.limits());
     }
 
     public @Nullable Origin origin() {
@@ -98,7 +95,8 @@ public final class OwnRecords {
 
     /// Call this after each change of the map.
     public void finishApplied() {
-        Map<Long, StateRecord> applied = unapplied.headMap(origin == null ? 0 : map.timestamp(origin), true);
+        Map<Long, StateRecord> applied =
+                unapplied.headMap(origin == null ? 0 : context.map().timestamp(origin), true);
         applied.values().forEach(writes::finish);
         applied.clear();
     }

@@ -4,7 +4,6 @@ import dev.rumor.protocol.Event;
 import dev.rumor.protocol.log.Gap;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message.Skipped;
-import dev.rumor.state.map.StateMap;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
@@ -18,7 +17,6 @@ import org.jspecify.annotations.NullMarked;
 public final class PendingChanges {
 
     private final ReplicaContext context;
-    private final StateMap map;
     private final LogFollower follower;
     private final CommitPlanner commits;
 
@@ -33,10 +31,9 @@ public final class PendingChanges {
 
     private long commit;
 
-    public PendingChanges(ReplicaContext context, StateMap map, LogFollower follower, CommitPlanner commits) {
+    public PendingChanges(ReplicaContext context, LogFollower follower, CommitPlanner commits) {
         this.commits = commits;
         this.context = context;
-        this.map = map;
         this.follower = follower;
     }
 
@@ -55,7 +52,7 @@ public final class PendingChanges {
     }
 
     private long applied(Origin origin) {
-        Skipped gap = unsaved.isEmpty() ? null : unsaved.get(origin);
+        Skipped gap = unsaved.get(origin);
         return Math.min(follower.position(origin), gap == null ? Long.MAX_VALUE : gap.after());
     }
 
@@ -80,8 +77,8 @@ public final class PendingChanges {
         if (saving.isEmpty()) {
             saving.putAll(unsaved);
             saving.entrySet()
-                    .removeIf(
-                            each -> map.applied(each.getKey()) < each.getValue().upTo());
+                    .removeIf(each -> context.map().applied(each.getKey())
+                            < each.getValue().upTo());
             commit = saving.isEmpty() ? 0 : commits.request();
         }
         if (!saving.isEmpty() && commits.isDurable(commit)) {

@@ -72,7 +72,7 @@ public enum Phase {
         boolean verifiesCopies();
     }
 
-    public boolean allows(Action action, Conditions is) {
+    boolean allows(Action action, Conditions is) {
         return switch (this) {
             case STARTING -> action == Action.APPLY || action == Action.COMMIT;
             case LOADING ->

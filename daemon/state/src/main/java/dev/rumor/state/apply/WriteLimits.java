@@ -51,13 +51,10 @@ public final class WriteLimits {
         this.ownCapacity = limits.capacity();
     }
 
-    public void setCapacities(long own, TreeMap<Long, String> others) {
+    public void setCapacities(long own, TreeMap<Long, String> byCapacity, TreeMap<Long, String> byMaxMemory) {
         ownCapacity = own;
-        capacities = others;
-    }
-
-    public void setMaxMemories(TreeMap<Long, String> others) {
-        maxMemories = others;
+        capacities = byCapacity;
+        maxMemories = byMaxMemory;
     }
 
     /// The smallest capacity, and the name of its member; an empty name for this node. A member cannot hold a map

@@ -1,6 +1,5 @@
 package dev.rumor.state.cluster;
 
-import dev.rumor.protocol.Status;
 import dev.rumor.protocol.log.Hash;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.apply.CommitPlanner;
@@ -11,7 +10,6 @@ import dev.rumor.state.apply.ReplicaContext;
 import dev.rumor.state.apply.ReplicaEffect;
 import dev.rumor.state.entry.InvalidStateException;
 import dev.rumor.state.entry.StateEvent;
-import dev.rumor.state.map.StateMap;
 import dev.rumor.state.sync.Copier;
 import dev.rumor.state.sync.CopyVerifier;
 import dev.rumor.state.sync.MapSync;
@@ -48,7 +46,6 @@ public final class CatchUp {
     }
 
     private final ReplicaContext context;
-    private final StateMap map;
     private final LogFollower follower;
     private final CommitPlanner commits;
     private final Contact contact;
@@ -71,19 +68,17 @@ public final class CatchUp {
 
     public CatchUp(
             ReplicaContext context,
-            StateMap map,
             LogFollower follower,
             CommitPlanner commits,
             Contact contact,
             MemoryShortage shortage) {
         this.context = context;
-        this.map = map;
         this.follower = follower;
         this.commits = commits;
         this.contact = contact;
         this.shortage = shortage;
-        this.verifier = new CopyVerifier(context, map, follower);
-        this.copier = new Copier(context, map, verifier);
+        this.verifier = new CopyVerifier(context, follower);
+        this.copier = new Copier(context, verifier);
     }
 
     public Copier copier() {
@@ -96,6 +91,14 @@ public final class CatchUp {
 
     public boolean needsMap() {
         return need != Need.NONE;
+    }
+
+    public boolean hasLinks() {
+        return !context.links().isEmpty();
+    }
+
+    private long linkedMembers() {
+        return context.links().values().stream().distinct().count();
     }
 
     private boolean lacksValues() {
@@ -116,19 +119,16 @@ public final class CatchUp {
     // --- events
 
     public void opened(Origin own, boolean isRejoining) {
-        need = isRejoining ? Need.REJOINING : isActive(context.status(), own) ? Need.NONE : Need.JOINING;
+        need = isRejoining ? Need.REJOINING : isActive(own) ? Need.NONE : Need.JOINING;
     }
 
-    private static boolean isActive(Status status, Origin own) {
-        return status.members().stream()
-                .anyMatch(each ->
-                        each.member().origin().equals(own) && each.member().isActive());
+    private boolean isActive(Origin own) {
+        return context.members().anyMatch(each -> each.origin().equals(own) && each.isActive());
     }
 
     public void linked(long link, String member) {
         contact.linked(link, member);
-        copier.linked(link, member);
-        if (map.hasLostRecords() && copier.linkedMembers() == 1) {
+        if (context.map().hasLostRecords() && linkedMembers() == 1) {
             nextComparison = context.nanos(); // a node that is alone gives up records that other members have
         }
     }
@@ -160,9 +160,10 @@ public final class CatchUp {
                 case SyncMessage.Time time -> contact.received(link, time);
             }
         } catch (InvalidStateException e) {
+            String member = context.links().getOrDefault(link, "a former member");
             context.warn(
                     ReplicaEffect.Warn.Kind.UNDECODABLE,
-                    "cannot compare the keys with " + copier.member(link) + ": " + e.getMessage());
+                    "cannot compare the keys with " + member + ": " + e.getMessage());
             gapSince = context.nanos(); // this member can have the missing changes, so they are not lost
         }
     }
@@ -171,7 +172,7 @@ public final class CatchUp {
         if (!context.may(Action.ANSWER)) {
             return new SyncMessage.NotReady(request.number());
         }
-        SyncMessage.Answer answer = MapSync.answer(request, map);
+        SyncMessage.Answer answer = MapSync.answer(request, context.map());
         return contact.isRelease02(link) ? answer.withoutLostRecords() : answer;
     }
 
@@ -179,14 +180,14 @@ public final class CatchUp {
     public void finishVerifiedCopy() {
         if (verifier.tryAdvance()) {
             boolean mayPrecedeLog = lacksValues();
-            contact.copiedFromSeveral();
+            contact.synchronise();
             copied(mayPrecedeLog);
         }
     }
 
     private void copied(boolean mayPrecedeLog) {
         if (follower.hasPassedGap()) {
-            map.recordsMayBeLost();
+            context.map().recordsMayBeLost();
         }
         if (context.phase() == Phase.EMPTIED) {
             follower.continueAfterCopy();
@@ -224,7 +225,7 @@ public final class CatchUp {
             copier.restartInAnotherOrder();
             verifier.reset();
             if (copier.start(ProgressMode.IF_DIFFERENT)) {
-                map.comparisonStarted();
+                context.map().comparisonStarted();
             }
         } else if (!verifier.needsAnotherMap() || !copier.start(ProgressMode.ALWAYS)) {
             verifier.reset();
@@ -242,7 +243,7 @@ public final class CatchUp {
             postpone();
             return;
         }
-        unconfirmedSince = copier.hasLinks() || lacksRecords ? Math.min(unconfirmedSince, now) : Long.MAX_VALUE;
+        unconfirmedSince = hasLinks() || lacksRecords ? Math.min(unconfirmedSince, now) : Long.MAX_VALUE;
         if (copier.start(ProgressMode.ALWAYS)) {
             return;
         }
@@ -259,14 +260,13 @@ public final class CatchUp {
     /// No other member has more than this node.
     private void endEmptyRound(Origin own) {
         verifier.reset();
-        Status status = context.status();
-        boolean isAlone = status.members().size() < 2;
-        if (isActive(status, own) && (need == Need.JOINING || isAlone || copier.hasLinks())) {
+        boolean isAlone = context.status().members().size() < 2;
+        if (isActive(own) && (need == Need.JOINING || isAlone || hasLinks())) {
             need = Need.NONE;
         }
         if (shortage.hasUnloadedMap()) {
             gapSince = context.nanos(); // the missing changes are not lost
-        } else if (isAlone || copier.hasLinks() && context.nanos() >= gapSince + GIVE_UP_NANOS) {
+        } else if (isAlone || hasLinks() && context.nanos() >= gapSince + GIVE_UP_NANOS) {
             follower.skipGaps();
         }
         copier.restart();
@@ -276,8 +276,7 @@ public final class CatchUp {
     /// Other members have more than this node, but no two of them have confirmed it.
     private void endUnconfirmedRound(List<StateEvent> events) {
         long waited = context.nanos() - unconfirmedSince;
-        boolean hasAskedAll =
-                copier.linkedMembers() >= context.status().members().size() - 1;
+        boolean hasAskedAll = linkedMembers() >= context.status().members().size() - 1;
         if (lacksValues() && verifier.answers() == 1 && (hasAskedAll || waited >= CONFIRM_NEW_NANOS)) {
             events.addAll(verifier.trustLastMap());
         }

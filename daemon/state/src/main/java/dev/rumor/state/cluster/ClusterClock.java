@@ -166,7 +166,7 @@ public final class ClusterClock {
         return waitUntil != Long.MAX_VALUE;
     }
 
-    /// When clients stop waiting, in the time of [Replica.Host#nanos], or [Long#MAX_VALUE].
+    /// When clients stop waiting, in the time of [ReplicaContext#nanos], or [Long#MAX_VALUE].
     public long alarm() {
         return waitUntil;
     }
@@ -252,7 +252,7 @@ public final class ClusterClock {
 
     /// Sends a request to all connected members, see [#answersSince].
     public void probe() {
-        List.copyOf(peers.keySet()).forEach(link -> send(link, monotonic(), false));
+        peers.keySet().forEach(link -> send(link, monotonic(), false));
     }
 
     /// The number of connected members that have answered a request from this time or later.

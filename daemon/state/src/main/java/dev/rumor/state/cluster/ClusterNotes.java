@@ -32,7 +32,7 @@ public record ClusterNotes(
     public static final ClusterNotes NONE =
             new ClusterNotes(Synchronised.UNKNOWN, 0, 0, 0, new TreeMap<>(), new TreeSet<>());
 
-    /// See [Synchronisation].
+    /// See [Contact].
     public enum Synchronised {
         UNKNOWN,
         NO,
@@ -65,8 +65,7 @@ public record ClusterNotes(
                 .fixed(clockCorrectionMillis)
                 .number(hidden.size());
         hidden.forEach((origin, version) -> encoder.origin(origin).number(version));
-        encoder.number(origins.size());
-        origins.forEach(encoder::origin);
+        encoder.list(origins, encoder::origin);
         return encoder.attributes(Attributes.NONE).fixed(reachedMillis).toBytes();
     }
 
@@ -77,13 +76,10 @@ public record ClusterNotes(
         long contactMillis = decoder.fixed();
         long clockCorrectionMillis = decoder.fixed();
         SortedMap<Origin, Long> hidden = new TreeMap<>();
-        SortedSet<Origin> origins = new TreeSet<>();
         for (long count = decoder.number(); count > 0; count--) {
             hidden.put(decoder.origin(), decoder.number());
         }
-        for (long count = decoder.number(); count > 0; count--) {
-            origins.add(decoder.origin());
-        }
+        SortedSet<Origin> origins = new TreeSet<>(decoder.list(decoder.number(), decoder::origin));
         decoder.attributes();
         long reachedMillis = decoder.hasMore() ? decoder.fixed() : 0; // older files end before this field
         return new ClusterNotes(synchronised, contactMillis, clockCorrectionMillis, reachedMillis, hidden, origins);

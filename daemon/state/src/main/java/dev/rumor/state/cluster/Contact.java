@@ -2,43 +2,71 @@ package dev.rumor.state.cluster;
 
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Status;
+import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.protocol.message.Message.Refusal;
 import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.apply.CommitPlanner;
 import dev.rumor.state.apply.ReplicaContext;
 import dev.rumor.state.cluster.ClusterNotes.Synchronised;
 import dev.rumor.state.sync.SyncMessage;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /// The connections of a replica to its cluster: whether it is synchronised, and since when it is out of contact.
 /// Saves the [ClusterNotes].
+///
+/// A node is *synchronised* if it has ever had the keys of its cluster. Until then, it does not know which keys are
+/// absent, or who the members are. A node is synchronised if it need not join a cluster, if it has copied the map of a
+/// synchronised member, or if it has reached all its seeds and none of them is synchronised.
 @NullMarked
 public final class Contact {
 
     /// After a crash, the time out of contact can be too long by this much.
     private static final long SAVE_MILLIS = Duration.ofMinutes(1).toMillis();
 
+    /// No request has the number 0, so release 0.2 ignores this message.
+    private static final SyncMessage.NotReady UNSYNCHRONISED = new SyncMessage.NotReady(0);
+
+    private enum State {
+        WAITING,
+        /// The store has lost keys. Only the map of a synchronised member ends this state.
+        LOST,
+        /// The node has the keys, but would not have them after a restart yet.
+        SAVING,
+        SYNCHRONISED
+    }
+
     private final ReplicaContext context;
     private final CommitPlanner commits;
     private final ClusterClock clock;
     private final Members members;
     private final ReturningValues returning;
-    private final Synchronisation synchronisation;
-
-    /// The name of the member at each link.
-    private final Map<Long, String> links = new TreeMap<>();
+    private final Map<Long, String> links;
 
     /// The links to newer releases than 0.2.
     private final Set<Long> newer = new TreeSet<>();
 
     /// The members that this node knew when it requested the current copy.
     private final Set<String> knownAtRequest = new TreeSet<>();
+
+    private State state;
+    private boolean isRestored;
+
+    /// Null until all seeds have answered.
+    private @Nullable List<String> seeds;
+
+    /// The connected members that are not synchronised.
+    private final Set<String> unsynchronised = new TreeSet<>();
+
+    /// The nodes that have refused this one. One of them can have the name of this node.
+    private final Set<String> refusing = new TreeSet<>();
 
     private ClusterNotes saved;
     private boolean hasOtherMembers;
@@ -58,7 +86,8 @@ public final class Contact {
             ReturningValues returning) {
         this.returning = returning;
         this.context = context;
-        this.synchronisation = new Synchronisation(context.options().mustJoin());
+        this.links = context.links();
+        this.state = context.options().mustJoin() ? State.WAITING : State.SYNCHRONISED;
         this.saved = saved;
         this.commits = commits;
         this.clock = clock;
@@ -66,19 +95,18 @@ public final class Contact {
         this.contactMillis = saved.contactMillis() > 0 ? saved.contactMillis() : context.wallMillis();
     }
 
-    /// See [Synchronisation].
     public boolean isSynchronised() {
-        return synchronisation.isSynchronised();
+        return state == State.SYNCHRONISED;
     }
 
     /// Whether the node still needs the keys of its cluster.
     public boolean isWaiting() {
-        return synchronisation.isWaiting();
+        return state == State.WAITING || state == State.LOST;
     }
 
     /// Whether the node waits because its store has lost keys.
     public boolean hasLostKeys() {
-        return synchronisation.note() == Synchronised.LOST;
+        return state == State.LOST;
     }
 
     /// Since when no member is connected, in milliseconds since 1970; 0 if one is, or if the node is a cluster of
@@ -101,29 +129,23 @@ public final class Contact {
                     newer.add(link);
                 }
             }
-            case Event.Received(long _, Message.Refusal refusal) -> synchronisation.refused(refusal);
-            case Event.SeedsReached(var names) -> synchronisation.seedsReached(names);
+            case Event.Received(long _, Refusal refusal) -> refused(refusal);
+            case Event.SeedsReached(var names) -> seeds = names;
             case Event.Disconnected(long link) -> unlinked(link);
-            case Event.Started started -> {
-                synchronisation.start(started, saved.synchronised());
-                if (synchronisation.note() != saved.synchronised()
-                        && (isWaiting() || saved.synchronised() == Synchronised.LOST)) {
-                    save();
-                }
-            }
+            case Event.Started started -> start(started);
             default -> {}
         }
     }
 
-    public boolean isRelease02(long link) {
+    boolean isRelease02(long link) {
         return !newer.contains(link);
     }
 
-    public void linked(long link, String member) {
+    void linked(long link, String member) {
         links.put(link, member);
-        if (synchronisation.note() == Synchronised.NO) { // the peer must know this when it receives the time
-            context.send(link, Synchronisation.UNSYNCHRONISED.encode());
-        } else if (saved.synchronised() != synchronisation.note()) {
+        if (note() == Synchronised.NO) { // the peer must know this when it receives the time
+            context.send(link, UNSYNCHRONISED.encode());
+        } else if (saved.synchronised() != note()) {
             save(); // the member list does not show this, for example after the node has left
         }
         if (newer.contains(link)) {
@@ -133,9 +155,9 @@ public final class Contact {
         }
     }
 
-    public void received(long link, SyncMessage.Time time) {
+    void received(long link, SyncMessage.Time time) {
         String member = links.get(link);
-        clock.received(link, time, isWaiting(), member != null && synchronisation.isUnsynchronised(member));
+        clock.received(link, time, isWaiting(), member != null && unsynchronised.contains(member));
         // Values expire by the corrected clock at once, and must not return after a restart.
         if (clock.correction() != saved.clockCorrectionMillis()) {
             save();
@@ -149,77 +171,118 @@ public final class Contact {
         if (member != null) {
             contactMillis = context.wallMillis();
             if (!links.containsValue(member)) {
-                synchronisation.removeUnsynchronised(member);
+                unsynchronised.remove(member);
             }
         }
     }
 
     // --- the first synchronisation
 
-    public void received(long link, SyncMessage.NotReady refusal) {
+    /// A directory that has never known another member was a cluster of its own, and has got its seeds later.
+    private void start(Event.Started started) {
+        Synchronised before = saved.synchronised();
+        boolean knowsOthers = started.origin()
+                .filter(own -> started.entries().stream()
+                        .anyMatch(each -> !each.origin().name().equals(own.name())))
+                .isPresent();
+        boolean wasActive = started.entries().stream()
+                .anyMatch(each -> each instanceof Member member
+                        && member.isActive()
+                        && member.origin().equals(started.origin().orElse(null)));
+        boolean wasSynchronised = before == Synchronised.YES || before == Synchronised.UNKNOWN && wasActive;
+        isRestored = before == Synchronised.RESTORED && !knowsOthers;
+        state = knowsOthers && wasSynchronised || before == Synchronised.RESTORED ? State.SYNCHRONISED : state;
+        state = before == Synchronised.LOST && !hasAllKeysInLog(started) ? State.LOST : state;
+        if (note() != before && (isWaiting() || before == Synchronised.LOST)) {
+            save();
+        }
+    }
+
+    /// Whether the node has written all its keys itself, and still has their records.
+    private static boolean hasAllKeysInLog(Event.Started started) {
+        return started.entries().stream()
+                        .allMatch(each ->
+                                started.origin().filter(each.origin()::equals).isPresent())
+                && started.logs().stream()
+                        .allMatch(log -> log.begin().number() == 0
+                                && log.skipped().isEmpty()
+                                && log.damaged().isEmpty());
+    }
+
+    private void refused(Refusal refusal) {
+        boolean isForAnotherCluster = refusal.reason() == Refusal.Reason.WRONG_CLUSTER
+                || refusal.reason() == Refusal.Reason.WRONG_PROTOCOL
+                || refusal.reason() == Refusal.Reason.NAME_IN_USE;
+        if (isForAnotherCluster && seeds == null && refusing.size() < 1_000) {
+            refusing.add(refusal.name());
+        }
+    }
+
+    void received(long link, SyncMessage.NotReady refusal) {
         String member = links.get(link);
-        if (member != null && refusal.equals(Synchronisation.UNSYNCHRONISED)) {
-            synchronisation.addUnsynchronised(member);
+        if (member != null && refusal.equals(UNSYNCHRONISED)) {
+            unsynchronised.add(member);
         }
     }
 
     /// A member that was new when it connected can have synchronised since, so this is not a new cluster.
-    public void answered(long link) {
+    void answered(long link) {
         String member = links.get(link);
         if (member != null && newer.contains(link)) {
-            synchronisation.removeUnsynchronised(member);
+            unsynchronised.remove(member);
         }
     }
 
     /// Returns whether to request a copy now. A member sends the member list before the answer to such a request if
     /// its own entry has arrived before the request, so the synchronised node knows for which members to wait.
-    public boolean prepareCopy() {
+    boolean prepareCopy() {
         if (!isWaiting() || links.isEmpty()) {
             return true;
         }
         knownAtRequest.clear();
-        context.status()
-                .members()
-                .forEach(each -> knownAtRequest.add(each.member().name()));
+        context.members().forEach(each -> knownAtRequest.add(each.name()));
         return links.values().stream().anyMatch(knownAtRequest::contains);
     }
 
     /// Only a synchronised member answers. Release 0.2 also answers if it has never reached its seeds, so it counts
     /// only if it knows a third member.
-    public void copiedFrom(long link) {
+    void copiedFrom(long link) {
         String member = links.get(link);
         if (member != null && knownAtRequest.contains(member)) {
             if (!newer.contains(link) && knownAtRequest.size() < 3) {
-                synchronisation.addUnsynchronised(member);
+                unsynchronised.add(member);
             } else {
                 synchronise();
             }
         }
     }
 
-    /// The [CopyVerifier] has accepted the maps of other members.
-    public void copiedFromSeveral() {
-        synchronise();
-    }
-
+    /// This node and its seeds can form a new cluster. It must know their entries, so that it waits for them.
     public void checkForNewCluster(String own) {
-        if (isWaiting() && synchronisation.hasReachedSeeds() && synchronisation.isNewCluster(own, context.status())) {
+        if (state == State.WAITING && seeds != null && seeds.stream().allMatch(seed -> isNewSeed(seed, own))) {
             synchronise();
         }
     }
 
+    private boolean isNewSeed(String seed, String own) {
+        return seed.equals(own)
+                ? !refusing.contains(own)
+                : unsynchronised.contains(seed)
+                        && context.members().anyMatch(each -> each.name().equals(seed));
+    }
+
     /// The notes and the keys are in one commit, so a crash cannot leave a synchronised directory without the keys.
-    private void synchronise() {
+    void synchronise() {
         if (isWaiting()) {
-            synchronisation.saving();
+            state = State.SAVING;
             commit = save();
             committed();
         }
     }
 
     public void committed() {
-        if (synchronisation.isSaving() && commits.isDurable(commit)) {
-            synchronisation.saved();
+        if (state == State.SAVING && commits.isDurable(commit)) {
+            state = State.SYNCHRONISED;
         }
     }
 
@@ -250,9 +313,17 @@ public final class Contact {
         }
     }
 
+    private Synchronised note() {
+        return switch (state) {
+            case WAITING -> Synchronised.NO;
+            case LOST -> Synchronised.LOST;
+            case SAVING, SYNCHRONISED -> isRestored ? Synchronised.RESTORED : Synchronised.YES;
+        };
+    }
+
     private ClusterNotes notes() {
         return new ClusterNotes(
-                synchronisation.note(),
+                note(),
                 links.isEmpty() ? contactMillis : context.wallMillis(),
                 clock.correction(),
                 clock.reachedMillis(),

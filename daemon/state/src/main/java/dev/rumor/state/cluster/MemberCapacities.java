@@ -72,13 +72,12 @@ record MemberCapacities(
                 hasTooSmall = true;
                 continue;
             }
-            if (number(details, CAPACITY) > 0 && !ignored.contains(each.member().name())) {
-                byCapacity.putIfAbsent(number(details, CAPACITY), each.member().name());
+            String name = each.member().name();
+            if (number(details, CAPACITY) > 0 && !ignored.contains(name)) {
+                byCapacity.putIfAbsent(number(details, CAPACITY), name);
             }
-            if (number(details, MAX_MEMORY) > 0
-                    && !ignored.contains(each.member().name())) {
-                byMaxMemory.putIfAbsent(
-                        number(details, MAX_MEMORY), each.member().name());
+            if (number(details, MAX_MEMORY) > 0 && !ignored.contains(name)) {
+                byMaxMemory.putIfAbsent(number(details, MAX_MEMORY), name);
             }
             heldMemory = Math.max(heldMemory, number(details, MEMORY));
             holders += each.member().isActive() ? 1 : 0;
@@ -100,10 +99,5 @@ record MemberCapacities(
         String text = details.get(name);
         boolean isValid = !text.isEmpty() && text.length() <= 18 && text.chars().allMatch(c -> c >= '0' && c <= '9');
         return isValid ? Long.parseLong(text) : 0;
-    }
-
-    /// Whether a present member has all keys.
-    boolean hasHolder() {
-        return heldMemory != 0;
     }
 }

@@ -33,7 +33,6 @@ public final class Members {
 
     private final ReplicaContext context;
     private final StateMap map;
-    private final long hideNanos;
 
     /// Since when each origin has no member.
     private final TreeMap<Origin, Long> missingSince = new TreeMap<>();
@@ -51,11 +50,10 @@ public final class Members {
     /// When this node has noticed the removal of a member that is still [#hidden].
     private final TreeMap<Origin, Long> removedSince = new TreeMap<>();
 
-    public Members(ReplicaContext context, StateMap map, SortedMap<Origin, Long> hiddenBefore) {
+    public Members(ReplicaContext context, SortedMap<Origin, Long> hiddenBefore) {
         this.hidden = new TreeMap<>(hiddenBefore);
         this.context = context;
-        this.map = map;
-        this.hideNanos = context.options().hideAfter().toNanos();
+        this.map = context.map();
     }
 
     public void removed(Removal removal) {
@@ -72,7 +70,7 @@ public final class Members {
     public Set<Origin> expired(Status status) {
         Set<Origin> expired = new TreeSet<>();
         if (removals.size() >= context.options().keptRemovals()
-                && status.clusterVersion().compareTo(Format.TAGGED.clusterVersion) >= 0) {
+                && !status.clusterVersion().isBefore(Format.TAGGED.clusterVersion)) {
             expired.addAll(map.lifetimes().completeOrigins());
             // This map can have forgotten an origin before another member listed it.
             map.retiredOrigins().ends().keySet().stream()
@@ -116,7 +114,8 @@ public final class Members {
         return switch (status.reachability()) {
             case SELF, CONNECTED -> false;
             case INDIRECT -> wasHidden && !status.isReached();
-            case ABSENT -> status.silentNanos() >= hideNanos || hidden.containsKey(origin);
+            case ABSENT ->
+                status.silentNanos() >= context.options().hideAfter().toNanos() || hidden.containsKey(origin);
         };
     }
 

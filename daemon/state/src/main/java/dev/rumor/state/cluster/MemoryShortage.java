@@ -11,7 +11,6 @@ import dev.rumor.state.entry.Entries;
 import dev.rumor.state.entry.KeyUsage;
 import dev.rumor.state.entry.Limits;
 import dev.rumor.state.entry.StateRecord;
-import dev.rumor.state.map.StateMap;
 import java.time.Duration;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
@@ -35,7 +34,6 @@ public final class MemoryShortage {
     private static final long BLIND_PAUSE_NANOS = Duration.ofMinutes(1).toNanos();
 
     private final ReplicaContext context;
-    private final StateMap map;
     private final Limits limits;
     private final LogFollower follower;
     private final WriteLimits writeLimits;
@@ -48,11 +46,9 @@ public final class MemoryShortage {
     private long lastAttempt;
     private long pause = MIN_PAUSE_NANOS;
 
-    public MemoryShortage(
-            ReplicaContext context, StateMap map, LogFollower follower, WriteLimits writeLimits, long unloadedMemory) {
+    public MemoryShortage(ReplicaContext context, LogFollower follower, WriteLimits writeLimits, long unloadedMemory) {
         this.context = context;
-        this.map = map;
-        this.limits = context.options().limits();
+        this.limits = context.limits();
         this.follower = follower;
         this.writeLimits = writeLimits;
         this.neededMemory = unloadedMemory;
@@ -61,7 +57,7 @@ public final class MemoryShortage {
 
     /// Whether another member keeps the keys, so that this node can remove records that it has not applied.
     public boolean reliesOnOthers() {
-        return isTooSmall() && others.hasHolder();
+        return isTooSmall() && isHeldElsewhere();
     }
 
     /// Whether a full log must accept this record of this node. If all members are too small, none can trim its log
@@ -74,7 +70,7 @@ public final class MemoryShortage {
         return record.changes().isEmpty()
                 ? !reliesOnOthers()
                 : record.changes().stream()
-                        .map(change -> map.find(change.key()))
+                        .map(change -> context.map().find(change.key()))
                         .anyMatch(entry -> entry == null ? isTooSmall() : !entry.isTombstone());
     }
 
@@ -84,7 +80,7 @@ public final class MemoryShortage {
     }
 
     /// Whether missing records can still be in a saved map, here or at another member.
-    public boolean hasUnloadedMap() {
+    boolean hasUnloadedMap() {
         return context.phase().isUnloaded() || others.hasUnloaded();
     }
 
@@ -92,11 +88,11 @@ public final class MemoryShortage {
     boolean hasRoomFor(int factor) {
         return !isTooSmall()
                 && !others.hasTooSmall()
-                && map.entries().memory() < writeLimits.smallest().getKey() / factor;
+                && context.map().entries().memory() < writeLimits.smallest().getKey() / factor;
     }
 
     public KeyUsage usage() {
-        Entries entries = map.entries();
+        Entries entries = context.map().entries();
         Map.Entry<Long, String> smallest = writeLimits.smallest();
         return new KeyUsage(
                 limits,
@@ -112,7 +108,7 @@ public final class MemoryShortage {
     public void copyStopped(long memory) {
         hasCopyFailed |= memory > 0;
         if (memory > 0 || follower.missingMemory() > 0) {
-            neededMemory = memory > 0 ? memory : map.entries().memory() + follower.missingMemory();
+            neededMemory = memory > 0 ? memory : context.map().entries().memory() + follower.missingMemory();
         }
     }
 
@@ -127,23 +123,23 @@ public final class MemoryShortage {
         return context.phase().isTooSmall();
     }
 
+    /// Whether another present member has all keys.
     public boolean isHeldElsewhere() {
-        return others.hasHolder();
+        return others.heldMemory() != 0;
     }
 
     /// @param isComplete whether the map has all keys that this node knows of
     public void update(Status status, boolean isComplete) {
         others = MemberCapacities.of(status, limits.ignoredMembers());
         long capacity = Math.min(limits.capacity(), context.diskCapacity());
-        writeLimits.setCapacities(capacity, others.byCapacity());
+        writeLimits.setCapacities(capacity, others.byCapacity(), others.byMaxMemory());
         state(MemberCapacities.CAPACITY, capacity == Limits.UNLIMITED ? "" : Long.toString(capacity));
-        writeLimits.setMaxMemories(others.byMaxMemory());
         boolean hasLittleRoom = capacity < Limits.UNLIMITED && limits.maxMemory() < 2 * capacity;
         state(MemberCapacities.MAX_MEMORY, hasLittleRoom ? Long.toString(limits.maxMemory()) : "");
         boolean statesMemory = isComplete && !isTooSmall() && others.mustStateMemory();
         state(
                 MemberCapacities.MEMORY,
-                statesMemory ? Long.toString(roundUp(map.entries().memory())) : "");
+                statesMemory ? Long.toString(roundUp(context.map().entries().memory())) : "");
         stateShortage();
     }
 
@@ -175,18 +171,18 @@ public final class MemoryShortage {
         if (!lacksMemory() || context.nanos() - lastAttempt < Math.max(pause, isBlind ? BLIND_PAUSE_NANOS : 0)) {
             return false;
         }
-        if (others.hasHolder() && fits(others.heldMemory())) {
+        if (isHeldElsewhere() && fits(others.heldMemory())) {
             beginAttempt();
             context.enter(Phase.EMPTIED);
-            map.clear();
+            context.map().clear();
             follower.cleared();
             stateShortage();
             return true;
         }
         if (hasCopyFailed
                 && !context.phase().isUnloaded()
-                && !others.hasHolder()
-                && fits(map.entries().memory())) {
+                && !isHeldElsewhere()
+                && fits(context.map().entries().memory())) {
             beginAttempt(); // clients of this node have deleted keys
         }
         return false;

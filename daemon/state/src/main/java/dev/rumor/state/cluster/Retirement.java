@@ -44,7 +44,7 @@ public final class Retirement {
     ///
     /// @param expired see [Members#expired]
     public static List<Draft> nextWrites(StateMap map, Status status, Set<Origin> expired) {
-        if (status.clusterVersion().compareTo(Format.TAGGED.clusterVersion) < 0 || !isResponsible(status)) {
+        if (status.clusterVersion().isBefore(Format.TAGGED.clusterVersion) || !isResponsible(status)) {
             return List.of();
         }
         Map<Origin, LogStatus> logs = new LinkedHashMap<>();
@@ -69,8 +69,7 @@ public final class Retirement {
         int length = retired.lists().size();
         RetiredList last = null;
         RetiredList next = successors.remove(retired.lastId());
-        while (next != null
-                && isCommitted(map.find(RetiredList.key(next.id())).version().id(), logs)) {
+        while (next != null && isCommitted(map.find(RetiredList.key(next.id())).id(), logs)) {
             last = next;
             length++;
             next = successors.remove(last.id());
@@ -106,16 +105,16 @@ public final class Retirement {
         Set<String> current = new TreeSet<>(List.of(RetiredList.LAST_KEY));
         long oldest = lists.isEmpty() ? 0 : Long.MAX_VALUE;
         for (RetiredList list : lists) {
-            KeyEntry entry = map.find(RetiredList.key(list.id()));
-            if (entry == null || !entry.isVisible()) {
+            KeyEntry entry = map.entries().getVisible(RetiredList.key(list.id()));
+            if (entry == null) {
                 drafts.add(list.toDraft());
             } else {
                 current.add(entry.key());
-                oldest = Math.min(oldest, entry.version().timestamp());
+                oldest = Math.min(oldest, entry.timestamp());
             }
         }
         for (KeyEntry entry : map.entries().list(RetiredList.PREFIX)) {
-            if (entry.isVisible() && entry.version().timestamp() < oldest && !current.contains(entry.key())) {
+            if (entry.isVisible() && entry.timestamp() < oldest && !current.contains(entry.key())) {
                 drafts.add(Draft.delete(entry.key()));
             }
         }

@@ -16,7 +16,6 @@ import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.Lifetime;
 import dev.rumor.state.entry.Preparation;
 import dev.rumor.state.entry.SystemKeys;
-import dev.rumor.state.map.StateMap;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +32,7 @@ public final class ReturningValues {
 
     private static final long RESTORE_NANOS = Duration.ofSeconds(5).toNanos();
 
-    private final StateMap map;
+    private final ReplicaContext context;
     private final LogFollower follower;
 
     /// The origins of this data directory whose values return.
@@ -45,11 +44,11 @@ public final class ReturningValues {
     private long nextRestore;
 
     /// @param saved the result of [#origins] before the restart
-    public ReturningValues(StateMap map, LogFollower follower, SortedSet<Origin> saved) {
-        this.map = map;
+    public ReturningValues(ReplicaContext context, LogFollower follower, SortedSet<Origin> saved) {
+        this.context = context;
         this.follower = follower;
         this.origins = new TreeSet<>(saved);
-        map.lifetimes().keepValuesOf(origins::contains);
+        context.map().lifetimes().keepValuesOf(origins::contains);
     }
 
     /// A node that has left on purpose does not get its values back.
@@ -80,9 +79,9 @@ public final class ReturningValues {
 
     /// While a record was damaged, the map can have copied the tombstone that the removal has left of its value.
     private void readCopiedValuesAgain(Origin own) {
-        map.entries().stream("")
+        context.map().entries().stream("")
                 .filter(entry -> entry.isTombstone() && entry.lifetime().equals(Lifetime.WHILE_UP))
-                .map(entry -> entry.version().id())
+                .map(KeyEntry::id)
                 .filter(id -> origins.contains(id.origin()) && !id.origin().equals(own))
                 .forEach(follower::rewindTo);
     }
@@ -117,9 +116,9 @@ public final class ReturningValues {
         }
         readmitted.forEach(member -> drafts.add(Draft.put(noticeKey(member), new byte[0])));
         readmitted.clear();
-        KeyEntry notice = map.find(noticeKey(own));
+        KeyEntry notice = context.map().find(noticeKey(own));
         if (notice != null) {
-            map.whileUpValues(own).stream()
+            context.map().whileUpValues(own).stream()
                     .filter(entry -> entry.version().compareTo(notice.version()) < 0)
                     .forEach(entry -> drafts.add(Draft.repeat(entry)));
         }
@@ -127,7 +126,7 @@ public final class ReturningValues {
     }
 
     /// Writes the values of former origins again. A later call repeats a write that the node has refused.
-    public void restore(Origin own, ReplicaContext context, OwnRecords records) {
+    public void restore(Origin own, OwnRecords records) {
         for (Draft draft : context.nanos() >= nextRestore ? drafts(own) : List.<Draft>of()) {
             nextRestore = context.nanos() + RESTORE_NANOS;
             if (!records.isWriting(draft.key())
@@ -149,10 +148,10 @@ public final class ReturningValues {
         }
         origins.removeIf(origin -> !origin.equals(own)
                 && !follower.isBehind(origin)
-                && map.whileUpValues(origin).isEmpty());
+                && context.map().whileUpValues(origin).isEmpty());
         return origins.stream()
                 .filter(origin -> !origin.equals(own))
-                .flatMap(origin -> map.whileUpValues(origin).stream())
+                .flatMap(origin -> context.map().whileUpValues(origin).stream())
                 .map(Draft::repeat)
                 .toList();
     }

@@ -4,11 +4,11 @@ import dev.rumor.protocol.Status;
 import dev.rumor.protocol.log.Hash;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.apply.LogFollower;
+import dev.rumor.state.apply.ReplicaContext;
+import dev.rumor.state.entry.Entries;
 import dev.rumor.state.entry.KeyEntry;
-import dev.rumor.state.entry.Limits;
 import dev.rumor.state.entry.Rank;
 import dev.rumor.state.entry.RolloutKeys;
-import dev.rumor.state.entry.StateRecordId;
 import dev.rumor.state.map.StateMap;
 import java.time.Duration;
 import java.util.Map;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.NullMarked;
 
 /// Decides which tombstones remain although no member can send an older write any more.
 @NullMarked
-public final class TombstoneRetention {
+public record TombstoneRetention(ReplicaContext context, MemoryShortage shortage, LogFollower follower) {
 
     /// The newest tombstones remain while there is room, because a removed member, a backup or a copy of a
     /// directory can bring an older write at any time.
@@ -29,18 +29,6 @@ public final class TombstoneRetention {
 
     /// About this many members announce their timestamps in one update, see [#mayAnnounce].
     private static final int ANNOUNCERS = 100;
-
-    private final StateMap map;
-    private final Limits limits;
-    private final MemoryShortage shortage;
-    private final LogFollower follower;
-
-    public TombstoneRetention(StateMap map, Limits limits, MemoryShortage shortage, LogFollower follower) {
-        this.map = map;
-        this.limits = limits;
-        this.shortage = shortage;
-        this.follower = follower;
-    }
 
     /// A node that is alone may not have reached its cluster yet. It needs its tombstones to detect conflicts
     /// with the writes of that cluster, so it keeps them while they need little room.
@@ -74,10 +62,10 @@ public final class TombstoneRetention {
                     .filter(log -> log.committed() < follower.available(log.origin()))
                     .forEach(log -> committed.put(log.origin(), log.committed()));
         }
-        Predicate<KeyEntry> isRemovable = tombstone -> {
-            StateRecordId id = tombstone.version().id();
-            return id.number() <= committed.getOrDefault(id.origin(), Long.MAX_VALUE) && !mayBeUndone(tombstone);
-        };
+        Predicate<KeyEntry> isRemovable =
+                tombstone -> tombstone.id().number() <= committed.getOrDefault(tombstone.writer(), Long.MAX_VALUE)
+                        && !mayBeUndone(tombstone);
+        StateMap map = context.map();
         boolean hasRoom = usesLessThan(2);
         if (!hasRoom) {
             // The deleted value can still be on its way if its writer is not a member.
@@ -90,14 +78,14 @@ public final class TombstoneRetention {
     /// deleted the key again. The limit for ended rollouts also limits these tombstones.
     private boolean mayBeUndone(KeyEntry tombstone) {
         Rank rank = tombstone.attributes().rank();
-        KeyEntry plan = rank == null ? null : map.find(RolloutKeys.definition(rank.rollout()));
-        return plan != null && plan.isVisible();
+        return rank != null && context.map().entries().getVisible(RolloutKeys.definition(rank.rollout())) != null;
     }
 
     /// Whether the map is smaller than all limits, divided by this number.
     private boolean usesLessThan(int divisor) {
-        return map.size() < limits.maxKeys() / divisor
-                && map.cost() < limits.maxBytes() / divisor
+        Entries entries = context.map().entries();
+        return entries.size() < context.limits().maxKeys() / divisor
+                && entries.cost() < context.limits().maxBytes() / divisor
                 && shortage.hasRoomFor(divisor);
     }
 }

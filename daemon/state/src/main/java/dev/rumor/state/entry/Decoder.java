@@ -12,6 +12,10 @@ import java.util.TreeMap;
 /// Reads the values of an [Encoder]. Never allocates more memory than the input has.
 public final class Decoder {
 
+    public interface Element<T> {
+        T read() throws InvalidStateException;
+    }
+
     private final byte[] bytes;
     private int position;
     private Format format = Format.POSITIONAL;
@@ -93,6 +97,15 @@ public final class Decoder {
         return raw(number());
     }
 
+    /// Reads the elements of [Encoder#list], whose number the caller has read.
+    public <T> List<T> list(long count, Element<T> element) throws InvalidStateException {
+        List<T> list = new ArrayList<>();
+        for (long k = 0; k < count; k++) {
+            list.add(element.read());
+        }
+        return list;
+    }
+
     public Attributes attributes() throws InvalidStateException {
         return format == Format.POSITIONAL
                 ? Attributes.NONE
@@ -139,13 +152,7 @@ public final class Decoder {
     }
 
     Writes writes() throws InvalidStateException {
-        long upTo = timestamp();
-        long count = number("number of writers", Writes.MAX_WRITERS);
-        List<WriteVersion> writes = new ArrayList<>();
-        for (int k = 0; k < count; k++) {
-            writes.add(version());
-        }
-        return new Writes(upTo, writes);
+        return new Writes(timestamp(), list(number("number of writers", Writes.MAX_WRITERS), this::version));
     }
 
     public Lifetime lifetime() throws InvalidStateException {

@@ -14,21 +14,17 @@ public record Draft(String key, byte[] value, Lifetime lifetime, String expected
         lifetime = value == null ? Lifetime.PERMANENT : lifetime;
     }
 
-    public Draft(String key, byte[] value, Lifetime lifetime, String expected) {
-        this(key, value, lifetime, expected, Attributes.NONE);
-    }
-
     /// Writes the value of this entry again, or deletes its key again.
     public static Draft repeat(KeyEntry entry) {
         return new Draft(entry.key(), entry.value(), entry.lifetime(), null, entry.attributes());
     }
 
     public static Draft put(String key, byte[] value) {
-        return new Draft(key, value, Lifetime.PERMANENT, null);
+        return new Draft(key, value, Lifetime.PERMANENT, null, Attributes.NONE);
     }
 
     public static Draft delete(String key) {
-        return new Draft(key, null, Lifetime.PERMANENT, null);
+        return put(key, null);
     }
 
     public Draft with(Lifetime newLifetime) {
@@ -42,9 +38,5 @@ public record Draft(String key, byte[] value, Lifetime lifetime, String expected
     /// The change fails if the current value was written by another record.
     public Draft ifMatch(String id) {
         return new Draft(key, value, lifetime, id, attributes);
-    }
-
-    public Draft ifAbsent() {
-        return ifMatch(ABSENT);
     }
 }

@@ -3,6 +3,8 @@ package dev.rumor.state.entry;
 import dev.rumor.protocol.log.Origin;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.function.Consumer;
 
 /// Writes values to a growing array. Numbers have 7 bits in each byte, the lowest first, as in protobuf.
 public final class Encoder {
@@ -71,6 +73,13 @@ public final class Encoder {
         return number(value.length).raw(value);
     }
 
+    /// Appends the number of the elements, and lets `element` append each of them.
+    public <T> Encoder list(Collection<T> elements, Consumer<T> element) {
+        number(elements.size());
+        elements.forEach(element);
+        return this;
+    }
+
     public Encoder attributes(Attributes attributes) {
         return format == Format.POSITIONAL ? this : bytes(attributes.bytes());
     }
@@ -88,9 +97,7 @@ public final class Encoder {
     }
 
     Encoder writes(Writes writes) {
-        number(writes.upTo()).number(writes.newest().size());
-        writes.newest().forEach(this::version);
-        return this;
+        return number(writes.upTo()).list(writes.newest(), this::version);
     }
 
     public Encoder lifetime(Lifetime lifetime) {

@@ -82,10 +82,9 @@ public final class Entries {
 
     /// The part of [#hash()] that this entry contributes.
     public static long hash(KeyEntry entry) {
-        long version = Hash.combine(Hash.of(entry.key()), entry.version().timestamp());
+        long version = Hash.combine(Hash.of(entry.key()), entry.timestamp());
         return Hash.combine(
-                Hash.combine(version, entry.version().id().hash()),
-                entry.writes().hash());
+                Hash.combine(version, entry.id().hash()), entry.writes().hash());
     }
 
     /// @param to see [KeyRange]
@@ -140,6 +139,12 @@ public final class Entries {
             node = order < 0 ? node.left : node.right;
         }
         return null;
+    }
+
+    /// Returns null if there is no [visible][KeyEntry#isVisible] entry.
+    public KeyEntry getVisible(String key) {
+        KeyEntry found = get(key);
+        return found != null && found.isVisible() ? found : null;
     }
 
     /// All entries whose keys have this prefix, sorted by key.

@@ -1,5 +1,6 @@
 package dev.rumor.state.entry;
 
+import dev.rumor.protocol.log.Origin;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -44,15 +45,16 @@ public record KeyEntry(
         }
     }
 
-    public KeyEntry(
-            String key,
-            WriteVersion version,
-            long wallMillis,
-            byte[] value,
-            Lifetime lifetime,
-            boolean isHidden,
-            Writes writes) {
-        this(key, version, wallMillis, value, lifetime, isHidden, writes, Attributes.NONE);
+    public StateRecordId id() {
+        return version.id();
+    }
+
+    public Origin writer() {
+        return version.id().origin();
+    }
+
+    public long timestamp() {
+        return version.timestamp();
     }
 
     /// Whether readers can see the value.

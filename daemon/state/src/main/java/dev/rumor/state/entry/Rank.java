@@ -15,7 +15,7 @@ public record Rank(long timestamp, long step, String rollout) {
     /// A rank cannot exceed the timestamp of its write, so no member can lock a key.
     public static Rank of(KeyEntry entry) {
         Rank stated = entry.attributes().rank();
-        long written = entry.version().timestamp();
+        long written = entry.timestamp();
         return stated == null || stated.timestamp > written ? new Rank(written, 0, "") : stated;
     }
 

@@ -23,6 +23,10 @@ public final class RolloutKeys {
         return PREFIX + id;
     }
 
+    public static boolean isDefinition(String key) {
+        return contains(key) && key.equals(definition(idOf(key)));
+    }
+
     public static String stage(String id, int index) {
         return definition(id) + "/stage/" + index;
     }

@@ -23,7 +23,7 @@ public record StateRecord(long timestamp, List<Change> changes, Attributes attri
         }
         changes = List.copyOf(changes);
         for (int k = 1; k < changes.size(); k++) {
-            if (!isAfter(changes.get(k).key(), changes.subList(0, k))) {
+            if (changes.get(k).key().compareTo(changes.get(k - 1).key()) <= 0) {
                 throw new IllegalArgumentException("the keys are not sorted");
             }
         }
@@ -48,10 +48,6 @@ public record StateRecord(long timestamp, List<Change> changes, Attributes attri
         return isTagged ? Format.TAGGED : Format.POSITIONAL;
     }
 
-    private static boolean isAfter(String key, List<Change> changes) {
-        return changes.isEmpty() || key.compareTo(changes.getLast().key()) > 0;
-    }
-
     public byte[] encode() {
         Encoder encoder = Encoder.begin(format()).number(timestamp).number(changes.size());
         for (Change change : changes) {
@@ -71,7 +67,7 @@ public record StateRecord(long timestamp, List<Change> changes, Attributes attri
         List<Change> changes = new ArrayList<>();
         for (long k = 0; k < count; k++) {
             String key = decoder.key();
-            if (!isAfter(key, changes)) {
+            if (k > 0 && key.compareTo(changes.getLast().key()) <= 0) {
                 throw new InvalidStateException("the keys are not sorted");
             }
             changes.add(new Change(key, decoder.value(), decoder.lifetime(), decoder.writes(), decoder.attributes()));

@@ -26,7 +26,7 @@ public final class SystemKeys {
     /// Whether the key belongs to another member than the writer of the entry.
     public static boolean hasWrongWriter(KeyEntry entry) {
         return isOwned(entry.key())
-                && !entry.key().startsWith(ownedBy(entry.version().id().origin().name(), ""));
+                && !entry.key().startsWith(ownedBy(entry.writer().name(), ""));
     }
 
     /// @param name has the same rules as the key of a client

@@ -11,8 +11,7 @@ public record WriteVersion(long timestamp, StateRecordId id) implements Comparab
     @Override
     public int compareTo(WriteVersion other) {
         int byTime = Long.compare(timestamp, other.timestamp);
-        int byOrigin = byTime != 0 ? byTime : id.origin().compareTo(other.id.origin());
-        return byOrigin != 0 ? byOrigin : Long.compare(id.number(), other.id.number());
+        return byTime != 0 ? byTime : id.compareTo(other.id);
     }
 
     /// Also true if only one of two maps has moved the record to a branch.

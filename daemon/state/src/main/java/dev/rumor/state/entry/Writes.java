@@ -22,6 +22,8 @@ public record Writes(long upTo, List<WriteVersion> newest) {
 
     public static final int MAX_WRITERS = 32;
 
+    public static final Writes NONE = new Writes(0, List.of());
+
     public Writes {
         if (newest.size() > MAX_WRITERS) {
             throw new IllegalArgumentException(newest.size() + " writers, the limit is " + MAX_WRITERS);

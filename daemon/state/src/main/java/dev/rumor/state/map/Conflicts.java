@@ -23,8 +23,6 @@ final class Conflicts {
     /// The records may never arrive, so the oldest earlier entries are forgotten above this limit.
     static final long MAX_MEMORY = 4 << 20;
 
-    private static final Writes NONE = new Writes(0, List.of());
-
     /// @param entry the entry that the records alone have produced, or null if they have not written the key
     /// @param reported the lost writes that the map has reported since the copy
     private record Earlier(String key, @Nullable KeyEntry entry, Writes reported) {
@@ -73,7 +71,7 @@ final class Conflicts {
     void copyingAhead(@Nullable KeyEntry known, KeyEntry copied) {
         boolean hasSeveralWriters = copied.writes().newest().size() > 1;
         if (keepsEarlierEntries && hasSeveralWriters && !earlier.containsKey(copied.key())) {
-            put(new Earlier(copied.key(), known, NONE));
+            put(new Earlier(copied.key(), known, Writes.NONE));
         }
     }
 

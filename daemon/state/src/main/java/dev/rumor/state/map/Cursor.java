@@ -57,8 +57,7 @@ record Cursor(
             return !lifetime.isPermanent();
         }
         return lifetime.isWhileUp()
-                ? view.whileUpTags()
-                        .contains(CursorMarks.tag(entry.version().id().origin()))
+                ? view.whileUpTags().contains(CursorMarks.tag(entry.writer()))
                 : !lifetime.isPermanent() && lifetime.expiresMillis() >= view.nextExpiry();
     }
 

@@ -54,7 +54,7 @@ final class EntryIndex {
             remove(before);
             // A comparison can replace a tombstone with itself, which must not delay its removal.
             if (before.isTombstone() && (after == null || !after.version().equals(before.version()))) {
-                removableSince.remove(new Key(before.version().timestamp(), before.key()));
+                removableSince.remove(new Key(before.timestamp(), before.key()));
             }
         }
         if (after != null) {
@@ -69,7 +69,7 @@ final class EntryIndex {
                 && !SystemKeys.contains(entry.key())) {
             int writers = watchedWhileUp.size();
             watchedWhileUp.merge(
-                    CursorMarks.tag(writer(entry)),
+                    CursorMarks.tag(entry.writer()),
                     change,
                     (count, added) -> count + added == 0 ? null : count + added);
             whileUpTags = watchedWhileUp.size() == writers ? whileUpTags : null;
@@ -78,34 +78,33 @@ final class EntryIndex {
 
     private void add(KeyEntry entry) {
         if (entry.isTombstone()) {
-            tombstones.add(new Key(entry.version().timestamp(), entry.key()));
+            tombstones.add(new Key(entry.timestamp(), entry.key()));
             return;
         }
         if (entry.lifetime().expiresMillis() != Lifetime.NEVER) {
             expiring.add(new Key(entry.lifetime().expiresMillis(), entry.key()));
-            expiringByAge.add(new Key(entry.version().timestamp(), entry.key()));
+            expiringByAge.add(new Key(entry.timestamp(), entry.key()));
         }
         if (entry.lifetime().isWhileUp()) {
-            whileUp.computeIfAbsent(writer(entry), any -> new TreeSet<>()).add(entry.key());
+            whileUp.computeIfAbsent(entry.writer(), any -> new TreeSet<>()).add(entry.key());
         }
         addToHash(entry, 1);
     }
 
     private void remove(KeyEntry entry) {
-        tombstones.remove(new Key(entry.version().timestamp(), entry.key()));
+        tombstones.remove(new Key(entry.timestamp(), entry.key()));
         expiring.remove(new Key(entry.lifetime().expiresMillis(), entry.key()));
-        TreeSet<String> keys = whileUp.get(writer(entry));
+        TreeSet<String> keys = whileUp.get(entry.writer());
         if (keys != null && keys.remove(entry.key()) && keys.isEmpty()) {
-            whileUp.remove(writer(entry));
+            whileUp.remove(entry.writer());
         }
-        expiringByAge.remove(new Key(entry.version().timestamp(), entry.key()));
+        expiringByAge.remove(new Key(entry.timestamp(), entry.key()));
         addToHash(entry, -1);
     }
 
     private void addToHash(KeyEntry entry, int sign) {
         if (entry.isForClients()) {
-            long write =
-                    Hash.combine(entry.version().id().hash(), entry.version().timestamp());
+            long write = Hash.combine(entry.id().hash(), entry.timestamp());
             long hash = sign * Hash.combine(Hash.of(entry.key()), write);
             if (entry.lifetime().isPermanent()) {
                 permanentHash += hash;
@@ -123,10 +122,6 @@ final class EntryIndex {
         long oldest =
                 expiringByAge.isEmpty() ? Long.MAX_VALUE : expiringByAge.first().time();
         return new ViewSummary(timestamp, permanentHash, temporaryHash, nextExpiry(), oldest, whileUpTags);
-    }
-
-    private static Origin writer(KeyEntry entry) {
-        return entry.version().id().origin();
     }
 
     /// The timestamp of the newest tombstone, or 0.

@@ -5,7 +5,6 @@ import dev.rumor.state.entry.Decoder;
 import dev.rumor.state.entry.Encoder;
 import dev.rumor.state.entry.InvalidStateException;
 import dev.rumor.state.entry.KeyEntry;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -29,7 +28,7 @@ record LateWrites(long hash, List<Long> newest, int comparisons) {
 
     /// Ignores the id, which changes if the record moves to a branch.
     private static long hashOf(KeyEntry entry) {
-        return Hash.combine(Hash.of(entry.key()), entry.version().timestamp());
+        return Hash.combine(Hash.of(entry.key()), entry.timestamp());
     }
 
     boolean isEmpty() {
@@ -50,16 +49,12 @@ record LateWrites(long hash, List<Long> newest, int comparisons) {
     }
 
     void encode(Encoder encoder) {
-        encoder.fixed(hash).number(newest.size());
-        newest.forEach(encoder::fixed);
+        encoder.fixed(hash).list(newest, encoder::fixed);
     }
 
     static LateWrites decode(Decoder decoder) throws InvalidStateException {
         long hash = decoder.fixed();
-        List<Long> newest = new ArrayList<>();
-        for (long count = decoder.number("number of late writes", MAX_NEWEST); count > 0; count--) {
-            newest.add(decoder.fixed());
-        }
+        List<Long> newest = decoder.list(decoder.number("number of late writes", MAX_NEWEST), decoder::fixed);
         return new LateWrites(hash, List.copyOf(newest), 0);
     }
 }

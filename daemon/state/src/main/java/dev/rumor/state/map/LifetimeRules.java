@@ -27,7 +27,6 @@ public final class LifetimeRules {
             return entry;
         }
         if (time.deletes(entry)) {
-
             return entry.toTombstone();
         }
         if (!lifetime.isWhileUp() || time.hides(entry)) {
@@ -36,8 +35,7 @@ public final class LifetimeRules {
         if (isKept(entry)) {
             return entry.withHidden(false);
         }
-        Origin writer = entry.version().id().origin();
-        return switch (presences.getOrDefault(writer, WriterState.REACHABLE)) {
+        return switch (presences.getOrDefault(entry.writer(), WriterState.REACHABLE)) {
             case REACHABLE -> entry.withHidden(false);
             case UNREACHABLE -> entry.withHidden(!SystemKeys.isOwned(entry.key()));
             case REMOVED, COMPLETE -> entry.toTombstone();
@@ -96,11 +94,11 @@ public final class LifetimeRules {
     }
 
     boolean isKept(KeyEntry entry) {
-        return entry.lifetime().isWhileUp() && isOwn.test(entry.version().id().origin());
+        return entry.lifetime().isWhileUp() && isOwn.test(entry.writer());
     }
 
     /// Whether other members can have deleted this value of this node only because they have removed its origin.
     boolean isReturning(KeyEntry entry) {
-        return isKept(entry) && presences.get(entry.version().id().origin()) != WriterState.REACHABLE;
+        return isKept(entry) && presences.get(entry.writer()) != WriterState.REACHABLE;
     }
 }

@@ -86,16 +86,11 @@ public record LostRecords(List<Range> ranges) {
     }
 
     public Encoder encode(Encoder encoder) {
-        encoder.number(ranges.size());
-        ranges.forEach(each -> encoder.number(each.after).id(each.upTo));
-        return encoder;
+        return encoder.list(ranges, each -> encoder.number(each.after).id(each.upTo));
     }
 
     public static LostRecords decode(Decoder decoder) throws InvalidStateException {
-        List<Range> ranges = new ArrayList<>();
-        for (long count = decoder.number("number of lost ranges", MAX_RANGES); count > 0; count--) {
-            ranges.add(new Range(decoder.number(), decoder.id()));
-        }
-        return new LostRecords(List.copyOf(ranges));
+        long count = decoder.number("number of lost ranges", MAX_RANGES);
+        return new LostRecords(List.copyOf(decoder.list(count, () -> new Range(decoder.number(), decoder.id()))));
     }
 }

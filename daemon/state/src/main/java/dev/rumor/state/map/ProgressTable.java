@@ -26,10 +26,6 @@ final class ProgressTable {
 
     private ForgottenOrigins forgotten;
 
-    ProgressTable() {
-        this(new TreeMap<>(), ForgottenOrigins.NONE);
-    }
-
     /// @param origins must not change any more
     ProgressTable(SortedMap<Origin, OriginProgress> origins, ForgottenOrigins forgotten) {
         this.shared = origins;

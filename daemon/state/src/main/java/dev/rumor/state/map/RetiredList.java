@@ -9,7 +9,6 @@ import dev.rumor.state.entry.InvalidStateException;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.StateRecordId;
 import dev.rumor.state.entry.SystemKeys;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -44,8 +43,8 @@ public record RetiredList(long id, long previous, List<StateRecordId> ends) {
     }
 
     public Draft toDraft() {
-        Encoder encoder = new Encoder().fixed(previous).number(ends.size());
-        ends.forEach(encoder::id);
+        Encoder encoder = new Encoder();
+        encoder.fixed(previous).list(ends, encoder::id);
         return Draft.put(key(id), encoder.toBytes());
     }
 
@@ -56,12 +55,7 @@ public record RetiredList(long id, long previous, List<StateRecordId> ends) {
         }
         try {
             Decoder decoder = new Decoder(entry.value());
-            long previous = decoder.fixed();
-            List<StateRecordId> ends = new ArrayList<>();
-            for (long count = decoder.number(); count > 0; count--) {
-                ends.add(decoder.id());
-            }
-            RetiredList list = of(previous, ends);
+            RetiredList list = of(decoder.fixed(), decoder.list(decoder.number(), decoder::id));
             return key(list.id).equals(entry.key()) ? list : null;
         } catch (InvalidStateException invalid) {
             return null;
@@ -76,11 +70,11 @@ public record RetiredList(long id, long previous, List<StateRecordId> ends) {
         static final Chain EMPTY = new Chain(NONE, 0);
 
         static Chain in(Entries entries) {
-            KeyEntry entry = entries.get(LAST_KEY);
+            KeyEntry entry = entries.getVisible(LAST_KEY);
+            if (entry == null) {
+                return EMPTY;
+            }
             try {
-                if (entry == null || !entry.isVisible()) {
-                    return EMPTY;
-                }
                 Decoder decoder = new Decoder(entry.value());
                 return new Chain(decoder.fixed(), decoder.number());
             } catch (InvalidStateException invalid) {

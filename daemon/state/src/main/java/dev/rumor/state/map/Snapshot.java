@@ -10,8 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// The content of a [StateMap] at one moment.
@@ -55,7 +53,7 @@ public final class Snapshot {
     }
 
     public MapProgress progress() {
-        return new MapProgress(origins.toMap(), removedTimestamp, origins.forgotten(), unlogged.lost());
+        return new MapProgress(origins.toMap(), removedTimestamp, origins.forgotten(), unlogged.lost);
     }
 
     public long removedTimestamp() {
@@ -90,17 +88,12 @@ public final class Snapshot {
         return entries.stream(prefix, from).filter(KeyEntry::isForClients);
     }
 
-    /// The last applied record of each origin.
-    public SortedMap<Origin, Long> versionVector() {
-        return new TreeMap<>(origins.numbers());
-    }
-
     /// The position of a watcher that has received all values of this snapshot.
     public Map<Origin, Long> cursor() {
         return position(Collections.emptySet()).cursor();
     }
 
-    /// @param staged see [StagedMarks]
+    /// @param staged see [StagedValues#marks]
     WatchPosition position(Set<Long> staged) {
         return new WatchPosition(origins, retired, unlogged, view(), staged);
     }
@@ -149,7 +142,7 @@ public final class Snapshot {
     }
 
     private boolean precedesRepair(Cursor cursor) {
-        KeyEntry notice = entries.get(RepairNotice.KEY);
+        KeyEntry notice = entries.get(StateMap.REPAIR_NOTICE);
         return notice != null
                 && !includes(cursor, notice)
                 && (cursor.view() == null || !cursor.view().hasSameValues(view()));
@@ -161,7 +154,7 @@ public final class Snapshot {
     }
 
     private boolean includes(Cursor cursor, KeyEntry entry) {
-        return cursor.includes(entry.version().id())
+        return cursor.includes(entry.id())
                 || hasForgottenTheSame(cursor) && origins.forgotten().covers(entry.version());
     }
 

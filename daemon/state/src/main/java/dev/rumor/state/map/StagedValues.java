@@ -19,13 +19,15 @@ public final class StagedValues {
 
     public static final StagedValues NONE = new StagedValues(new TreeMap<>());
 
+    private static final char MARK = 's';
+
     private final SortedMap<String, KeyEntry> byKey;
     private final Set<Long> marks;
 
     public StagedValues(SortedMap<String, KeyEntry> byKey) {
         this.byKey = Collections.unmodifiableSortedMap(new TreeMap<>(byKey));
         Set<Long> all = new TreeSet<>();
-        byKey.values().forEach(entry -> all.add(StagedMarks.of(entry.version().id())));
+        byKey.values().forEach(entry -> all.add(markOf(entry)));
         this.marks = Collections.unmodifiableSet(all);
     }
 
@@ -42,23 +44,41 @@ public final class StagedValues {
         return byKey.get(key);
     }
 
-    /// See [StagedMarks].
+    /// A cursor has a mark for each rollout whose staged values its watcher has received.
     public Set<Long> marks() {
         return marks;
     }
 
-    /// The cursor of a watcher that has these values, and the stable values of all other keys.
-    public Map<Origin, Long> cursor(Snapshot stable) {
-        return position(stable).cursor();
+    /// The mark for the rollout of this staged entry.
+    public static long markOf(KeyEntry staged) {
+        return staged.id().hash();
     }
 
+    public static Map<Origin, Long> withMarks(Map<Origin, Long> cursor, Set<Long> marks) {
+        Map<Origin, Long> marked = new TreeMap<>(cursor);
+        marks.forEach(mark -> CursorMarks.add(marked, MARK, 0, mark));
+        return marked;
+    }
+
+    public static Set<Long> marksIn(Map<Origin, Long> cursor) {
+        Set<Long> marks = new TreeSet<>();
+        cursor.forEach((origin, number) -> {
+            CursorMarks.Mark mark = CursorMarks.parse(origin, number);
+            if (mark != null && mark.is(MARK, 1)) {
+                marks.add(mark.get(0));
+            }
+        });
+        return marks;
+    }
+
+    /// The position of a watcher that has these values, and the stable values of all other keys.
     public WatchPosition position(Snapshot stable) {
         return stable.position(marks);
     }
 
     /// No record describes the staging or the return, so the watcher must have the same staged values.
     public boolean canResume(Snapshot stable, Map<Origin, Long> cursor) {
-        return StagedMarks.in(cursor).equals(marks) && stable.canResume(cursor);
+        return marksIn(cursor).equals(marks) && stable.canResume(cursor);
     }
 
     /// The stable entries that no staged value hides.

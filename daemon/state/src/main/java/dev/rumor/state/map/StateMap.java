@@ -6,6 +6,7 @@ import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.entry.Change;
 import dev.rumor.state.entry.Entries;
+import dev.rumor.state.entry.Format;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.OriginProgress;
 import dev.rumor.state.entry.StateEvent;
@@ -28,13 +29,19 @@ import java.util.stream.Stream;
 /// The replicated map. Nodes that have applied the same records have the same values, in whatever order the
 /// records of different origins have arrived.
 ///
-/// All methods belong to one thread, except for [#get], [#find], [#list], [#stream] and [#hash], which any thread
+/// All methods belong to one thread, except for [#get], [#find], [#stream] and [#entries], which any thread
 /// can call at the same time. Each of these calls sees all changes of a record or none of them.
-public final class StateMap {
+public final class StateMap implements CopyTarget {
+
+    /// A system key that a node writes after a comparison has brought it a value whose record counted as applied.
+    ///
+    /// The earlier cursors of that node cover the value, although their watchers lack it. These watchers can have
+    /// moved to any member, so all members reset the watchers that precede the notice.
+    public static final String REPAIR_NOTICE = SystemKeys.of("repaired");
 
     private final AtomicReference<Entries> entries = new AtomicReference<>(Entries.EMPTY);
     private EntryIndex index = new EntryIndex();
-    private final ProgressTable progress = new ProgressTable();
+    private final ProgressTable progress = new ProgressTable(new TreeMap<>(), ForgottenOrigins.NONE);
     private final LifetimeRules lifetimes = new LifetimeRules();
     private final Conflicts conflicts = new Conflicts(lifetimes);
 
@@ -81,9 +88,9 @@ public final class StateMap {
                 entries.set(entries.get().with(entry.withHidden(false)));
             }
             if (!applied.includes(entry.version())) {
-                unlogged.copiedAhead(entry.version().id());
+                unlogged.copiedAhead(entry.id());
             }
-            latestTimestamp = Math.max(latestTimestamp, entry.version().timestamp());
+            latestTimestamp = Math.max(latestTimestamp, entry.timestamp());
         }
         applied.origins().forEach(this::advance);
         progress.merge(applied.forgotten());
@@ -103,39 +110,17 @@ public final class StateMap {
         return entries.get().get(key);
     }
 
-    /// All values whose keys have this prefix, sorted by key.
-    public List<KeyEntry> list(String prefix) {
-        return entries.get().list(prefix).stream()
-                .filter(KeyEntry::isForClients)
-                .toList();
-    }
-
-    /// Like [#list], for the names of [SystemKeys].
+    /// The visible values of the [SystemKeys] whose names have this prefix, sorted by key.
     public List<KeyEntry> listSystem(String prefix) {
         return entries.get().list(SystemKeys.of(prefix)).stream()
                 .filter(KeyEntry::isVisible)
                 .toList();
     }
 
-    /// Like [#list], but without the memory for a list. The stream contains the values of this moment, however
+    /// All values whose keys have this prefix, sorted by key. The stream contains the values of this moment, however
     /// slowly it is read.
     public Stream<KeyEntry> stream(String prefix) {
         return entries.get().stream(prefix).filter(KeyEntry::isForClients);
-    }
-
-    /// The number of keys, including hidden ones, and deleted ones that still have a tombstone.
-    public int size() {
-        return entries.get().size();
-    }
-
-    /// The approximate size of the map in memory, in bytes.
-    public long cost() {
-        return entries.get().cost();
-    }
-
-    /// Two maps with the same writes have the same hash.
-    public long hash() {
-        return entries.get().hash();
     }
 
     // --- records
@@ -146,17 +131,14 @@ public final class StateMap {
     ///
     /// @param clock the clock of the record, see [Run#clock]
     public List<StateEvent> apply(StateRecordId id, long clock, StateRecord record) {
-        OriginProgress known = progressOf(id.origin());
-        if (id.number() <= known.number()) {
+        if (id.number() <= applied(id.origin())) {
             return List.of();
         }
         Update update = new Update();
         if (isForgotten(new WriteVersion(record.timestamp(), id))) {
             missingPart(id, record).changes().forEach(change -> update.copy(entry(id, clock, record, change)));
         } else {
-            for (Change change : record.changes()) {
-                update.write(entry(id, clock, record, change));
-            }
+            record.changes().forEach(change -> update.write(entry(id, clock, record, change)));
         }
         lastChange = record.changes().isEmpty() ? lastChange : id;
         advance(id.origin(), new OriginProgress(id.number(), record.timestamp(), 0));
@@ -199,31 +181,27 @@ public final class StateMap {
     /// A comparison deletes a value under its own version. Such a tombstone does not show that a newer write is
     /// missing, because the real deletion can follow both.
     private static boolean isAtMostOlderTombstone(KeyEntry known, KeyEntry other) {
-        return known == null
-                || known.isTombstone()
-                        && known.version().timestamp() < other.version().timestamp();
+        return known == null || known.isTombstone() && known.timestamp() < other.timestamp();
     }
 
     /// Whether a deletion can be the reason why the map lacks this entry of an applied record.
     private boolean mayHaveRemoved(KeyEntry entry) {
-        WriteVersion write = entry.version();
-        return write.timestamp() <= removedTimestamp
-                && (entry.isTombstone() || !unlogged.lost().contains(write.id()));
+        return entry.timestamp() <= removedTimestamp && (entry.isTombstone() || !unlogged.lost.contains(entry.id()));
     }
 
     /// Whether the write becomes the value of its key, although the map may have forgotten a newer deletion.
     private boolean isLate(KeyEntry known, KeyEntry written) {
         return !written.isTombstone()
-                && written.version().timestamp() <= removedTimestamp
+                && written.timestamp() <= removedTimestamp
                 && (known == null
-                        || known.version().timestamp() < written.version().timestamp()
-                                && (known.isTombstone() || unlogged.late().contains(known)));
+                        || known.timestamp() < written.timestamp()
+                                && (known.isTombstone() || unlogged.late.contains(known)));
     }
 
     /// A late write has found its key absent, although the map had applied this newer write. Both are deleted.
     private boolean isDeletedBeforeLateWrite(KeyEntry known, KeyEntry newer) {
         return known != null
-                && unlogged.late().contains(known)
+                && unlogged.late.contains(known)
                 && isLate(known, newer)
                 && progress.includes(newer.version())
                 && mayHaveRemoved(newer)
@@ -253,11 +231,11 @@ public final class StateMap {
         return events;
     }
 
-    /// Whether this node has to write a [RepairNotice].
+    /// Whether this node has to write the [#REPAIR_NOTICE].
     public boolean takeMissedValue() {
         boolean taken = hasMissedValue;
         hasMissedValue = false;
-        return taken && unlogged.isSaved();
+        return taken && unlogged.isSaved;
     }
 
     /// Whether a copy has passed the records of deleted and forgotten keys since the last call. No event shows them.
@@ -285,7 +263,7 @@ public final class StateMap {
 
     /// No member has the next records of this origin up to this number any more.
     public void giveUp(Origin origin, long upTo) {
-        unlogged.setLost(unlogged.lost().with(origin, applied(origin), upTo));
+        unlogged.lost = unlogged.lost.with(origin, applied(origin), upTo);
         skip(origin, upTo);
         recordsMayBeLost();
     }
@@ -302,18 +280,14 @@ public final class StateMap {
         latestTimestamp = Math.max(latestTimestamp, applied.timestamp());
     }
 
-    private OriginProgress progressOf(Origin origin) {
-        return progress.of(origin);
-    }
-
     /// The number of the last applied record of this origin, or 0.
     public long applied(Origin origin) {
-        return progressOf(origin).number();
+        return progress.of(origin).number();
     }
 
     /// The highest timestamp of the applied records of this origin, or 0.
     public long timestamp(Origin origin) {
-        return progressOf(origin).timestamp();
+        return progress.of(origin).timestamp();
     }
 
     /// The last applied record of each origin.
@@ -333,6 +307,7 @@ public final class StateMap {
                 progress.forgotten().timestamp());
     }
 
+    @Override
     public Entries entries() {
         return entries.get();
     }
@@ -348,10 +323,10 @@ public final class StateMap {
             if (SystemKeys.hasWrongWriter(written)) {
                 return;
             }
-            latestTimestamp = Math.max(latestTimestamp, written.version().timestamp());
+            latestTimestamp = Math.max(latestTimestamp, written.timestamp());
             KeyEntry known = changed.get(written.key());
             if (isLate(known, written)) {
-                unlogged.setLate(unlogged.late().with(written));
+                unlogged.late = unlogged.late.with(written);
             }
             if (known == null) {
                 replace(null, written);
@@ -377,11 +352,10 @@ public final class StateMap {
             }
             write(isDeletedBeforeLateWrite(before, copied) ? copied.toTombstone() : copied);
             KeyEntry after = changed.get(copied.key());
-            StateRecordId id = after.version().id();
             boolean isNew = (before == null || before.isTombstone()) && !after.isTombstone()
                     || before != null && !before.version().equals(after.version());
             if (!progress.includes(after.version())) {
-                unlogged.copiedAhead(id);
+                unlogged.copiedAhead(after.id());
             } else if (isNew) {
                 unlogged.repaired(after, latestTimestamp());
                 hasMissedValue |= after.isForClients() && after.lifetime().isPermanent();
@@ -396,7 +370,7 @@ public final class StateMap {
                     && (!wasVisible || before.version().equals(valid.version()));
             if (!isSame) {
                 events.add(new StateEvent.Changed(before, valid));
-                if (valid.key().equals(RepairNotice.KEY)) {
+                if (valid.key().equals(REPAIR_NOTICE)) {
                     events.add(new StateEvent.Reset());
                 }
             }
@@ -452,13 +426,7 @@ public final class StateMap {
         return update.publish();
     }
 
-    /// Deletes all values that have expired. Call this at [#nextExpiry].
-    ///
-    /// @param nowMillis milliseconds since 1970
-    public List<StateEvent> expire(long nowMillis) {
-        return expire(ExpiryTime.confirmed(nowMillis));
-    }
-
+    /// Deletes or hides all values that have expired. Call this at [#nextExpiry].
     public List<StateEvent> expire(ExpiryTime next) {
         List<String> keys = index.affectedBy(lifetimes.time(), next);
         lifetimes.setTime(next);
@@ -497,7 +465,7 @@ public final class StateMap {
     }
 
     public void setClusterVersion(ClusterVersion version) {
-        unlogged.setClusterVersion(version);
+        unlogged.isSaved = !version.isBefore(Format.TAGGED.clusterVersion);
     }
 
     // --- tombstones
@@ -506,7 +474,7 @@ public final class StateMap {
     /// still have tombstones that do not exist here any more.
     public boolean needsAnnouncement(Origin own) {
         long newest = Math.max(index.newestTombstone(), Math.max(removedTimestamp, reportedTimestamp));
-        return newest > 0 && newest >= progressOf(own).timestamp();
+        return newest > 0 && newest >= progress.of(own).timestamp();
     }
 
     /// Another member has a tombstone that this map lacks. The member may lie, so a report causes at most one
@@ -534,15 +502,16 @@ public final class StateMap {
         Update update = new Update();
         for (String key : index.removableTombstones(before, nanos, keepNanos)) {
             KeyEntry tombstone = update.changed.get(key);
-            StateRecordId id = tombstone.version().id();
             if (!isRemovable.test(tombstone)) {
                 continue;
             }
             if (!isForgotten(tombstone.version())) {
-                progress.merge(id.origin(), new OriginProgress(0, 0, id.number()));
+                progress.merge(
+                        tombstone.writer(),
+                        new OriginProgress(0, 0, tombstone.id().number()));
             }
-            removedTimestamp = Math.max(removedTimestamp, tombstone.version().timestamp());
-            unlogged.tombstoneRemoved(tombstone, lifetimes.time().nowMillis(), lifetimes.isRemoved(id.origin()));
+            removedTimestamp = Math.max(removedTimestamp, tombstone.timestamp());
+            unlogged.tombstoneRemoved(tombstone, lifetimes.time().nowMillis(), lifetimes.isRemoved(tombstone.writer()));
             update.remove(tombstone);
         }
         update.publish();
@@ -572,7 +541,7 @@ public final class StateMap {
     }
 
     public MapProgress progress() {
-        return new MapProgress(progress.toMap(), removedTimestamp, progress.forgotten(), unlogged.lost());
+        return new MapProgress(progress.toMap(), removedTimestamp, progress.forgotten(), unlogged.lost);
     }
 
     /// Merges a range of another map, see [MapSync].
@@ -583,12 +552,13 @@ public final class StateMap {
     /// not older.
     ///
     /// @param other what the other map had applied before it sent this range
+    @Override
     public List<StateEvent> merge(String from, String to, List<KeyEntry> content, MapProgress other) {
-        TreeMap<String, KeyEntry> theirs = new TreeMap<>();
-        content.forEach(entry -> theirs.put(entry.key(), entry));
+        Set<String> theirs = new TreeSet<>();
+        content.forEach(entry -> theirs.add(entry.key()));
         Update update = new Update();
         for (KeyEntry own : update.changed.list(from, to)) {
-            if (!theirs.containsKey(own.key()) && !lifetimes.isReturning(own) && other.mayHaveRemoved(own.version())) {
+            if (!theirs.contains(own.key()) && !lifetimes.isReturning(own) && other.mayHaveRemoved(own.version())) {
                 update.replace(own, own.toCopiedDeletion());
             }
         }
@@ -601,14 +571,14 @@ public final class StateMap {
                 update.copy(entry);
             } else if (entry.isTombstone()) {
                 // This map has removed the tombstone, and the other one still waits for a later timestamp.
-                removedTimestamp = Math.max(removedTimestamp, entry.version().timestamp());
+                removedTimestamp = Math.max(removedTimestamp, entry.timestamp());
             }
         }
         return update.publish();
     }
 
     public void comparisonStarted() {
-        unlogged.setLate(unlogged.late().afterComparison());
+        unlogged.late = unlogged.late.afterComparison();
         conflicts.keepEarlierEntries();
     }
 
@@ -622,10 +592,11 @@ public final class StateMap {
     /// This map contains everything that another one had applied.
     ///
     /// If this map has applied a deletion itself, watchers can resume until it removes its own tombstone.
+    @Override
     public void advance(MapProgress other) {
         // At the cluster version 0.2, the other map may not know its lost records.
-        LostRecords lost = unlogged.isSaved() ? unlogged.lost().withoutApplied(other) : unlogged.lost();
-        unlogged.setLost(lost.with(other.lost(), this::applied));
+        LostRecords lost = unlogged.isSaved ? unlogged.lost.withoutApplied(other) : unlogged.lost;
+        unlogged.lost = lost.with(other.lost(), this::applied);
         List<Origin> missed = other.origins().keySet().stream()
                 .filter(origin -> other.of(origin).removed() > applied(origin))
                 .toList();
@@ -660,19 +631,19 @@ public final class StateMap {
     }
 
     public boolean hasBranch(Origin origin) {
-        return unlogged.branches().stream().anyMatch(each -> each.origin().equals(origin));
+        return unlogged.branches.stream().anyMatch(each -> each.origin().equals(origin));
     }
 
     /// The origins of both continuations of each divided log.
     public Set<Origin> dividedOrigins() {
-        return unlogged.branches().stream()
+        return unlogged.branches.stream()
                 .flatMap(each -> Stream.of(each.origin(), each.target()))
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /// Whether the origin is a branch that begins later. The earlier records remain in the log that was divided.
     public boolean precedesBranch(StateRecordId id) {
-        return unlogged.branches().stream()
+        return unlogged.branches.stream()
                 .anyMatch(each -> each.target().equals(id.origin())
                         && id.number() < each.first().number());
     }
@@ -686,7 +657,7 @@ public final class StateMap {
     }
 
     public boolean hasLostRecords() {
-        return !unlogged.lost().isEmpty();
+        return !unlogged.lost.isEmpty();
     }
 
     /// Forgets all entries and all applied records, so that another map can be copied into the free memory. The
@@ -705,7 +676,7 @@ public final class StateMap {
     ///
     /// @param after number of the last record that was not moved
     public List<StateEvent> moveRecords(Origin from, long after, Origin to) {
-        OriginProgress moved = progressOf(from);
+        OriginProgress moved = progress.of(from);
         if (moved.number() <= after) {
             return List.of();
         }
@@ -719,9 +690,8 @@ public final class StateMap {
             KeyEntry renamed = entry.rename(
                     id -> id.origin().equals(from) && id.number() > after ? new StateRecordId(to, id.number()) : id);
             update.store(entry, renamed.hasSameContent(entry) ? entry : renamed);
-            StateRecordId id = renamed.version().id();
             if (!progress.includes(renamed.version())) {
-                unlogged.copiedAhead(id);
+                unlogged.copiedAhead(renamed.id());
             }
         }
         update.publish();

@@ -2,11 +2,9 @@ package dev.rumor.state.map;
 
 import dev.rumor.protocol.cluster.Branch;
 import dev.rumor.protocol.log.Origin;
-import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.entry.Decoder;
 import dev.rumor.state.entry.Encoder;
 import dev.rumor.state.entry.Entries;
-import dev.rumor.state.entry.Format;
 import dev.rumor.state.entry.InvalidStateException;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.Lifetime;
@@ -45,17 +43,17 @@ final class UnloggedChanges {
 
     private long forgottenRepair;
 
-    private LostRecords lost = LostRecords.NONE;
+    LostRecords lost = LostRecords.NONE;
 
-    private LateWrites late = LateWrites.NONE;
+    LateWrites late = LateWrites.NONE;
 
     /// See [Cursor#ahead].
-    private final Map<Origin, Long> ahead = new TreeMap<>();
+    final Map<Origin, Long> ahead = new TreeMap<>();
 
-    private List<Branch> branches = List.of();
+    List<Branch> branches = List.of();
 
     /// Whether the cluster version allows a snapshot that contains these fields.
-    private boolean isSaved;
+    boolean isSaved;
 
     UnloggedChanges copy() {
         UnloggedChanges copy = new UnloggedChanges();
@@ -81,10 +79,9 @@ final class UnloggedChanges {
         if (lifetime.expiresMillis() <= nowMillis) {
             forgottenExpiry = Math.max(forgottenExpiry, lifetime.expiresMillis());
         } else if (lifetime.isWhileUp() && isWriterRemoved) {
-            addWriters(List.of(tombstone.version().id().origin()));
+            addWriters(List.of(tombstone.writer()));
         } else if (lifetime.expiresMillis() != Lifetime.NEVER) {
-            forgottenTimestamp =
-                    Math.max(forgottenTimestamp, tombstone.version().timestamp());
+            forgottenTimestamp = Math.max(forgottenTimestamp, tombstone.timestamp());
         }
         if (isRepaired(tombstone.key())) {
             forgottenRepair = lastRepair;
@@ -131,25 +128,9 @@ final class UnloggedChanges {
         forgottenRepair = lastRepair;
     }
 
-    LateWrites late() {
-        return late;
-    }
-
-    void setLate(LateWrites writes) {
-        late = writes;
-    }
-
     /// See [Cursor#losses].
     long losses() {
         return lost.hash() + late.hash();
-    }
-
-    LostRecords lost() {
-        return lost;
-    }
-
-    void setLost(LostRecords records) {
-        lost = records;
     }
 
     /// The key has another version now, or no entry.
@@ -159,10 +140,6 @@ final class UnloggedChanges {
 
     boolean isRepaired(String key) {
         return repaired.get(key) != null;
-    }
-
-    Map<Origin, Long> ahead() {
-        return ahead;
     }
 
     /// The map has a change of a record that it has not applied.
@@ -180,7 +157,7 @@ final class UnloggedChanges {
             Set<Origin> forgotten = new TreeSet<>(ahead.keySet());
             entries.stream("")
                     .filter(entry -> !progress.includes(entry.version()))
-                    .forEach(entry -> forgotten.remove(entry.version().id().origin()));
+                    .forEach(entry -> forgotten.remove(entry.writer()));
             forgotten.forEach(ahead::remove);
         }
     }
@@ -192,10 +169,6 @@ final class UnloggedChanges {
     }
 
     // --- branches
-
-    List<Branch> branches() {
-        return branches;
-    }
 
     /// Returns whether the branch is new.
     boolean add(Branch branch) {
@@ -261,14 +234,6 @@ final class UnloggedChanges {
     }
 
     // --- encoding
-
-    boolean isSaved() {
-        return isSaved;
-    }
-
-    void setClusterVersion(ClusterVersion version) {
-        isSaved = version.compareTo(Format.TAGGED.clusterVersion) >= 0;
-    }
 
     /// Empty if the snapshot needs no fields, or must not have them.
     byte[] encode(MapProgress progress) {

@@ -23,7 +23,7 @@ public final class WatchPosition {
     private final ViewSummary view;
     private final Set<Long> staged;
 
-    /// @param staged see [StagedMarks]
+    /// @param staged see [StagedValues#marks]
     WatchPosition(
             ProgressTable origins,
             RetiredOrigins retired,
@@ -32,7 +32,7 @@ public final class WatchPosition {
             Set<Long> staged) {
         this.origins = origins;
         this.retired = retired.detached();
-        this.ahead = unlogged.ahead();
+        this.ahead = unlogged.ahead;
         this.losses = unlogged.losses();
         this.view = view;
         this.staged = staged;
@@ -44,7 +44,7 @@ public final class WatchPosition {
 
     private Map<Origin, Long> encode(Map<Origin, Long> vector, ViewSummary summary) {
         Cursor cursor = new Cursor(vector, ahead, summary, origins.forgotten().hash(), losses);
-        return staged.isEmpty() ? cursor.encode() : StagedMarks.add(cursor.encode(), staged);
+        return staged.isEmpty() ? cursor.encode() : StagedValues.withMarks(cursor.encode(), staged);
     }
 
     /// Turns the cursor of an earlier position into one for this position. Empty after the rare changes for which

@@ -64,7 +64,7 @@ final class Rollout {
         this.map = map;
         this.stageNanos = nanos;
         this.definition = RolloutDefinition.decode(entry.value());
-        this.keys = definition.items().stream().map(RolloutDefinition.Item::key).toList();
+        this.keys = definition.keys();
         this.staged = definition.items().stream().map(this::stagedEntry).toList();
     }
 
@@ -126,8 +126,7 @@ final class Rollout {
     }
 
     private @Nullable KeyEntry visible(String key) {
-        KeyEntry found = map.find(key);
-        return found != null && found.isVisible() ? found : null;
+        return map.entries().getVisible(key);
     }
 
     // --- progress
@@ -154,9 +153,7 @@ final class Rollout {
 
     String advancer() {
         KeyEntry takeover = visible(RolloutKeys.takeover(id));
-        return takeover == null
-                ? definition.starter()
-                : takeover.version().id().origin().name();
+        return takeover == null ? definition.starter() : takeover.writer().name();
     }
 
     int tolerated() {
@@ -184,7 +181,7 @@ final class Rollout {
     /// The reports are stored by name, and a member list can contain two directories with one name.
     boolean isReporter(Origin member) {
         KeyEntry reports = visible(RolloutKeys.reports(member.name()));
-        return reports != null && reports.version().id().origin().equals(member);
+        return reports != null && reports.writer().equals(member);
     }
 
     // --- the end
@@ -250,7 +247,7 @@ final class Rollout {
             return Base.OLDER;
         }
         boolean mayFollowFinalWrite = current.writes().newest().stream()
-                .anyMatch(each -> each.timestamp() > entry.version().timestamp()
+                .anyMatch(each -> each.timestamp() > entry.timestamp()
                         && !each.equals(current.version())
                         && !map.hasApplied(each));
         return Rank.of(current).isFinalWriteOf(id) || mayFollowFinalWrite ? Base.UNDECIDED : Base.REPLACED;

@@ -9,7 +9,6 @@ import dev.rumor.state.entry.InvalidStateException;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.SystemKeys;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -36,32 +35,29 @@ record RolloutDefinition(
 
     record Target(Origin origin, int stage, boolean hasGates) {}
 
+    List<String> keys() {
+        return items.stream().map(Item::key).toList();
+    }
+
     byte[] encode() {
-        Encoder encoder = Encoder.begin(Format.TAGGED).text(starter).number(items.size());
-        items.forEach(each -> encoder.entry(each.base).value(each.value).attributes(each.attributes));
-        encoder.number(stages.size());
-        stages.forEach(encoder::text);
-        encoder.number(targets.size());
-        targets.forEach(each -> encoder.origin(each.origin).number(each.stage).number(each.hasGates ? 1 : 0));
+        Encoder encoder = Encoder.begin(Format.TAGGED).text(starter);
+        encoder.list(items, each -> encoder.entry(each.base).value(each.value).attributes(each.attributes));
+        encoder.list(stages, encoder::text);
+        encoder.list(
+                targets, each -> encoder.origin(each.origin).number(each.stage).number(each.hasGates ? 1 : 0));
         return encoder.number(soak.toMillis()).number(tolerated).toBytes();
     }
 
     static RolloutDefinition decode(byte[] bytes) throws InvalidStateException {
         Decoder decoder = Decoder.begin(bytes);
         String starter = decoder.text();
-        List<Item> items = new ArrayList<>();
-        for (long count = decoder.number(); count > 0; count--) {
-            items.add(new Item(decoder.entry(), decoder.value(), decoder.attributes()));
-        }
-        List<String> stages = new ArrayList<>();
-        for (long count = decoder.number("number of stages", MAX_STAGES); count > 0; count--) {
-            stages.add(decoder.text());
-        }
-        List<Target> targets = new ArrayList<>();
-        for (long count = decoder.number(); count > 0; count--) {
-            targets.add(new Target(
-                    decoder.origin(), (int) decoder.number("stage", stages.size() - 1), decoder.number() != 0));
-        }
+        List<Item> items =
+                decoder.list(decoder.number(), () -> new Item(decoder.entry(), decoder.value(), decoder.attributes()));
+        List<String> stages = decoder.list(decoder.number("number of stages", MAX_STAGES), decoder::text);
+        List<Target> targets = decoder.list(
+                decoder.number(),
+                () -> new Target(
+                        decoder.origin(), (int) decoder.number("stage", stages.size() - 1), decoder.number() != 0));
         if (items.isEmpty() || targets.isEmpty() || items.stream().anyMatch(each -> SystemKeys.contains(each.key()))) {
             throw new InvalidStateException("a rollout needs members, and changes only the keys of clients");
         }

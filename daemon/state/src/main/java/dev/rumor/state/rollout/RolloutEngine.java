@@ -21,10 +21,8 @@ import dev.rumor.state.entry.RolloutKeys;
 import dev.rumor.state.entry.StateEvent;
 import dev.rumor.state.entry.StateRecord;
 import dev.rumor.state.entry.SystemKeys;
-import dev.rumor.state.history.HistoryRecorder;
 import dev.rumor.state.history.Purges;
 import dev.rumor.state.map.StagedValues;
-import dev.rumor.state.map.StateMap;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -58,7 +56,6 @@ public final class RolloutEngine {
 
     private final ReplicaContext context;
     private final RolloutHost local;
-    private final StateMap map;
     private final OwnRecords records;
     private final RolloutNotes notes;
     private final RolloutIndex index;
@@ -81,18 +78,15 @@ public final class RolloutEngine {
     public RolloutEngine(
             ReplicaContext context,
             RolloutHost local,
-            StateMap map,
-            HistoryRecorder history,
             OwnRecords records,
             ClusterClock clock,
             CommitPlanner commits,
             Commit.Notes saved) {
         this.context = context;
         this.local = local;
-        this.map = map;
         this.records = records;
         this.notes = new RolloutNotes(commits, saved);
-        this.index = new RolloutIndex(context, map, history);
+        this.index = new RolloutIndex(context);
         this.participant = new RolloutParticipant(context, local, clock, notes);
         this.writer = new RolloutWriter(context, records, index, participant);
     }
@@ -101,7 +95,7 @@ public final class RolloutEngine {
 
     /// Whether a system key holds a part of a rollout, or reports.
     public static boolean isOwnKey(String key) {
-        return SystemKeys.contains(key) && (RolloutKeys.contains(key) || RolloutKeys.isReports(key));
+        return RolloutKeys.contains(key) || RolloutKeys.isReports(key);
     }
 
     /// The keys of clients whose values a change contains. The plan of a rollout has several.
@@ -109,13 +103,11 @@ public final class RolloutEngine {
         String key = change.key();
         if (change.value() == null) {
             return List.of();
-        } else if (!RolloutKeys.contains(key) || !key.equals(RolloutKeys.definition(RolloutKeys.idOf(key)))) {
+        } else if (!RolloutKeys.isDefinition(key)) {
             return List.of(key);
         }
         try {
-            return RolloutDefinition.decode(change.value()).items().stream()
-                    .map(RolloutDefinition.Item::key)
-                    .toList();
+            return RolloutDefinition.decode(change.value()).keys();
         } catch (InvalidStateException invalid) {
             return List.of();
         }
@@ -138,20 +130,9 @@ public final class RolloutEngine {
     /// The newest rollout comes first.
     public List<RolloutProgress> list() {
         return index.all().stream()
-                .sorted(Comparator.comparing((Rollout each) -> each.entry.version())
-                        .reversed())
+                .sorted(Comparator.comparing(each -> each.entry.version(), Comparator.reverseOrder()))
                 .map(each -> writer.tally(each).progress())
                 .toList();
-    }
-
-    /// The id of the running or paused rollout of this key.
-    public Optional<String> runningFor(String key) {
-        return index.hasKey(key)
-                ? index.running().stream()
-                        .filter(each -> each.keys.contains(key))
-                        .map(each -> each.id)
-                        .findFirst()
-                : Optional.empty();
     }
 
     /// Returns a sentence if a condition names a staged value, or an empty string.
@@ -159,7 +140,7 @@ public final class RolloutEngine {
         for (Draft draft : drafts) {
             if (draft.expected() != null && index.hasKey(draft.key())) {
                 for (Rollout each : index.all()) {
-                    if (each.entry.version().id().toString().equals(draft.expected())) {
+                    if (each.entry.id().toString().equals(draft.expected())) {
                         return "this value of '" + draft.key() + "' is staged by the rollout " + each.id
                                 + "; wait for its end, or write without a condition to end it";
                     }
@@ -184,7 +165,7 @@ public final class RolloutEngine {
         }
         byte[] encoded;
         try {
-            encoded = RolloutPlanner.plan(request, map, status, local).encode();
+            encoded = RolloutPlanner.plan(request, context.map(), status, local).encode();
         } catch (IllegalArgumentException e) {
             return invalid(String.valueOf(e.getMessage()));
         }
@@ -215,7 +196,7 @@ public final class RolloutEngine {
         starting.keySet().removeIf(each -> !records.isWriting(RolloutKeys.definition(each)));
         SortedMap<String, List<String>> running = new TreeMap<>(starting);
         index.running().forEach(each -> running.put(each.id, each.keys));
-        if (!Rollout.isId(id) || running.containsKey(id) || map.find(RolloutKeys.definition(id)) != null) {
+        if (!Rollout.isId(id) || running.containsKey(id) || context.map().find(RolloutKeys.definition(id)) != null) {
             return invalid("'" + id + "' cannot be the id of a new rollout");
         }
         Set<String> wanted = new TreeSet<>(keys);

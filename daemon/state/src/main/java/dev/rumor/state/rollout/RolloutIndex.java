@@ -6,8 +6,6 @@ import dev.rumor.state.entry.InvalidStateException;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.RolloutKeys;
 import dev.rumor.state.entry.WriteVersion;
-import dev.rumor.state.history.HistoryRecorder;
-import dev.rumor.state.map.StateMap;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -25,32 +23,28 @@ final class RolloutIndex {
     static final int MAX_ENDED = 32;
 
     private final ReplicaContext context;
-    private final StateMap map;
-    private final HistoryRecorder history;
     private SortedMap<String, Rollout> byId = new TreeMap<>();
     private List<KeyEntry> entries = List.of();
 
     /// The keys of the rollouts that a member can still show.
     private final Set<String> keys = new TreeSet<>();
 
-    RolloutIndex(ReplicaContext context, StateMap map, HistoryRecorder history) {
-        this.history = history;
+    RolloutIndex(ReplicaContext context) {
         this.context = context;
-        this.map = map;
     }
 
     /// Returns the rollouts that the map does not contain any more.
     Collection<Rollout> reload() {
         SortedMap<String, Rollout> before = new TreeMap<>(byId);
         byId = new TreeMap<>();
-        entries = map.listSystem(RolloutKeys.NAME);
+        entries = context.map().listSystem(RolloutKeys.NAME);
         for (KeyEntry entry : entries) {
             String id = RolloutKeys.idOf(entry.key());
-            if (entry.key().equals(RolloutKeys.definition(id))) {
+            if (RolloutKeys.isDefinition(entry.key())) {
                 Rollout known = before.remove(id);
                 try {
                     if (known == null || !known.entry.version().equals(entry.version())) {
-                        known = new Rollout(entry, map, context.nanos());
+                        known = new Rollout(entry, context.map(), context.nanos());
                     }
                     byId.put(id, known);
                 } catch (InvalidStateException e) {
@@ -96,8 +90,7 @@ final class RolloutIndex {
     }
 
     /// Deletes the rollouts that have ended first, and ended ones with a purged key. One record deletes a definition
-    /// and
-    /// its end, so the rollout cannot run again.
+    /// and its end, so the rollout cannot run again.
     List<Draft> cleanup() {
         List<Rollout> ended = all().stream()
                 .filter(each -> each.cause() != null)
@@ -119,9 +112,7 @@ final class RolloutIndex {
     }
 
     boolean isPurged(Rollout rollout) {
-        return rollout.keys.stream()
-                .anyMatch(key ->
-                        history.purges().covers(key, rollout.entry.version().timestamp()));
+        return rollout.keys.stream().anyMatch(key -> context.history().purges().covers(key, rollout.entry.timestamp()));
     }
 
     private static WriteVersion endVersion(Rollout rollout) {
@@ -131,7 +122,7 @@ final class RolloutIndex {
 
     /// An entry can also arrive before its definition. All writes before a removed tombstone have arrived.
     private boolean isOrphan(KeyEntry entry) {
-        KeyEntry definition = map.find(RolloutKeys.definition(RolloutKeys.idOf(entry.key())));
-        return definition == null ? entry.version().timestamp() <= map.removedTimestamp() : definition.isTombstone();
+        KeyEntry definition = context.map().find(RolloutKeys.definition(RolloutKeys.idOf(entry.key())));
+        return definition == null ? entry.timestamp() <= context.map().removedTimestamp() : definition.isTombstone();
     }
 }

@@ -4,7 +4,6 @@ import dev.rumor.state.entry.Decoder;
 import dev.rumor.state.entry.Encoder;
 import dev.rumor.state.entry.Format;
 import dev.rumor.state.entry.InvalidStateException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -41,10 +40,8 @@ record RolloutNote(Step step, String reason, List<String> checks) {
 
     static byte[] encode(SortedMap<String, RolloutNote> byRollout) {
         Encoder encoder = Encoder.begin(Format.TAGGED).number(byRollout.size());
-        byRollout.forEach((id, note) -> {
-            encoder.text(id).number(note.step.ordinal()).text(note.reason).number(note.checks.size());
-            note.checks.forEach(encoder::text);
-        });
+        byRollout.forEach((id, note) ->
+                encoder.text(id).number(note.step.ordinal()).text(note.reason).list(note.checks, encoder::text));
         return encoder.toBytes();
     }
 
@@ -54,11 +51,7 @@ record RolloutNote(Step step, String reason, List<String> checks) {
         for (long count = decoder.number(); count > 0; count--) {
             String id = decoder.text();
             Step step = Step.values()[(int) decoder.number("step", Step.WITHDRAWN.ordinal())];
-            RolloutNote note = new RolloutNote(step, decoder.text(), new ArrayList<>());
-            for (long checks = decoder.number(); checks > 0; checks--) {
-                note.checks.add(decoder.text());
-            }
-            notes.put(id, note);
+            notes.put(id, new RolloutNote(step, decoder.text(), decoder.list(decoder.number(), decoder::text)));
         }
         return notes;
     }

@@ -56,8 +56,11 @@ final class RolloutNotes {
                 : RolloutNote.of(RolloutNote.Step.WITHDRAWN, "the member restarted after a crash or a disk failure");
     }
 
-    boolean wereDamaged() {
-        return wereDamaged;
+    /// Whether the saved notes were damaged. Only the first call reports this.
+    boolean takeDamage() {
+        boolean taken = wereDamaged;
+        wereDamaged = false;
+        return taken;
     }
 
     @Nullable

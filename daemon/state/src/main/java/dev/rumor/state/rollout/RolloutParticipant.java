@@ -30,14 +30,11 @@ final class RolloutParticipant {
     /// The rollouts that this process has begun to show, and has not left.
     private final SortedMap<String, RolloutSoak> soaks = new TreeMap<>();
 
-    private boolean hasLostNotes;
-
     RolloutParticipant(ReplicaContext context, RolloutHost local, ClusterClock clock, RolloutNotes notes) {
         this.context = context;
         this.local = local;
         this.clock = clock;
         this.notes = notes;
-        this.hasLostNotes = notes.wereDamaged();
     }
 
     @Nullable
@@ -52,6 +49,7 @@ final class RolloutParticipant {
 
     /// Call this when the map has become ready. A backup can have older notes than the reports of this member.
     void recover(Collection<Rollout> rollouts, Origin own) {
+        boolean hasLostNotes = notes.takeDamage();
         for (Rollout each : rollouts) {
             RolloutNote report = each.report(own);
             if (hasLostNotes && each.isRunning() && each.position(own) >= 0
@@ -59,7 +57,6 @@ final class RolloutParticipant {
                 withdraw(each, "the member has lost its saved state");
             }
         }
-        hasLostNotes = false;
         // A crash can lose a copied definition. Clients then see the stable values until it arrives again.
         notes.copy().forEach((id, note) -> {
             if (!note.hasLeft() && rollouts.stream().noneMatch(each -> each.id.equals(id))) {

@@ -4,6 +4,7 @@ import dev.rumor.protocol.Status;
 import dev.rumor.protocol.Status.MemberStatus;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Change;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.KeyEntry;
@@ -56,7 +57,7 @@ final class RolloutPlanner {
         KeyEntry base = map.find(draft.key());
         if (base == null) { // other members can still have a tombstone that this map has removed
             WriteVersion removed = new WriteVersion(map.removedTimestamp(), new StateRecordId(own, 0));
-            base = new KeyEntry(draft.key(), removed, 0, null, Lifetime.PERMANENT, false, new Writes(0, List.of()));
+            base = new KeyEntry(draft.key(), removed, 0, null, Lifetime.PERMANENT, false, Writes.NONE, Attributes.NONE);
         }
         require(
                 draft.lifetime().isPermanent()

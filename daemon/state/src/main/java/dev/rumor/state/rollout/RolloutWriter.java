@@ -69,7 +69,7 @@ final class RolloutWriter {
         if (conflicts.size() > 2 * RolloutIndex.MAX_ENDED) {
             conflicts.keySet().retainAll(index.ids());
         }
-        conflicts.put(id, winner.version().id().origin());
+        conflicts.put(id, winner.writer());
     }
 
     boolean isWaiting() {

@@ -1,19 +1,20 @@
 package dev.rumor.state.sync;
 
+import dev.rumor.state.apply.Phase;
 import dev.rumor.state.apply.ReplicaContext;
 import dev.rumor.state.apply.ReplicaEffect;
 import dev.rumor.state.apply.ReplicaEffect.Warn.Kind;
 import dev.rumor.state.entry.InvalidStateException;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.KeyRange;
-import dev.rumor.state.entry.Limits;
 import dev.rumor.state.entry.StateEvent;
-import dev.rumor.state.map.StateMap;
 import dev.rumor.state.sync.SyncMessage.ProgressMode;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /// Copies the map of one other member at a time, and lets other members copy this one.
 public final class Copier {
@@ -30,10 +31,7 @@ public final class Copier {
     private static final int RANGE_BYTES = 100;
 
     private final ReplicaContext context;
-    private final StateMap map;
     private final CopyVerifier verifier;
-    private final long maxReportedBytes;
-    private final long maxMemory;
 
     /// See [#takeExcess].
     private long excess;
@@ -41,9 +39,6 @@ public final class Copier {
     /// The members whose unconfirmed maps did not fit since [#restart], with the memory at that moment. One member
     /// alone can lie.
     private final TreeMap<String, Long> oversized = new TreeMap<>();
-
-    /// The name of the member at each link.
-    private final TreeMap<Long, String> links = new TreeMap<>();
 
     /// The members that were asked since [#restart].
     private final TreeSet<Long> asked = new TreeSet<>();
@@ -60,39 +55,16 @@ public final class Copier {
     private long deadline;
     private long lastNumber;
 
-    public Copier(ReplicaContext context, StateMap map, CopyVerifier verifier) {
-        Limits limits = context.options().limits();
-        this.verifier = verifier;
-        // Concurrent writes can exceed the limit of a map, and the ranges need memory too.
-        this.maxReportedBytes = 2 * limits.maxBytes();
-        this.maxMemory = limits.maxMemory();
+    public Copier(ReplicaContext context, CopyVerifier verifier) {
         this.context = context;
-        this.map = map;
-    }
-
-    public void linked(long link, String member) {
-        links.put(link, member);
+        this.verifier = verifier;
     }
 
     public void unlinked(long link) {
-        links.remove(link);
         asked.remove(link);
         if (source == link) {
             sync = null;
         }
-    }
-
-    /// The name of the member at this link.
-    public String member(long link) {
-        return links.getOrDefault(link, "a former member");
-    }
-
-    public boolean hasLinks() {
-        return !links.isEmpty();
-    }
-
-    public long linkedMembers() {
-        return links.values().stream().distinct().count();
     }
 
     public boolean isCopying() {
@@ -113,6 +85,7 @@ public final class Copier {
     /// Like [#restart], but begins with another member if the last round has asked all of them. Only consecutive
     /// maps are compared, so the same order would never compare the first one with the last one.
     public void restartInAnotherOrder() {
+        NavigableMap<Long, String> links = context.links();
         if (context.options().verifiesCopies() && asked.size() > 2 && asked.size() == links.size()) {
             source = Objects.requireNonNullElse(links.higherKey(source), links.firstKey());
         }
@@ -121,16 +94,11 @@ public final class Copier {
 
     /// Copies from the next member. Returns false if all members were asked.
     public boolean start(ProgressMode mode) {
-        Long next = links.higherKey(source);
-        while (next != null && asked.contains(next)) {
-            next = links.higherKey(next);
-        }
-        if (next == null) {
-            next = links.keySet().stream()
-                    .filter(link -> !asked.contains(link))
-                    .findFirst()
-                    .orElse(null);
-        }
+        NavigableMap<Long, String> links = context.links();
+        Long next = Stream.concat(links.tailMap(source, false).keySet().stream(), links.keySet().stream())
+                .filter(link -> !asked.contains(link))
+                .findFirst()
+                .orElse(null);
         if (next == null) {
             return false;
         }
@@ -138,13 +106,13 @@ public final class Copier {
         asked.add(source);
         boolean needsConfirmation =
                 context.options().verifiesCopies() && context.status().members().size() > 2;
-        reported = needsConfirmation ? new ReportedMap(links.get(source), map) : null;
+        reported = needsConfirmation ? new ReportedMap(links.get(source), context.map()) : null;
         if (reported != null && verifier.previous() != null) {
             reported.shareWith(verifier.previous().entries());
         }
         reportedBytes = 0;
         startedAt = context.nanos();
-        sync = needsConfirmation ? new MapSync(reported, ++lastNumber) : new MapSync(map, ++lastNumber);
+        sync = new MapSync(needsConfirmation ? reported : context.map(), ++lastNumber);
         send(sync.start(mode));
         return true;
     }
@@ -172,7 +140,7 @@ public final class Copier {
         }
         long before = memory();
         SyncMessage.Request next = sync.received(answer, events);
-        if (memory() > Math.max(before, maxMemory)) {
+        if (memory() > Math.max(before, context.limits().maxMemory())) {
             stopForMemory();
             return false;
         }
@@ -187,7 +155,8 @@ public final class Copier {
         boolean isEqual = reported.differingKeys().isEmpty();
         verifier.received(reported, events);
         reported = null;
-        return isEqual && verifier.answers() == 1 && !verifier.needsProgress();
+        // Equal entries do not suffice for an emptied map, because it must skip the records of its log.
+        return isEqual && verifier.answers() == 1 && context.phase() != Phase.EMPTIED;
     }
 
     private void stopForMemory() {
@@ -209,7 +178,7 @@ public final class Copier {
 
     /// The memory of this map, and of the maps that wait for confirmation.
     private long memory() {
-        return map.entries().memory()
+        return context.map().entries().memory()
                 + (reported == null ? 0 : reported.memory())
                 + (verifier.previous() == null ? 0 : verifier.previous().memory());
     }
@@ -239,7 +208,8 @@ public final class Copier {
             reportedBytes += RANGE_BYTES + range.from().length() + range.to().length();
         }
         boolean isSlow = context.nanos() - startedAt > REPORT_NANOS + reportedBytes * NANOS_PER_BYTE;
-        if (isSlow || reportedBytes > maxReportedBytes) {
+        // Concurrent writes can exceed the limit of a map, and the ranges need memory too.
+        if (isSlow || reportedBytes > 2 * context.limits().maxBytes()) {
             context.warn(
                     Kind.COPY_REFUSED,
                     "stopped copying the keys of " + reported.member() + ": "

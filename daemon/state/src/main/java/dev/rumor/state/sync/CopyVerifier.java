@@ -9,7 +9,6 @@ import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.OriginProgress;
 import dev.rumor.state.entry.StateEvent;
-import dev.rumor.state.entry.StateRecordId;
 import dev.rumor.state.entry.SystemKeys;
 import dev.rumor.state.map.MapProgress;
 import dev.rumor.state.map.StateMap;
@@ -61,9 +60,9 @@ public final class CopyVerifier {
 
     private long deadline;
 
-    public CopyVerifier(ReplicaContext context, StateMap map, LogFollower follower) {
+    public CopyVerifier(ReplicaContext context, LogFollower follower) {
         this.context = context;
-        this.map = map;
+        this.map = context.map();
         this.follower = follower;
     }
 
@@ -128,16 +127,14 @@ public final class CopyVerifier {
     /// and the other one may be slow. New members never pass the trimmed records of a former member. In a
     /// larger cluster, a third member can have replaced the write, so it needs the time to answer too.
     private void findLostWrites(List<KeyEntry> unshared, MapProgress first, MapProgress second) {
-
         Set<Origin> members = new TreeSet<>();
-        context.status().members().forEach(each -> members.add(each.member().origin()));
+        context.members().forEach(each -> members.add(each.origin()));
         for (KeyEntry entry : unshared) {
-            StateRecordId id = entry.version().id();
             if (first.includes(entry.version()) && second.includes(entry.version()) && members.size() <= 3) {
                 lost.add(entry);
             } else if (first.includes(entry.version())
                     || second.includes(entry.version())
-                    || !members.contains(id.origin())) {
+                    || !members.contains(entry.writer())) {
                 suspect(entry);
             }
         }
@@ -150,9 +147,9 @@ public final class CopyVerifier {
             KeyEntry own = map.find(key);
             KeyEntry theirs = reported.entries().get(key);
             if (own == null && theirs != null && theirs.isTombstone()) {
-                map.tombstoneReported(theirs.version().timestamp());
+                map.tombstoneReported(theirs.timestamp());
             } else if (MapAgreement.isNewer(own, theirs)
-                    && isAfterLog(own.version().id())
+                    && own.id().number() > follower.available(own.writer())
                     && !hasRemoved(reported, own)) {
                 suspect(own);
             }
@@ -164,10 +161,6 @@ public final class CopyVerifier {
         return entry.isTombstone()
                 && reported.entries().get(entry.key()) == null
                 && reported.progress().includes(entry.version());
-    }
-
-    private boolean isAfterLog(StateRecordId id) {
-        return id.number() > follower.available(id.origin());
     }
 
     private void suspect(KeyEntry entry) {
@@ -194,7 +187,7 @@ public final class CopyVerifier {
     private List<StateEvent> endValuesThatTheirWriterLacks(ReportedMap reported) {
         return map.write(lost.stream()
                 .filter(entry -> entry.lifetime().isWhileUp() && !entry.isTombstone() && isCurrent(entry))
-                .filter(entry -> entry.version().id().origin().name().equals(reported.member())
+                .filter(entry -> entry.writer().name().equals(reported.member())
                         && reported.progress().includes(entry.version())
                         && lacksValue(reported, entry.key()))
                 .map(KeyEntry::toTombstone)
@@ -245,11 +238,6 @@ public final class CopyVerifier {
     /// The map with which the next one will be compared, or null.
     ReportedMap previous() {
         return previous;
-    }
-
-    /// Whether equal entries do not suffice, because the map was emptied and must skip the records of its log.
-    boolean needsProgress() {
-        return context.phase() == Phase.EMPTIED;
     }
 
     /// The map must apply an awaited record first if it can. Otherwise it would skip an older write of the same
@@ -307,8 +295,7 @@ public final class CopyVerifier {
     /// One member alone can never report values under the name of another member.
     private boolean speaksFor(String member, Origin origin) {
         return member.equals(origin.name())
-                || context.status().members().stream()
-                        .noneMatch(each -> each.member().name().equals(origin.name()));
+                || context.members().noneMatch(each -> each.name().equals(origin.name()));
     }
 
     /// Applies the last map without confirmation.

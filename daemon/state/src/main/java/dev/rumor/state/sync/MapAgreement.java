@@ -3,7 +3,6 @@ package dev.rumor.state.sync;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.OriginProgress;
-import dev.rumor.state.entry.StateRecordId;
 import dev.rumor.state.entry.WriteVersion;
 import dev.rumor.state.map.MapProgress;
 import dev.rumor.state.map.StateMap;
@@ -161,23 +160,22 @@ final class MapAgreement {
 
     /// @param other the map that lacks the entry
     private void checkUnconfirmed(KeyEntry own, KeyEntry entry, ReportedMap source, ReportedMap other) {
-        StateRecordId id = entry.version().id();
         boolean isAbsent = other.entries().get(entry.key()) == null;
         // Nobody repeats such a deletion if its record is lost, so this node must not wait for it.
         boolean isDeletedEverywhere = entry.isTombstone() && (own == null && isAbsent || hasEnded(own, entry, other));
         boolean isNeeded = !ownProgress.includes(entry.version()) && isNewer(entry, own) && !isDeletedEverywhere;
         if (isNeeded
-                && isStalled.test(id.origin())
-                && source.member().equals(id.origin().name())) {
+                && isStalled.test(entry.writer())
+                && source.member().equals(entry.writer().name())) {
             accept(own, entry); // the record may never arrive, and its writer could sign any value
         } else if (!progress.includes(entry.version())) {
             // A trusted copy advances only the trusted origins, and a full log may have no room for other records.
-            if (isNeeded && (trusted.isEmpty() || trusted.contains(id.origin()))) {
-                awaited.merge(id.origin(), id.number(), Math::max);
+            if (isNeeded && (trusted.isEmpty() || trusted.contains(entry.writer()))) {
+                awaited.merge(entry.writer(), entry.id().number(), Math::max);
             }
         } else if (isAbsent
                 && entry.isTombstone()
-                && entry.version().timestamp() <= other.progress().removedTimestamp()) {
+                && entry.timestamp() <= other.progress().removedTimestamp()) {
             accept(own, entry);
         } else {
             isComplete &= !isNeeded;

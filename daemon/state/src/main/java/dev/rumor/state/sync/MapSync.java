@@ -5,6 +5,7 @@ import dev.rumor.state.entry.InvalidStateException;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.KeyRange;
 import dev.rumor.state.entry.StateEvent;
+import dev.rumor.state.map.CopyTarget;
 import dev.rumor.state.map.MapProgress;
 import dev.rumor.state.map.StateMap;
 import dev.rumor.state.sync.SyncMessage.Answer;
@@ -32,35 +33,7 @@ public final class MapSync {
 
     private static final int MAX_RANGES = 64;
 
-    /// Receives the differences.
-    interface Target {
-
-        Entries entries();
-
-        List<StateEvent> merge(Content content, MapProgress other);
-
-        void advance(MapProgress other);
-    }
-
-    private record OwnMap(StateMap map) implements Target {
-
-        @Override
-        public Entries entries() {
-            return map.entries();
-        }
-
-        @Override
-        public List<StateEvent> merge(Content content, MapProgress other) {
-            return map.merge(content.from(), content.to(), content.entries(), other);
-        }
-
-        @Override
-        public void advance(MapProgress other) {
-            map.advance(other);
-        }
-    }
-
-    private final Target map;
+    private final CopyTarget map;
     private final long number;
     private final Deque<KeyRange> differing = new ArrayDeque<>();
 
@@ -68,11 +41,7 @@ public final class MapSync {
     private MapProgress progress;
 
     /// @param number identifies the messages of this comparison
-    public MapSync(StateMap map, long number) {
-        this(new OwnMap(map), number);
-    }
-
-    public MapSync(Target map, long number) {
+    public MapSync(CopyTarget map, long number) {
         this.map = map;
         this.number = number;
     }
@@ -98,7 +67,7 @@ public final class MapSync {
             progress = progress.withRemovalsOf(answer.progress());
         }
         for (Content content : answer.contents()) {
-            events.addAll(map.merge(content, progress));
+            events.addAll(map.merge(content.from(), content.to(), content.entries(), progress));
         }
         differing.addAll(answer.differing());
         List<KeyRange> next = new ArrayList<>();

@@ -3,6 +3,7 @@ package dev.rumor.state.sync;
 import dev.rumor.state.entry.Entries;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.StateEvent;
+import dev.rumor.state.map.CopyTarget;
 import dev.rumor.state.map.MapProgress;
 import dev.rumor.state.map.StateMap;
 import java.util.List;
@@ -10,7 +11,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /// The map of another member, as that member reports it. It shares all equal entries with the map of this node.
-final class ReportedMap implements MapSync.Target {
+final class ReportedMap implements CopyTarget {
 
     /// The memory of a key in the tree of entries and in the set of differing keys.
     private static final int KEY_BYTES = 112;
@@ -60,13 +61,13 @@ final class ReportedMap implements MapSync.Target {
     }
 
     @Override
-    public List<StateEvent> merge(SyncMessage.Content content, MapProgress other) {
+    public List<StateEvent> merge(String from, String to, List<KeyEntry> content, MapProgress other) {
         Entries before = entries;
-        for (KeyEntry own : entries.list(content.from(), content.to())) {
+        for (KeyEntry own : entries.list(from, to)) {
             entries = entries.without(own.key());
             differingKeys.add(own.key());
         }
-        for (KeyEntry received : content.entries()) {
+        for (KeyEntry received : content) {
             KeyEntry entry = share(share(received, previous), before);
             memory += KEY_BYTES + (entry == received ? entry.memory() : 0);
             entries = entries.with(entry);

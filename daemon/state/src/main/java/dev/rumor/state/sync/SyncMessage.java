@@ -12,7 +12,6 @@ import dev.rumor.state.entry.OriginProgress;
 import dev.rumor.state.map.ForgottenOrigins;
 import dev.rumor.state.map.LostRecords;
 import dev.rumor.state.map.MapProgress;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -71,13 +70,8 @@ public sealed interface SyncMessage {
                 if (progress != null) {
                     encode(encoder, progress);
                 }
-                encoder.number(contents.size());
-                for (Content content : contents) {
-                    encoder.text(content.from())
-                            .text(content.to())
-                            .number(content.entries().size());
-                    content.entries().forEach(encoder::entry);
-                }
+                encoder.list(
+                        contents, each -> encoder.text(each.from).text(each.to).list(each.entries, encoder::entry));
                 encode(encoder, differing);
             }
             case NotReady(long number) -> encoder.number(3).number(number);
@@ -91,10 +85,7 @@ public sealed interface SyncMessage {
     }
 
     private static void encode(Encoder encoder, List<KeyRange> ranges) {
-        encoder.number(ranges.size());
-        for (KeyRange range : ranges) {
-            encoder.text(range.from()).text(range.to()).fixed(range.hash());
-        }
+        encoder.list(ranges, each -> encoder.text(each.from()).text(each.to()).fixed(each.hash()));
     }
 
     /// The kinds 2 and 4 have forgotten origins, and 3 and 4 have lost records. Release 0.2 knows only 0 and 1.
@@ -146,11 +137,7 @@ public sealed interface SyncMessage {
     }
 
     private static List<KeyRange> decodeRanges(Decoder decoder) throws InvalidStateException {
-        List<KeyRange> ranges = new ArrayList<>();
-        for (long count = decoder.number(); count > 0; count--) {
-            ranges.add(new KeyRange(decoder.text(), decoder.text(), decoder.fixed()));
-        }
-        return ranges;
+        return decoder.list(decoder.number(), () -> new KeyRange(decoder.text(), decoder.text(), decoder.fixed()));
     }
 
     private static MapProgress decodeProgress(Decoder decoder) throws InvalidStateException {
@@ -171,16 +158,8 @@ public sealed interface SyncMessage {
     }
 
     private static List<Content> decodeContents(Decoder decoder) throws InvalidStateException {
-        List<Content> contents = new ArrayList<>();
-        for (long count = decoder.number(); count > 0; count--) {
-            String from = decoder.text();
-            String to = decoder.text();
-            List<KeyEntry> entries = new ArrayList<>();
-            for (long entryCount = decoder.number(); entryCount > 0; entryCount--) {
-                entries.add(decoder.entry());
-            }
-            contents.add(new Content(from, to, entries));
-        }
-        return contents;
+        return decoder.list(
+                decoder.number(),
+                () -> new Content(decoder.text(), decoder.text(), decoder.list(decoder.number(), decoder::entry)));
     }
 }

@@ -163,7 +163,7 @@ class CommitPlannerTest {
         update();
         endCommit(true);
 
-        assertThat(saved().list("")).map(KeyEntry::key).containsExactly("a", "b");
+        assertThat(saved().stream("").toList()).map(KeyEntry::key).containsExactly("a", "b");
     }
 
     @Test
@@ -196,7 +196,7 @@ class CommitPlannerTest {
         write("b", 1);
         host.stop();
 
-        assertThat(saved().list("")).hasSize(2);
+        assertThat(saved().stream("").toList()).hasSize(2);
     }
 
     // --- trims

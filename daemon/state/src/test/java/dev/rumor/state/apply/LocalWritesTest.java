@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.state.TestNode;
 import dev.rumor.state.TestNode.Logged;
+import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.Preparation;
 import dev.rumor.state.entry.Preparation.ConditionFailed;
@@ -20,7 +21,7 @@ class LocalWritesTest {
     private final TestNode a = new TestNode("a");
 
     private Preparation prepare(Draft... drafts) {
-        return a.writes.prepare(List.of(drafts), a.now);
+        return a.writes.prepare(List.of(drafts), Attributes.NONE, a.now);
     }
 
     private static Draft put(String key, int size) {
@@ -39,18 +40,18 @@ class LocalWritesTest {
 
     @Test
     void a_change_can_require_that_the_key_does_not_exist() {
-        String id = a.write(put("k", 1).ifAbsent()).id().toString();
-        assertThat(prepare(put("k", 1).ifAbsent())).isEqualTo(new ConditionFailed("k", id));
+        String id = a.write(put("k", 1).ifMatch(Draft.ABSENT)).id().toString();
+        assertThat(prepare(put("k", 1).ifMatch(Draft.ABSENT))).isEqualTo(new ConditionFailed("k", id));
         a.delete("k");
-        assertThat(prepare(put("k", 1).ifAbsent())).isInstanceOf(Ready.class);
+        assertThat(prepare(put("k", 1).ifMatch(Draft.ABSENT))).isInstanceOf(Ready.class);
     }
 
     @Test
     void a_condition_fails_while_another_write_of_the_key_is_not_finished() {
-        StateRecord first = ((Ready) prepare(put("k", 1).ifAbsent())).record();
-        assertThat(prepare(put("k", 1).ifAbsent())).isEqualTo(new ConditionFailed("k", null));
+        StateRecord first = ((Ready) prepare(put("k", 1).ifMatch(Draft.ABSENT))).record();
+        assertThat(prepare(put("k", 1).ifMatch(Draft.ABSENT))).isEqualTo(new ConditionFailed("k", null));
         a.writes.finish(first);
-        assertThat(prepare(put("k", 1).ifAbsent())).isInstanceOf(Ready.class);
+        assertThat(prepare(put("k", 1).ifMatch(Draft.ABSENT))).isInstanceOf(Ready.class);
     }
 
     @Test
@@ -137,7 +138,7 @@ class LocalWritesTest {
         b.receive(a.write(keys(0, 10_000, 1)));
         TestNode c = new TestNode("c");
         b.receive(c.write(keys(10_000, 20_000, 1)));
-        assertThat(b.map.list("")).hasSize(20_000);
+        assertThat(b.map.stream("").toList()).hasSize(20_000);
     }
 
     // --- timestamps
@@ -158,7 +159,7 @@ class LocalWritesTest {
         TestNode ahead = new TestNode("b");
         ahead.now += 3_600_000;
         ahead.put("k", "copied");
-        a.map.write(ahead.map.list(""));
+        a.map.write(ahead.map.stream("").toList());
         assertThat(new StateMap(a.map.snapshot()).latestTimestamp()).isEqualTo(ahead.map.latestTimestamp());
         a.put("k", "new");
         assertThat(a.get("k")).isEqualTo("new");

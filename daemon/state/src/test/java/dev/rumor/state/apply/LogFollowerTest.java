@@ -61,7 +61,9 @@ class LogFollowerTest {
     void a_number_that_the_log_lacks_hides_no_record(long copied) {
         map.skip(WRITER, copied);
         start(10, 20);
-        assertThat(host.replica.map().list("")).extracting(KeyEntry::key).containsExactly("k10", "k20");
+        assertThat(host.replica.map().stream("").toList())
+                .extracting(KeyEntry::key)
+                .containsExactly("k10", "k20");
     }
 
     @Test

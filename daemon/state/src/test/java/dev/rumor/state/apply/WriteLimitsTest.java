@@ -3,6 +3,7 @@ package dev.rumor.state.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.Limits;
 import dev.rumor.state.entry.Preparation;
@@ -36,7 +37,7 @@ class WriteLimitsTest {
 
     /// Returns the reason of a refusal, or an empty string.
     private String write(Draft... drafts) {
-        Preparation result = writes.prepare(List.of(drafts), 1);
+        Preparation result = writes.prepare(List.of(drafts), Attributes.NONE, 1);
         if (result instanceof Preparation.Ready(StateRecord record)) {
             map.apply(new StateRecordId(ORIGIN, ++number), 0, record);
             writes.finish(record);
@@ -112,7 +113,7 @@ class WriteLimitsTest {
     @Test
     void writes_that_wait_for_the_disk_count() {
         start(1_000, 1 << 20, 10_000);
-        Preparation first = writes.prepare(List.of(put("a", 6_000)), 1);
+        Preparation first = writes.prepare(List.of(put("a", 6_000)), Attributes.NONE, 1);
         assertThat(write(put("b", 6_000))).contains("this node has a capacity of 10000 bytes");
         writes.finish(((Preparation.Ready) first).record());
         assertThat(write(put("b", 6_000))).isEmpty();
@@ -122,7 +123,11 @@ class WriteLimitsTest {
     void a_refusal_names_the_smallest_member_that_can_hold_the_existing_keys() {
         start(1_000, 1 << 20, 1 << 20);
         write(put("a", 6_000));
-        writes.limits().setCapacities(1 << 20, new TreeMap<>(Map.of(2_000L, "tiny", 10_000L, "small", 11_000L, "mid")));
+        writes.limits()
+                .setCapacities(
+                        1 << 20,
+                        new TreeMap<>(Map.of(2_000L, "tiny", 10_000L, "small", 11_000L, "mid")),
+                        new TreeMap<>());
         assertThat(write(put("b", 1_000))).isEmpty();
         assertThat(write(put("c", 6_000)))
                 .contains("the member small has a capacity of 10000 bytes", "--ignore-capacity-of small");

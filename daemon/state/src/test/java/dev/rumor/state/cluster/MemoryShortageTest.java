@@ -114,7 +114,7 @@ class MemoryShortageTest {
         }
 
         List<String> keys() {
-            return replica.map().list("").stream().map(KeyEntry::key).toList();
+            return replica.map().stream("").toList().stream().map(KeyEntry::key).toList();
         }
 
         @Override

@@ -14,7 +14,14 @@ class EntriesTest {
     private static KeyEntry entry(String key, int number) {
         WriteVersion version = new WriteVersion(number, new StateRecordId(new Origin("a", 1), number));
         return new KeyEntry(
-                key, version, 0, new byte[number % 10], Lifetime.PERMANENT, false, new Writes(0, List.of(version)));
+                key,
+                version,
+                0,
+                new byte[number % 10],
+                Lifetime.PERMANENT,
+                false,
+                new Writes(0, List.of(version)),
+                Attributes.NONE);
     }
 
     @Test

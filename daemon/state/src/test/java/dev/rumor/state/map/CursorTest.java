@@ -39,7 +39,7 @@ public class CursorTest {
 
         private static Map<String, String> valuesOf(StateMap map) {
             Map<String, String> values = new TreeMap<>();
-            map.list("").forEach(entry -> values.put(entry.key(), TestNode.text(entry)));
+            map.stream("").toList().forEach(entry -> values.put(entry.key(), TestNode.text(entry)));
             return values;
         }
 
@@ -61,7 +61,7 @@ public class CursorTest {
     void a_map_that_has_given_up_the_record_of_a_watched_value_sends_a_reset() {
         long lost = a.write(put("lost", Lifetime.WHILE_UP)).id().number();
         Watcher watcher = Watcher.of(a.map);
-        b.map.expire(a.now + 1_000);
+        b.map.expire(ExpiryTime.confirmed(a.now + 1_000));
         b.map.giveUp(a.origin, lost);
         watcher.assertIsResetAt(b.map);
     }
@@ -104,9 +104,9 @@ public class CursorTest {
     @Test
     void an_expiry_before_the_cursor_is_not_repeated() {
         a.write(put("old", Lifetime.until(a.now + 1)), put("new", Lifetime.until(a.now + 2)));
-        a.map.expire(a.now + 1);
+        a.map.expire(ExpiryTime.confirmed(a.now + 1));
         Watcher watcher = Watcher.of(a.map);
-        a.map.expire(a.now + 2);
+        a.map.expire(ExpiryTime.confirmed(a.now + 2));
         assertThat(a.map.snapshot().changesSince(watcher.cursor(), ""))
                 .extracting(KeyEntry::key)
                 .containsExactly("new");
@@ -126,7 +126,7 @@ public class CursorTest {
     void a_forgotten_expiry_needs_a_reset_also_after_a_restart_or_a_copy() throws InvalidStateException {
         a.write(put("k", Lifetime.until(5_000)));
         Watcher watcher = Watcher.of(a.map);
-        a.map.expire(5_000);
+        a.map.expire(ExpiryTime.confirmed(5_000));
         watcher.assertResumesAt(a.map);
 
         a.removeTombstones(a);
@@ -156,12 +156,12 @@ public class CursorTest {
         a.write(put("service", Lifetime.WHILE_UP), put("long", Lifetime.until(9_000)));
         a.write(put("short", Lifetime.until(5_000)));
         a.receive(c.write(put("left", Lifetime.WHILE_UP)));
-        a.map.expire(5_000);
+        a.map.expire(ExpiryTime.confirmed(5_000));
         a.map.setPresence(c.origin, WriterState.COMPLETE);
         Watcher watcher = Watcher.of(a.map);
         a.removeTombstones(a);
         a.write(put("new", Lifetime.until(9_000)));
-        assertThat(a.map.size()).isEqualTo(3);
+        assertThat(a.map.entries().size()).isEqualTo(3);
         watcher.assertResumesAt(a.map);
     }
 
@@ -186,7 +186,7 @@ public class CursorTest {
 
         a.map.setClusterVersion(ClusterVersion.V0_3);
         watcher.assertResumesAt(restart(restart(a.map)));
-        a.map.expire(9_000);
+        a.map.expire(ExpiryTime.confirmed(9_000));
         a.removeTombstones(a);
         watcher.assertIsResetAt(restart(a.map));
     }
@@ -196,7 +196,7 @@ public class CursorTest {
         a.write(put("k", Lifetime.until(5_000)));
         Watcher old = new Watcher(a.map.versionVector(), Map.of("k", "k"));
         a.put("new", "1");
-        a.map.expire(5_000);
+        a.map.expire(ExpiryTime.confirmed(5_000));
         old.assertResumesAt(a.map);
         a.removeTombstones(a);
         old.assertIsResetAt(a.map);

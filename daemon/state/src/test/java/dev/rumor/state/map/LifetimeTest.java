@@ -27,12 +27,12 @@ class LifetimeTest {
         a.write(put("k", Lifetime.until(5_000)), put("l", Lifetime.until(6_000)));
         a.takeChanges();
         assertThat(a.map.nextExpiry()).isEqualTo(5_000);
-        assertThat(a.map.expire(4_999)).isEmpty();
-        a.events.addAll(a.map.expire(5_000));
+        assertThat(a.map.expire(ExpiryTime.confirmed(4_999))).isEmpty();
+        a.events.addAll(a.map.expire(ExpiryTime.confirmed(5_000)));
         assertThat(a.takeChanges()).containsExactly("k: x -> null");
         assertThat(a.values()).containsExactly("l=x");
         assertThat(a.map.nextExpiry()).isEqualTo(6_000);
-        a.map.expire(6_000);
+        a.map.expire(ExpiryTime.confirmed(6_000));
         assertThat(a.map.nextExpiry()).isEqualTo(Lifetime.NEVER);
     }
 
@@ -41,7 +41,7 @@ class LifetimeTest {
         Logged older = b.put("k", "old");
         a.now += 1;
         a.write(put("k", Lifetime.until(5_000)));
-        a.map.expire(5_000);
+        a.map.expire(ExpiryTime.confirmed(5_000));
         a.receive(older);
         assertThat(a.get("k")).isNull();
     }
@@ -49,7 +49,7 @@ class LifetimeTest {
     @Test
     void an_expired_value_is_not_visible_when_it_arrives_late() {
         Logged write = a.write(put("k", Lifetime.until(5_000)));
-        b.map.expire(5_000);
+        b.map.expire(ExpiryTime.confirmed(5_000));
         b.receive(write);
         assertThat(b.events).isEmpty();
         assertThat(b.get("k")).isNull();
@@ -60,14 +60,14 @@ class LifetimeTest {
         a.write(put("k", Lifetime.until(5_000)));
         a.put("k", "permanent");
         assertThat(a.map.nextExpiry()).isEqualTo(Lifetime.NEVER);
-        a.map.expire(5_000);
+        a.map.expire(ExpiryTime.confirmed(5_000));
         assertThat(a.get("k")).isEqualTo("permanent");
     }
 
     @Test
     void replacing_an_expired_value_is_not_a_conflict() {
         a.write(put("k", Lifetime.until(5_000)));
-        a.map.expire(5_000);
+        a.map.expire(ExpiryTime.confirmed(5_000));
         a.receive(b.put("k", "new"));
         assertThat(a.conflicts()).isEmpty();
     }
@@ -117,7 +117,7 @@ class LifetimeTest {
     void a_reader_that_continues_gets_all_keys_with_a_lifetime() {
         a.write(put("expired", Lifetime.until(5_000)), put("valid", Lifetime.until(6_000)));
         a.put("permanent", "x");
-        a.map.expire(5_000);
+        a.map.expire(ExpiryTime.confirmed(5_000));
         assertThat(a.map.snapshot().changesSince(a.map.versionVector(), ""))
                 .extracting(KeyEntry::key, KeyEntry::isVisible)
                 .containsExactly(tuple("expired", false), tuple("valid", true));

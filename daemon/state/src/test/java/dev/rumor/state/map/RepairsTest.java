@@ -7,6 +7,7 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.TestNode;
+import dev.rumor.state.entry.Draft;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -49,7 +50,7 @@ class RepairsTest {
         b.syncFrom(a);
         a.put("later", "1");
 
-        a.receive(b.write(RepairNotice.draft()));
+        a.receive(b.write(Draft.put(StateMap.REPAIR_NOTICE, new byte[0])));
 
         assertThat(a.map.snapshot().canResume(cursor)).isFalse();
     }

@@ -158,9 +158,9 @@ class ResumeTest {
         assertResumesWithTheDeletion();
 
         run(11);
-        assertThat(own.map.hash()).isEqualTo(writer.map.hash());
+        assertThat(own.map.entries().hash()).isEqualTo(writer.map.entries().hash());
         assertThat(own.map.snapshot().canResume(cursor)).isFalse();
-        assertThat(writer.map.size()).isZero();
+        assertThat(writer.map.entries().size()).isZero();
         assertThat(problems).isEmpty();
     }
 
@@ -189,10 +189,11 @@ class ResumeTest {
     @Test
     void a_map_near_a_limit_removes_the_tombstone_at_once() {
         deleteEverywhere();
-        for (Limits limits : List.of(new Limits(2, 1 << 20, 100), new Limits(1_000, own.map.cost(), 100))) {
+        for (Limits limits : List.of(
+                new Limits(2, 1 << 20, 100), new Limits(1_000, own.map.entries().cost(), 100))) {
             start(new StateMap(own.map.snapshot()), limits);
             run(5);
-            assertThat(replica.map().size()).isZero();
+            assertThat(replica.map().entries().size()).isZero();
         }
     }
 

@@ -8,6 +8,7 @@ import dev.rumor.protocol.log.Run;
 import dev.rumor.state.TestNode;
 import dev.rumor.state.TestNode.Logged;
 import dev.rumor.state.apply.LocalWrites;
+import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Change;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.KeyEntry;
@@ -96,7 +97,7 @@ final class SimulatedCluster {
         }
 
         void prepare(List<Draft> drafts) {
-            if (writes.prepare(drafts, now()) instanceof Preparation.Ready ready) {
+            if (writes.prepare(drafts, Attributes.NONE, now()) instanceof Preparation.Ready ready) {
                 knowledge.put(ready.record(), map.versionVector());
                 unwritten.add(ready.record());
             }
@@ -261,7 +262,7 @@ final class SimulatedCluster {
             case 5 -> node.save();
             case 6 -> node.restart();
             case 7, 8, 9 -> node.copyState(randomMember());
-            case 10 -> check(node.map.expire(node.now()));
+            case 10 -> check(node.map.expire(ExpiryTime.confirmed(node.now())));
             default -> check(node.map.setPresence(randomMember().origin, WriterState.UNREACHABLE));
         }
     }
@@ -301,7 +302,7 @@ final class SimulatedCluster {
     void settle() {
         for (int round = 0; round < 4; round++) {
             for (Node node : members) {
-                check(node.map.expire(END));
+                check(node.map.expire(ExpiryTime.confirmed(END)));
                 node.removeTombstones();
                 while (!node.unwritten.isEmpty()) {
                     node.write();
@@ -328,7 +329,7 @@ final class SimulatedCluster {
         List<String> values =
                 expected.values().stream().map(SimulatedCluster::describe).toList();
         for (Node node : members) {
-            assertThat(node.map.list("").stream()
+            assertThat(node.map.stream("").toList().stream()
                             .map(SimulatedCluster::describe)
                             .toList())
                     .isEqualTo(values);
@@ -353,7 +354,14 @@ final class SimulatedCluster {
                 WriteVersion version = new WriteVersion(each.record().timestamp(), each.id());
                 for (Change change : each.record().changes()) {
                     writes.add(new KeyEntry(
-                            change.key(), version, 0, change.value(), change.lifetime(), false, change.seen()));
+                            change.key(),
+                            version,
+                            0,
+                            change.value(),
+                            change.lifetime(),
+                            false,
+                            change.seen(),
+                            Attributes.NONE));
                 }
             }
         });

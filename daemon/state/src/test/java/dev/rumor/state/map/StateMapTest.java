@@ -34,7 +34,7 @@ class StateMapTest {
         b.receive(first);
         assertThat(a.get("k")).isEqualTo("2");
         assertThat(b.get("k")).isEqualTo("2");
-        assertThat(a.map.hash()).isEqualTo(b.map.hash());
+        assertThat(a.map.entries().hash()).isEqualTo(b.map.entries().hash());
     }
 
     @Test
@@ -87,7 +87,7 @@ class StateMapTest {
     @Test
     void a_record_changes_several_keys() {
         b.receive(a.write(Draft.put("y", new byte[1]), Draft.put("x", new byte[1])));
-        assertThat(b.map.list("")).extracting(KeyEntry::key).containsExactly("x", "y");
+        assertThat(b.map.stream("").toList()).extracting(KeyEntry::key).containsExactly("x", "y");
         assertThat(b.takeChanges()).hasSize(2);
     }
 
@@ -96,7 +96,7 @@ class StateMapTest {
         AtomicReference<String> problem = new AtomicReference<>();
         Thread reader = new Thread(() -> {
             while (problem.get() == null) {
-                List<KeyEntry> entries = a.map.list("");
+                List<KeyEntry> entries = a.map.stream("").toList();
                 if (entries.size() == 2
                         && !entries.getFirst()
                                 .version()
@@ -119,7 +119,7 @@ class StateMapTest {
         for (String key : new String[] {"a", "a/", "a/1", "a/2", "a0", "b"}) {
             a.put(key, key);
         }
-        assertThat(a.map.list("a/")).extracting(KeyEntry::key).containsExactly("a/", "a/1", "a/2");
+        assertThat(a.map.stream("a/").toList()).extracting(KeyEntry::key).containsExactly("a/", "a/1", "a/2");
     }
 
     // --- conflicts
@@ -348,7 +348,7 @@ class StateMapTest {
         c.receive(new Logged(new StateRecordId(target, moved.id().number()), moved.clock(), moved.record()));
         assertThat(b.get("k")).isEqualTo("original");
         assertThat(c.get("k")).isEqualTo("original");
-        assertThat(b.map.hash()).isEqualTo(c.map.hash());
+        assertThat(b.map.entries().hash()).isEqualTo(c.map.entries().hash());
         assertThat(b.conflicts()).containsExactly("copy < original");
     }
 }

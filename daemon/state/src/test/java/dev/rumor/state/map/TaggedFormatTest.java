@@ -94,12 +94,12 @@ class TaggedFormatTest {
     @Test
     void clients_do_not_see_system_keys() throws InvalidStateException {
         StateMap map = apply(RECORD.encode());
-        assertThat(map.list("")).extracting(KeyEntry::key).containsExactly("k");
+        assertThat(map.stream("").toList()).extracting(KeyEntry::key).containsExactly("k");
         assertThat(map.stream("")).extracting(KeyEntry::key).containsExactly("k");
         assertThat(map.snapshot().changesSince(new TreeMap<>(), ""))
                 .extracting(KeyEntry::key)
                 .containsExactly("k");
-        assertThat(map.list(SystemKeys.of(""))).isEmpty();
+        assertThat(map.stream(SystemKeys.of("")).toList()).isEmpty();
         assertThat(map.get(SystemKeys.of("s"))).isNull();
     }
 
@@ -108,10 +108,10 @@ class TaggedFormatTest {
         LocalWrites writes = new LocalWrites(new StateMap(), TestNode.LIMITS);
         Draft plain = Draft.put("k", new byte[1]);
         List<Preparation> prepared = List.of(
-                writes.prepare(List.of(plain), 1),
+                writes.prepare(List.of(plain), Attributes.NONE, 1),
                 writes.prepare(List.of(plain), OF_RECORD, 1),
-                writes.prepare(List.of(plain.with(Attributes.NONE.withFlags(1))), 1),
-                writes.prepare(List.of(Draft.delete(SystemKeys.of("s"))), 1));
+                writes.prepare(List.of(plain.with(Attributes.NONE.withFlags(1))), Attributes.NONE, 1),
+                writes.prepare(List.of(Draft.delete(SystemKeys.of("s"))), Attributes.NONE, 1));
         assertThat(prepared)
                 .extracting(each -> ((Preparation.Ready) each).record().clusterVersion())
                 .containsExactly(ClusterVersion.V0_2, ClusterVersion.V0_3, ClusterVersion.V0_3, ClusterVersion.V0_3);
@@ -139,7 +139,8 @@ class TaggedFormatTest {
             } catch (InvalidStateException refused) {
                 continue;
             }
-            assertThat(TestNode.restart(map).hash()).isEqualTo(map.hash());
+            assertThat(TestNode.restart(map).entries().hash())
+                    .isEqualTo(map.entries().hash());
             decoded++;
         }
         assertThat(decoded).isBetween(1_000, 19_000);

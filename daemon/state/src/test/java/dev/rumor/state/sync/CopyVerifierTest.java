@@ -244,7 +244,7 @@ class CopyVerifierTest {
         Stream.of(attacker, victim).forEach(each -> each.receiveAll(writer));
         TestNode beforeTheLoss = new TestNode("writer");
         beforeTheLoss.put("key", "true");
-        victim.receive(beforeTheLoss.write(new Draft(key, new byte[] {'1'}, Lifetime.WHILE_UP, null)));
+        victim.receive(beforeTheLoss.write(Draft.put(key, new byte[] {'1'}).with(Lifetime.WHILE_UP)));
         long last = victim.map.applied(writer.origin);
         Stream.of(writer, honest, attacker).forEach(each -> each.map.skip(writer.origin, last));
     }

@@ -28,7 +28,7 @@ class MapAgreementTest {
         source.apply(new StateRecordId(WRITER, LOG_END + 1), 1, new StateRecord(1, List.of(change)));
         StateMap own = new StateMap();
         ReportedMap reported = new ReportedMap(member, own);
-        reported.merge(new SyncMessage.Content("a", "z", List.of(source.find("key"))), source.progress());
+        reported.merge("a", "z", List.of(source.find("key")), source.progress());
         reported.advance(source.progress());
         return new MapAgreement(
                 own, reported, new ReportedMap("this node", own), Set.of(WRITER), _ -> LOG_END, List.of()::contains);
@@ -65,7 +65,7 @@ class MapAgreementTest {
         source.apply(id, 1, new StateRecord(id.number(), List.of(change)));
         source.skip(WRITER, LOG_END);
         ReportedMap reported = new ReportedMap(member, own);
-        reported.merge(new SyncMessage.Content("a", "z", List.of(source.find("key"))), source.progress());
+        reported.merge("a", "z", List.of(source.find("key")), source.progress());
         reported.advance(source.progress());
         return reported;
     }

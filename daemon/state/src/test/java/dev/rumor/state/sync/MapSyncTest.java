@@ -60,7 +60,7 @@ class MapSyncTest {
         a.put("between", "new");
         assertThat(b.syncFrom(a)).isLessThan(6);
         assertThat(b.takeChanges()).hasSize(2);
-        assertThat(b.map.hash()).isEqualTo(a.map.hash());
+        assertThat(b.map.entries().hash()).isEqualTo(a.map.entries().hash());
     }
 
     @Test
@@ -76,7 +76,7 @@ class MapSyncTest {
         assertThat(b.map.versionVector()).isEmpty();
         b.syncFrom(a);
         assertThat(b.takeChanges()).hasSizeLessThan(5_000 - received + 20);
-        assertThat(b.map.hash()).isEqualTo(a.map.hash());
+        assertThat(b.map.entries().hash()).isEqualTo(a.map.entries().hash());
     }
 
     @Test
@@ -165,12 +165,12 @@ class MapSyncTest {
         c.map.removeTombstones();
         c.receiveAll(b);
         assertThat(c.map.versionVector()).isEqualTo(a.map.versionVector());
-        assertThat(c.map.hash()).isNotEqualTo(a.map.hash());
+        assertThat(c.map.entries().hash()).isNotEqualTo(a.map.entries().hash());
         c.syncFrom(a);
         a.syncFrom(c);
         assertThat(a.get("k")).isNull();
         assertThat(c.get("k")).isNull();
-        assertThat(c.map.hash()).isEqualTo(a.map.hash());
+        assertThat(c.map.entries().hash()).isEqualTo(a.map.entries().hash());
     }
 
     // --- invalid data

@@ -19,7 +19,7 @@ class UnconfirmedEntriesTest {
 
     private MapAgreement compareWithEmptyMap(String reporter) {
         ReportedMap reported = new ReportedMap(reporter, own);
-        reported.merge(new SyncMessage.Content("a", "z", List.of(writer.map.find("key"))), writer.map.progress());
+        reported.merge("a", "z", List.of(writer.map.find("key")), writer.map.progress());
         reported.advance(writer.map.progress());
         return new MapAgreement(own, reported, new ReportedMap("other", own), Set.of(), _ -> 0, _ -> false);
     }
