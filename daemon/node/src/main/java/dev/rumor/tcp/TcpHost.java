@@ -213,7 +213,7 @@ public final class TcpHost implements NodeLoop {
             Event.Started started = host.store.open(System.currentTimeMillis());
             host.rollouts = new LocalRollouts(options.name(), options.cluster(), host.loop, host.log);
             host.keys = new KeyValues(
-                    options.keys(), host.store, host.subscriptions, host.requests, host.loop, host.keyNode());
+                    options.keys(), started, host.store, host.subscriptions, host.requests, host.loop, host.keyNode());
             CheckProbe probe = new CheckProbe(loops.forClients(), loops.transport.clientChannel());
             host.api = new NodeRequests(
                     host,

@@ -54,7 +54,10 @@ final class SimulatedKeyStorage {
             StoredKeys.create(store, notes.encode(), options.mustJoin() ? host.wallMillis() : 0);
             store.commit();
         }
-        StoredKeys.Saved saved = keys.load(options.limits().maxOwnMemory());
+        long memory = options.limits().maxOwnMemory();
+        StoredKeys.Saved saved = host.runsRelease02()
+                ? keys.load(memory)
+                : ClusterNotes.load(keys, memory, host.disk().start(host.wallMillis()));
         store.refuseCommitsWhile(() -> process.store().isFull() || host.refusesCommits());
         Commit.Notes none = new Commit.Notes(ClusterNotes.NONE.encode(), new byte[0], false);
         return host.runsRelease02() ? new StoredKeys.Saved(saved.map(), none) : saved;

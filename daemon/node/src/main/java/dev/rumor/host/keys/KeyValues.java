@@ -112,9 +112,10 @@ public final class KeyValues {
 
     /// Loads the saved map, so this can take some seconds. Do not call it on the event loop.
     ///
-    /// @param store was opened before
+    /// @param started the result of opening the store
     public KeyValues(
             Options options,
+            Event.Started started,
             Store store,
             Subscriptions subscriptions,
             RequestHandler requests,
@@ -126,7 +127,7 @@ public final class KeyValues {
         this.requests = requests;
         this.node = node;
         this.options = options;
-        this.host = new ReplicaHost(options, store, logs, loop, node, new Updates());
+        this.host = new ReplicaHost(options, started, store, logs, loop, node, new Updates());
         this.replica = host.replica();
         StateMap map = replica.map();
         this.history = new KeyHistory(replica.history(), host.storage(), loop, host::commit);

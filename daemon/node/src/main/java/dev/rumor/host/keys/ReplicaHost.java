@@ -81,6 +81,7 @@ final class ReplicaHost implements ReplicaInputs {
     /// Loads the keys, so this can take some seconds. Do not call it on the event loop.
     ReplicaHost(
             KeyValues.Options options,
+            Event.Started started,
             Store store,
             ReadableLogs logs,
             ScheduledExecutorService loop,
@@ -106,7 +107,8 @@ final class ReplicaHost implements ReplicaInputs {
         this.storage =
                 new KeyStorage(history.directory(), settings.history(), options.mustJoin(), store, history.log());
         this.replica = new Replica(
-                settings, this, node.rollouts(), storage.load(options.limits().maxOwnMemory()));
+                settings, this, node.rollouts(), storage.load(options.limits().maxOwnMemory(), started));
+        lines.start(started);
     }
 
     Replica replica() {
@@ -122,9 +124,7 @@ final class ReplicaHost implements ReplicaInputs {
     /// Returns an event that the node must handle before this one, or null.
     @Nullable
     Event occurred(Event event) {
-        if (event instanceof Event.Started started) {
-            lines.start(started);
-        }
+
         if (ReplicaEvent.concerns(event)) {
             handle(new ReplicaEvent.Occurred(event), event instanceof Event.Stored);
         }

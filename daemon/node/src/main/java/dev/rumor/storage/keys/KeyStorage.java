@@ -1,6 +1,7 @@
 package dev.rumor.storage.keys;
 
 import dev.rumor.net.RateLimitedLog;
+import dev.rumor.protocol.Event;
 import dev.rumor.state.apply.Commit;
 import dev.rumor.state.apply.StoredKeys;
 import dev.rumor.state.cluster.ClusterNotes;
@@ -65,9 +66,9 @@ public final class KeyStorage {
     }
 
     /// Reads the disk, so do not call it on the event loop.
-    public StoredKeys.Saved load(long maxMemory) throws IOException {
+    public StoredKeys.Saved load(long maxMemory, Event.Started started) throws IOException {
         try {
-            return keys.load(maxMemory);
+            return ClusterNotes.load(keys, maxMemory, started);
         } catch (StoreException e) {
             rows.close();
             throw new IOException("the keys cannot be loaded: " + e.getMessage(), e);

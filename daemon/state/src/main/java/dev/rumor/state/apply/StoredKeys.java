@@ -81,6 +81,12 @@ public final class StoredKeys {
         return new byte[] {-1};
     }
 
+    /// Commits only the notes.
+    public void commit(Commit.Notes notes) {
+        write(store, notes);
+        store.commit();
+    }
+
     public static Commit.Notes notes(RowStore store) {
         return new Commit.Notes(
                 Objects.requireNonNullElse(store.get(Table.NOTES, CLUSTER), damaged()),

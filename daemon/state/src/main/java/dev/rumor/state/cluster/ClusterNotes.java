@@ -1,6 +1,10 @@
 package dev.rumor.state.cluster;
 
+import dev.rumor.protocol.Event;
+import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.state.apply.Commit;
+import dev.rumor.state.apply.StoredKeys;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Decoder;
 import dev.rumor.state.entry.Encoder;
@@ -48,6 +52,32 @@ public record ClusterNotes(
 
     public ClusterNotes with(Synchronised state) {
         return new ClusterNotes(state, contactMillis, clockCorrectionMillis, reachedMillis, hidden, origins);
+    }
+
+    /// Loads a store. In a directory of release 0.2, an active member counts as synchronised. The store must have this
+    /// decision before the node starts, because an unsynchronised node can become active before its next commit.
+    public static StoredKeys.Saved load(StoredKeys keys, long maxMemory, Event.Started started) {
+        StoredKeys.Saved saved = keys.load(maxMemory);
+        ClusterNotes notes = decodeOrNew(saved.notes().cluster());
+        if (notes.synchronised() != Synchronised.UNKNOWN) {
+            return saved;
+        }
+        boolean isActive = started.entries().stream()
+                .anyMatch(each -> each instanceof Member member
+                        && member.isActive()
+                        && member.origin().equals(started.origin().orElse(null)));
+        boolean knowsOthers = started.entries().stream()
+                        .map(each -> each.origin().name())
+                        .distinct()
+                        .count()
+                > 1;
+        byte[] decided = notes.with(isActive && knowsOthers ? Synchronised.YES : Synchronised.NO)
+                .encode();
+        keys.commit(new Commit.Notes(decided, saved.notes().rollouts(), false));
+        return new StoredKeys.Saved(
+                saved.map(),
+                new Commit.Notes(
+                        decided, saved.notes().rollouts(), saved.notes().areFinal()));
     }
 
     public static ClusterNotes decodeOrNew(byte[] bytes) {

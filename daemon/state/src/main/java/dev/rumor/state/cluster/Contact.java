@@ -2,7 +2,6 @@ package dev.rumor.state.cluster;
 
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Status;
-import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.protocol.message.Message.Refusal;
 import dev.rumor.protocol.version.ClusterVersion;
@@ -185,13 +184,11 @@ public final class Contact {
                 .filter(own -> started.entries().stream()
                         .anyMatch(each -> !each.origin().name().equals(own.name())))
                 .isPresent();
-        boolean wasActive = started.entries().stream()
-                .anyMatch(each -> each instanceof Member member
-                        && member.isActive()
-                        && member.origin().equals(started.origin().orElse(null)));
-        boolean wasSynchronised = before == Synchronised.YES || before == Synchronised.UNKNOWN && wasActive;
+
         isRestored = before == Synchronised.RESTORED && !knowsOthers;
-        state = knowsOthers && wasSynchronised || before == Synchronised.RESTORED ? State.SYNCHRONISED : state;
+        state = knowsOthers && before == Synchronised.YES || before == Synchronised.RESTORED
+                ? State.SYNCHRONISED
+                : state;
         state = before == Synchronised.LOST && !hasAllKeysInLog(started) ? State.LOST : state;
         if (note() != before && (isWaiting() || before == Synchronised.LOST)) {
             save();

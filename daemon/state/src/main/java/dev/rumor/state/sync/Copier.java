@@ -63,7 +63,7 @@ public final class Copier {
     public void unlinked(long link) {
         asked.remove(link);
         if (source == link) {
-            sync = null;
+            stop();
         }
     }
 
@@ -124,7 +124,9 @@ public final class Copier {
 
     /// Ends the copy if the member does not answer.
     public void expire() {
-        sync = context.nanos() >= deadline ? null : sync;
+        if (context.nanos() >= deadline) {
+            stop();
+        }
     }
 
     /// @return whether this map now contains everything that the other one had
@@ -134,8 +136,7 @@ public final class Copier {
             return false;
         }
         if (reported != null && !admit(answer)) {
-            sync = null;
-            reported = null;
+            stop();
             return false;
         }
         long before = memory();
@@ -167,8 +168,7 @@ public final class Copier {
                     "stopped copying the keys of " + reported.member() + ": this node has too little memory");
         }
         excess = reported == null || oversized.size() > 1 ? memory() : 0;
-        sync = null;
-        reported = null;
+        stop();
     }
 
     /// The memory at which an unconfirmed copy has stopped since [#restart], or 0.
@@ -192,8 +192,7 @@ public final class Copier {
 
     /// Ends the current copy, and releases its memory.
     public void cancel() {
-        sync = null;
-        reported = null;
+        stop();
         verifier.reset();
         restart();
     }
@@ -222,10 +221,17 @@ public final class Copier {
     }
 
     public void received(long link, SyncMessage.NotReady refusal) {
-        sync = isCurrent(link, refusal.number()) ? null : sync;
+        if (isCurrent(link, refusal.number())) {
+            stop();
+        }
     }
 
     private boolean isCurrent(long link, long number) {
         return sync != null && source == link && sync.number() == number;
+    }
+
+    private void stop() {
+        sync = null;
+        reported = null;
     }
 }

@@ -118,7 +118,7 @@ public sealed interface SyncMessage {
     private static SyncMessage decode(Decoder decoder) throws InvalidStateException {
         long kind = decoder.number();
         long number = decoder.number();
-        return switch ((int) kind) {
+        return switch ((int) Math.min(kind, Integer.MAX_VALUE)) {
             case 1 ->
                 new Request(
                         number,

@@ -3,9 +3,12 @@ package dev.rumor.state.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.protocol.Effect;
+import dev.rumor.protocol.Event;
 import dev.rumor.state.TestReplicaHost;
 import dev.rumor.state.apply.StoredKeys;
 import dev.rumor.state.cluster.ClusterNotes.Synchronised;
+import dev.rumor.state.store.MemoryRowStore;
+import dev.rumor.state.store.RowStore;
 import org.junit.jupiter.api.Test;
 
 class ContactTest {
@@ -20,5 +23,16 @@ class ContactTest {
         assertThat(ClusterNotes.decodeOrNew(StoredKeys.notes(host.store).cluster())
                         .synchronised())
                 .isEqualTo(Synchronised.YES);
+    }
+
+    /// The node could otherwise become active, crash before its first commit, and then count as synchronised.
+    @Test
+    void the_store_says_whether_a_directory_of_release_0_2_is_synchronised_before_the_node_starts() {
+        RowStore store = new MemoryRowStore();
+        StoredKeys.create(store, ClusterNotes.NONE.encode(), 0);
+        store.commit();
+        ClusterNotes.load(new StoredKeys(store, true, TestReplicaHost.HISTORY, text -> {}), 1, Event.Started.empty(1));
+        store.rollback();
+        assertThat(ClusterNotes.decodeOrNew(StoredKeys.notes(store).cluster())).isEqualTo(ClusterNotes.NEW);
     }
 }
