@@ -276,6 +276,7 @@
               <target>
                 <delete dir="${project.build.directory}/lib"/>
                 <delete dir="${project.build.directory}/licenses"/>
+                <delete dir="${project.build.directory}/native"/>
               </target>
             </configuration>
           </execution>
@@ -289,6 +290,13 @@
             </goals>
             <configuration>
               <target>
+                <!-- The libraries of SQLite, so that a start needs no temporary directory. Rumor does not run on Windows,
+                     and Java 25 does not run on 32-bit x86. -->
+                <unzip src="${project.build.directory}/lib/sqlite-jdbc-${sqlite.version}.jar"
+                       dest="${project.build.directory}/native">
+                  <patternset includes="org/sqlite/native/*/*/lib*" excludes="**/x86/* **/arm/* **/armv6/*"/>
+                  <cutdirsmapper dirs="3"/>
+                </unzip>
                 <exec executable="sh" failonerror="false" failifexecutionfails="false" timeout="600000">
                   <arg file="../rumor"/>
                   <arg value="create-caches"/>

@@ -21,9 +21,9 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <!-- Without java.desktop and java.sql, which jdeps also lists: only unused parts of Micrometer need them.
+    <!-- Without java.desktop, which jdeps also lists: only unused parts of Micrometer need it.
          jdeps does not list jdk.naming.dns and jdk.net, because Java loads them by name. -->
-    <runtime.modules>java.logging,java.management,java.naming,java.xml,jdk.jfr,jdk.management,jdk.naming.dns,jdk.net,jdk.unsupported</runtime.modules>
+    <runtime.modules>java.logging,java.management,java.naming,java.sql,java.xml,jdk.jfr,jdk.management,jdk.naming.dns,jdk.net,jdk.unsupported</runtime.modules>
     <portable>${project.build.directory}/portable</portable>
     <program>${project.build.directory}/program</program>
     <runtime>${project.build.directory}/runtime</runtime>
@@ -275,16 +275,23 @@
             <configuration>
               <target>
                 <copy todir="${portable}">
-                  <fileset dir="../daemon/target" includes="rumor.jar lib/*.jar licenses/THIRD-PARTY.txt">
+                  <fileset dir="../daemon/target" includes="rumor.jar lib/*.jar native/** licenses/THIRD-PARTY.txt"
+                           excludes="lib/sqlite-jdbc-*.jar">
                     <filename regex="${netty.unused}" negate="true"/>
                   </fileset>
                 </copy>
+                <!-- Without its libraries, which are in the directory `native`. Entries for directories would have the
+                     time of the build. -->
+                <zip destfile="${portable}/lib/sqlite-jdbc-${sqlite.version}.jar" filesonly="true">
+                  <zipfileset src="../daemon/target/lib/sqlite-jdbc-${sqlite.version}.jar" excludes="org/sqlite/native/**"/>
+                </zip>
                 <copy todir="${portable}/licenses" includeemptydirs="false">
                   <fileset dir="../daemon/target/licenses" excludes="**/*.proto">
                     <filename regex="${netty.unused}" negate="true"/>
                   </fileset>
-                  <regexpmapper from="^([^/]+)-jar/(META-INF/)?(.+)$$" to="\1/\3"/>
+                  <regexpmapper from="^([^/]+)-jar/(META-INF/(maven/[^/]+/[^/]+/)?)?(.+)$$" to="\1/\4"/>
                 </copy>
+                <copy file="licenses/sqlite.txt" tofile="${portable}/licenses/sqlite-jdbc/NOTICE"/>
                 <!-- Netty includes its notices only in the jars for QUIC. -->
                 <copy todir="${portable}/licenses/netty">
                   <fileset dir="../daemon/target/licenses/netty-codec-native-quic-linux-x86_64-jar/META-INF"/>
@@ -313,7 +320,8 @@
                   </filterchain>
                 </copy>
                 <copy todir="${program}">
-                  <fileset dir="${portable}" excludes="lib/*-osx-*.jar lib/*-linux-aarch_64.jar lib/*-riscv64.jar"/>
+                  <fileset dir="${portable}" excludes="lib/*-osx-*.jar lib/*-linux-aarch_64.jar lib/*-riscv64.jar native/**"/>
+                  <fileset dir="${portable}" includes="native/Linux/x86_64/*"/>
                 </copy>
                 <!-- A start-up cache records the time of each jar, and the packages contain this time. -->
                 <touch datetime="${project.build.outputTimestamp}" pattern="yyyy-MM-dd'T'HH:mm:ssX">

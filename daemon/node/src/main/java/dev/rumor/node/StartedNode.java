@@ -112,6 +112,7 @@ final class StartedNode {
                 Files.deleteIfExists(directory.path().resolve(Token.LOCAL_FILE));
             }
             Format1Migration.runIfNeeded(options, Runtime.getRuntime().maxMemory());
+            SqliteLibrary.load(directory.path());
             new KeyMigration(directory).upgrade(config.keys().history().limits(), config.mustJoin());
             BiFunction<Consumer<Event>, Executor, Store> store =
                     (post, loop) -> new DurableStore(options, post, loop, observer);
