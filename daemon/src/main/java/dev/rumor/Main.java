@@ -74,6 +74,7 @@ public final class Main implements Runnable {
         commands.put("simulate", () -> SimulateCommand.commandLine(stdio));
         commands.put("bench", () -> BenchCommand.commandLine(new BenchCommand(stdio)));
         ClientCommands.of(stdio).forEach((name, command) -> commands.put(name, command::get));
+        commands.put("data", () -> DataCommand.commandLine(stdio, environment));
         commands.put("warm-up", () -> new WarmUpCommand());
         commands.put("completion", () -> new CompletionCommand(stdio));
         commands.put("version", () -> new VersionCommand());

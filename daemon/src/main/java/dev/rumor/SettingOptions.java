@@ -2,6 +2,7 @@ package dev.rumor;
 
 import dev.rumor.client.text.UserText;
 import dev.rumor.compat.program.Release01Program;
+import dev.rumor.node.NodeSettings;
 import dev.rumor.settings.ConfigSources;
 import dev.rumor.settings.Setting;
 import java.util.Collection;
@@ -47,12 +48,26 @@ final class SettingOptions {
     /// @param defaults the descriptions of the defaults that this command computes differently
     static CommandLine configurableCommandLine(
             Object command, Collection<Setting<?>> settings, Map<Setting<?>, String> defaults) {
-        CommandLine line = commandLine(command, settings, defaults);
+        return withFile(
+                commandLine(command, settings, defaults),
+                "A properties file with these options, without the dashes, as in fanout=3.");
+    }
+
+    /// A command with the settings that choose the data directory of an existing node.
+    static CommandLine dataDirectoryCommandLine(Object command) {
+        CommandSpec spec = CommandSpec.forAnnotatedObject(command)
+                .addOption(option(NodeSettings.DATA_DIR, "The data directory. Default: that of 'rumor daemon'."))
+                .addOption(option(NodeSettings.NAME, "Name of the node, for the default of --data-dir."))
+                .addOption(option(NodeSettings.CLUSTER, "Name of the cluster, for the default of --data-dir."));
+        return withFile(new CommandLine(spec), "The properties file of the daemon.");
+    }
+
+    private static CommandLine withFile(CommandLine line, String description) {
         line.getCommandSpec()
                 .addOption(OptionSpec.builder(FILE)
                         .type(String.class)
                         .paramLabel("FILE")
-                        .description("A properties file with these options, without the dashes, as in fanout=3.")
+                        .description(description)
                         .build());
         return line;
     }

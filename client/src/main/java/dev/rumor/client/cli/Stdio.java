@@ -91,14 +91,14 @@ public final class Stdio {
     }
 
     /// Whether standard input and standard error are terminals.
-    boolean isInteractive() {
+    public boolean isInteractive() {
         return terminalCheck.test(0) && terminalCheck.test(2);
     }
 
     /// Asks a question and waits for an answer.
     ///
     /// @return whether the answer is `y` or `yes`
-    boolean confirm(String question) throws IOException {
+    public boolean confirm(String question) throws IOException {
         writeError(TerminalText.escape(question) + " [y/N] ");
         StringBuilder line = new StringBuilder();
         for (int letter = in.read();

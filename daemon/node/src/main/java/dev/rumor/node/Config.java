@@ -122,7 +122,7 @@ public final class Config {
         return hard;
     }
 
-    private static Path defaultDataDir(ConfigSources sources) {
+    static Path defaultDataDir(ConfigSources sources) {
         Path cluster = StateDirectory.in(sources.environment()).resolve(sources.get(NodeSettings.CLUSTER));
         return cluster.resolve(sources.find(NodeSettings.NAME).orElseGet(() -> StateDirectory.defaultName(cluster)));
     }

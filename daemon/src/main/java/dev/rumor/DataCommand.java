@@ -1,0 +1,184 @@
+package dev.rumor;
+
+import ch.qos.logback.classic.Level;
+import dev.rumor.client.cli.ExitCode;
+import dev.rumor.client.cli.Stdio;
+import dev.rumor.client.text.JsonObject;
+import dev.rumor.client.text.TerminalText;
+import dev.rumor.node.Config;
+import dev.rumor.node.StoppedNode;
+import dev.rumor.settings.ConfigSources;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.NullMarked;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+@Command(
+        name = "data",
+        synopsisSubcommandLabel = "COMMAND",
+        description = "Downgrade or repair the data directory of a stopped node.%n")
+@NullMarked
+final class DataCommand implements Runnable {
+
+    private static final String FINDS_DIRECTORY = "The node must be stopped. The command finds its data directory as "
+            + "'rumor daemon' does, also in the environment and in a file. Run it as the user of the daemon.";
+
+    @Spec
+    private CommandSpec spec;
+
+    static CommandLine commandLine(Stdio stdio, Map<String, String> environment) {
+        CommandLine data = new CommandLine(new DataCommand());
+        for (Action each : List.of(new Downgrade(stdio, environment), new AcceptLoss(stdio, environment))) {
+            data.addSubcommand(SettingOptions.dataDirectoryCommandLine(each));
+        }
+        return data;
+    }
+
+    @Override
+    public void run() {
+        throw SettingOptions.usageError(spec, "a command is missing: downgrade or accept-loss");
+    }
+
+    /// Opens the directory, and reports errors.
+    private abstract static class Action implements Callable<Integer> {
+
+        final Stdio stdio;
+        private final Map<String, String> environment;
+
+        @Spec
+        CommandSpec spec;
+
+        @Option(names = "--json", description = "Print JSON.")
+        private boolean json;
+
+        Action(Stdio stdio, Map<String, String> environment) {
+            this.stdio = stdio;
+            this.environment = environment;
+        }
+
+        abstract ExitCode run(StoppedNode node) throws IOException;
+
+        @Override
+        public Integer call() {
+            Path directory = findDirectory();
+            Logging.start(LogLineFormat.TEXT, Level.WARN);
+            try (StoppedNode node = StoppedNode.open(directory)) {
+                return run(node).number();
+            } catch (IOException failed) {
+                stdio.printError(failed.getMessage());
+                return ExitCode.FAILED.number();
+            }
+        }
+
+        private Path findDirectory() {
+            try {
+                ConfigSources sources =
+                        SettingOptions.addSources(new ConfigSources(ProgramSettings.DAEMON), spec, environment);
+                return Config.dataDir(sources, () -> StoppedNode.defaultPath(sources))
+                        .orElseThrow(() -> new IllegalArgumentException(
+                                "an ephemeral node has no data directory; use --data-dir"));
+            } catch (IllegalArgumentException invalid) {
+                throw SettingOptions.usageError(spec, invalid.getMessage());
+            }
+        }
+
+        static JsonObject result(StoppedNode node, boolean isChanged) {
+            return new JsonObject()
+                    .put("node", node.name())
+                    .put("data_dir", node.path().toString())
+                    .put("changed", isChanged);
+        }
+
+        ExitCode print(JsonObject result, String text) {
+            stdio.out().println(json ? result : TerminalText.escape(text));
+            stdio.out().flush();
+            return ExitCode.DONE;
+        }
+    }
+
+    @Command(
+            name = "downgrade",
+            sortOptions = false,
+            description = {
+                "Let the previous release open a data directory after a crash.",
+                "",
+                "A clean stop does this by itself. The command refuses (exit code 1) if the cluster version is 0.4.",
+                "",
+                FINDS_DIRECTORY,
+                "",
+                "With --json, prints an object with the keys node, data_dir, changed and release (the oldest one that "
+                        + "can open the directory).",
+                ""
+            })
+    private static final class Downgrade extends Action {
+
+        Downgrade(Stdio stdio, Map<String, String> environment) {
+            super(stdio, environment);
+        }
+
+        @Override
+        ExitCode run(StoppedNode node) throws IOException {
+            boolean changes = node.hasStore();
+            String release = node.downgrade();
+            return print(
+                    result(node, changes).put("release", release),
+                    "release " + release + (changes ? " can now open " : " can already open ") + node.path());
+        }
+    }
+
+    @Command(
+            name = "accept-loss",
+            sortOptions = false,
+            description = {
+                "Let a node that has lost keys serve the remaining ones.",
+                "",
+                "A node with a damaged store is not ready until it has copied the keys from another member. Use this "
+                        + "command only if no member and no backup has them. Clients then get 'not found' for the lost "
+                        + "keys. The command does not change an intact store.",
+                "",
+                "Asks for confirmation on a terminal. Without a terminal, --yes is required.",
+                "",
+                FINDS_DIRECTORY,
+                "",
+                "With --json, prints an object with the keys node, data_dir and changed. After a change, keys is the "
+                        + "number of remaining keys.",
+                ""
+            })
+    private static final class AcceptLoss extends Action {
+
+        @Option(names = "--yes", description = "Do not ask for confirmation.")
+        private boolean yes;
+
+        AcceptLoss(Stdio stdio, Map<String, String> environment) {
+            super(stdio, environment);
+        }
+
+        @Override
+        ExitCode run(StoppedNode node) throws IOException {
+            if (!node.hasLostKeys()) {
+                String state = node.hasStore() ? " has lost no keys" : " has the files of an earlier release";
+                return print(result(node, false), node.name() + state + "; nothing was changed");
+            }
+            if (!yes && !stdio.isInteractive()) {
+                throw SettingOptions.usageError(spec, "not a terminal; use --yes to confirm");
+            }
+            if (!yes
+                    && !stdio.confirm("The store in " + node.path() + " is damaged. Continue without its lost keys?")) {
+                stdio.printError("cancelled: nothing was changed");
+                return ExitCode.FAILED;
+            }
+            long keys = node.acceptLoss();
+            return print(
+                    result(node, true).put("keys", keys),
+                    keys + (keys == 1 ? " key remains; " : " keys remain; ") + node.name()
+                            + " serves them after its next start, together with the keys in its record log");
+        }
+    }
+}
