@@ -2,6 +2,7 @@ package dev.rumor.node;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.rumor.storage.keys.SqliteRowStore;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -10,7 +11,6 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import org.sqlite.SQLiteJDBCLoader;
 
 /// Loads the native library of SQLite.
 ///
@@ -59,8 +59,9 @@ final class SqliteLibrary {
     /// Removes the directory afterwards. A loaded library needs no file.
     private static boolean unpackAndLoad(Path directory) throws IOException {
         Path file = directory.resolve(FILE);
-        try (InputStream library =
-                SQLiteJDBCLoader.class.getResourceAsStream("/org/sqlite/native/" + platform() + "/" + FILE)) {
+        try (InputStream library = SqliteRowStore.class
+                .getClassLoader()
+                .getResourceAsStream("org/sqlite/native/" + platform() + "/" + FILE)) {
             if (library == null) {
                 return false;
             }
@@ -84,8 +85,9 @@ final class SqliteLibrary {
         // The driver lists its temporary directory in any case, and logs an error if it is missing.
         before.put(TEMPORARY, System.setProperty(TEMPORARY, directory.toString()));
         try {
-            return SQLiteJDBCLoader.initialize();
-        } catch (Exception | LinkageError loggedByDriver) {
+            SqliteRowStore.loadLibrary();
+            return true;
+        } catch (IOException loggedByDriver) {
             return false;
         } finally {
             before.forEach((name, value) -> System.getProperties().compute(name, (same, own) -> value));

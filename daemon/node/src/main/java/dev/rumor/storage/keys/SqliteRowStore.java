@@ -89,21 +89,15 @@ public final class SqliteRowStore implements RowStore {
         return connection;
     }
 
-    /// The driver unpacks its library into the temporary directory, unless the launcher names an unpacked one.
-    private void loadLibrary() throws IOException {
-        for (boolean isFirst = true; ; isFirst = false) {
-            try {
-                SQLiteJDBCLoader.initialize();
-                return;
-            } catch (Exception | LinkageError failed) {
-                if (!isFirst) {
-                    throw new IOException(
-                            "cannot load SQLite; set the system property org.sqlite.tmpdir to a directory that allows programs: "
-                                    + failed.getMessage(),
-                            failed);
-                }
-                System.setProperty("org.sqlite.tmpdir", String.valueOf(file.getParent()));
-            }
+    /// The driver looks in the directory of the system property `org.sqlite.lib.path` first.
+    public static void loadLibrary() throws IOException {
+        try {
+            SQLiteJDBCLoader.initialize();
+        } catch (Exception | LinkageError failed) {
+            throw new IOException(
+                    "cannot load SQLite; set the system property org.sqlite.tmpdir to a directory that allows programs: "
+                            + failed.getMessage(),
+                    failed);
         }
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rumor.protocol.cluster.Entry;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.storage.DataDirectory;
+import dev.rumor.storage.legacy.Format1Migration;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -36,6 +37,9 @@ public final class SampleData {
     /// to these fixed ports, on which a real daemon can listen.
     public static void removeAddresses(Path dataDir) throws IOException {
         DataDirectory directory = DataDirectory.open(dataDir, "unused");
+        Format1Migration.runIfNeeded(
+                StoreOptions.of(directory, directory, 256 << 20),
+                Runtime.getRuntime().maxMemory());
         try (DurableStore store =
                 new DurableStore(directory, 256 << 20, event -> {}, task -> {}, (count, nanos) -> {})) {
             for (Entry entry : store.open(System.currentTimeMillis()).entries()) {
