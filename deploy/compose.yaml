@@ -47,6 +47,8 @@ services:
           memory: 1G
     # Who left for good ends with 0, and is not started again.
     restart: on-failure
+    # The default of 10 seconds can be too short to save many keys.
+    stop_grace_period: 60s
     read_only: true
     # The transport unpacks its native part there.
     tmpfs: /tmp:exec,size=16m

@@ -18,7 +18,7 @@ spec:
         app.kubernetes.io/name: rumor
     spec:
       # It flushes and goes within seconds.
-      terminationGracePeriodSeconds: 30
+      terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       # They would be called RUMOR_SERVICE_HOST and the like, and be taken for settings.
       enableServiceLinks: false
