@@ -64,6 +64,8 @@ class CliTest {
                 "cluster -h",
                 "maelstrom --help",
                 "version --help",
+                "data downgrade --help",
+                "data accept-loss --help",
                 "broadcast --help",
                 "read --help",
                 "members --help",

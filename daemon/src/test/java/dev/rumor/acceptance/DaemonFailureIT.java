@@ -1,15 +1,24 @@
 package dev.rumor.acceptance;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.rumor.client.RumorException;
+import dev.rumor.deploy.ExternalTool;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A daemon that fails under load does not disturb the others and catches up when it returns.
+/// A daemon that fails under load does not disturb the others and catches up when it returns. A full disk
+/// loses no key.
 @Tag("slow")
 class DaemonFailureIT {
 
@@ -76,6 +85,71 @@ class DaemonFailureIT {
             second.addTo(expected);
             assertThat(awaitEqualRecords(cluster).differenceFrom(expected)).isEmpty();
         }
+    }
+
+    @Test
+    void aFullDiskLosesNoKeyDuringCommitsOrTheMigration() throws IOException {
+        Map<String, String> keys = new TreeMap<>();
+        try (SmallDisk disk = new SmallDisk(directory)) {
+            failCommits(disk, keys);
+            failMigrations(disk, keys);
+        }
+    }
+
+    /// The log has space for the writes, but the store has none for their commit.
+    private static void failCommits(SmallDisk disk, Map<String, String> keys) throws IOException {
+        disk.startDaemon().awaitReady();
+        disk.write(keys, 1_000, "before");
+        disk.leaveFree(1 << 20);
+        assertThatThrownBy(() -> disk.write(keys, 100_000, "full"))
+                .isInstanceOf(RumorException.class)
+                .hasMessageContaining("full");
+        disk.awaitLog("the keys could not be saved");
+        assertThat(disk.keys()).isEqualTo(keys);
+
+        disk.daemon().close();
+        disk.leaveFree(0);
+        disk.startDaemon().awaitReady();
+        assertThat(disk.keys()).isEqualTo(keys);
+        disk.awaitLog("the keys could not be saved");
+        disk.free();
+        disk.awaitLog("the keys are saved again");
+        disk.daemon().stop();
+        assertThat(disk.data().resolve("keys.db")).content(ISO_8859_1).contains(keys.values());
+    }
+
+    /// The lone node has the cluster version 0.2. Without its store, its directory is one of that release.
+    private static void failMigrations(SmallDisk disk, Map<String, String> keys) throws IOException {
+        Files.delete(disk.data().resolve("keys.db"));
+        Files.deleteIfExists(disk.data().resolve("keys.db-journal"));
+        byte[] state = Files.readAllBytes(disk.data().resolve("state"));
+        for (long free : List.of(0L, 16L << 10, 200L << 10, state.length + (1L << 20))) {
+            disk.leaveFree(free);
+            disk.startDaemon();
+            assertThat(disk.daemon().exitCode()).isOne();
+            assertThat(disk.daemon().errorLines().getLast()).contains("the old files are unchanged");
+            assertThat(disk.data().resolve("node")).content().contains("format=1");
+            assertThat(disk.data().resolve("state")).hasBinaryContent(state);
+        }
+        disk.free();
+        disk.startDaemon().awaitReady();
+        assertThat(disk.keys()).isEqualTo(keys);
+        assertThat(disk.data().resolve("state")).doesNotExist();
+    }
+
+    @Test
+    void anEmbeddedNodeStoresKeysIfItsTemporaryDirectoryForbidsPrograms() throws IOException {
+        ExternalTool.required("unshare");
+        EmbeddedLogIT.assertStoresAKey(
+                directory,
+                Files.createDirectory(directory.resolve("tmp")),
+                "unshare",
+                "--map-root-user",
+                "--mount",
+                "sh",
+                "-ec",
+                "mount -t tmpfs -o noexec none tmp; exec \"$@\"",
+                "sh");
     }
 
     private static void stopLoad(SteadyLoad... loads) {

@@ -74,6 +74,28 @@ class LauncherIT {
         assertThat(classes).content().contains("dev.rumor.Main source: shared objects file");
     }
 
+    /// The driver would start `uname` with its class `ProcessRunner`.
+    @Test
+    void theStoreUsesTheUnpackedLibraryAndTheCache() throws IOException {
+        Path log = directory.resolve("classes");
+        String options = "RUMOR_JAVA_OPTS=-Xlog:class+load,library:file=" + log;
+        try (Program daemon = Program.start(
+                directory, "env", options, link.toString(), "daemon", "--listen=127.0.0.1:0", "--data-dir=data")) {
+            await("the ready line").until(() -> !daemon.outputLines().isEmpty() || !daemon.isAlive());
+            daemon.stop();
+            assertThat(daemon.exitCode()).isZero();
+            assertThat(daemon.errorLines()).allMatch(line -> line.contains(" INFO "));
+        }
+        List<String> lines = Files.readAllLines(log);
+        assertThat(lines).anyMatch(line -> line.matches(".*Loaded library .*/target/native/.*sqlitejdbc.*"));
+        assertThat(lines).noneMatch(line -> line.contains("org.sqlite.util.ProcessRunner"));
+        assertThat(lines)
+                .filteredOn(line ->
+                        line.matches(".* (org\\.sqlite|java\\.sql|dev\\.rumor\\.storage\\.keys)\\.[\\w.]+ source: .*"))
+                .isNotEmpty()
+                .allMatch(line -> line.contains("source: shared objects file"));
+    }
+
     @Test
     void aShellCompletesCommandsAndOptions() throws IOException {
         try (Program completion = rumor("completion")) {

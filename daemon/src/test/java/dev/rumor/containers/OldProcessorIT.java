@@ -1,5 +1,6 @@
 package dev.rumor.containers;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.deploy.Checkout;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Runs the start-up caches of the packages on an emulated processor without AVX.
+/// Runs the start-up caches and the library of SQLite in the packages on an emulated processor without AVX.
 @ExtendWith({Docker.class, RumorImage.Builder.class})
 @Tag("slow")
 class OldProcessorIT {
@@ -57,6 +58,20 @@ class OldProcessorIT {
         command.addAll(imageSetting("java-options="));
         command.addAll(List.of("-cp", String.join(":", imageSetting("app.classpath=")), "dev.rumor.Main", "version"));
         assertThat(Docker.execute(command, Map.of())).contains("rumor.aot").containsPattern("(?m)^rumor \\d");
+    }
+
+    /// The command creates a store, and writes and reads its rows. It needs less time in the emulator than a node.
+    @Test
+    void theStoreRuns() throws IOException {
+        Path data = Files.createDirectory(directory.resolve("data"));
+        Files.writeString(data.resolve("node"), "format=4\nname=n1\ncluster-version=0.4\n");
+        Files.writeString(data.resolve("keys.db"), "damaged".repeat(1_000));
+        List<String> command = new ArrayList<>(List.of(directory + "/bin/java"));
+        command.addAll(imageSetting("java-options="));
+        command.addAll(List.of("-cp", String.join(":", imageSetting("app.classpath=")), "dev.rumor.Main"));
+        command.addAll(List.of("data", "accept-loss", "--yes", "--data-dir", data.toString()));
+        assertThat(Docker.execute(command, Map.of())).contains("0 keys remain");
+        assertThat(data.resolve("keys.db")).content(ISO_8859_1).startsWith("SQLite format 3");
     }
 
     private static List<String> imageSetting(String prefix) throws IOException {

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.jar.JarFile;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -38,8 +39,24 @@ class PackageContentsIT {
     void eachPackageHasTheLicencesAndNoUnusedModules(String list, RumorImage built) {
         assertThat(Docker.execute(List.of("sh", "-c", "cd deploy/target && " + list), Map.of()))
                 .contains("licenses/THIRD-PARTY.txt", "licenses/jackson-core/NOTICE", "licenses/protobuf-java/LICENSE")
+                .contains("licenses/sqlite-jdbc/LICENSE.zentus", "licenses/sqlite-jdbc/NOTICE")
+                .contains("native/Linux/x86_64/libsqlitejdbc.so")
                 .contains("netty-codec-dns", "netty-transport-native-epoll")
                 .doesNotContain("netty-codec-mqtt", "netty-codec-native-quic");
+    }
+
+    @Test
+    void onlyThePortableArchiveHasSqliteForOtherPlatforms(RumorImage built) throws IOException {
+        String libraries = "cd deploy/target && find $0 -name '*sqlitejdbc*' | sed 's|.*/native/||'";
+        assertThat(Docker.execute(List.of("sh", "-c", libraries, "program image"), Map.of())
+                        .lines())
+                .containsOnly("Linux/x86_64/libsqlitejdbc.so");
+        assertThat(Docker.execute(List.of("sh", "-c", libraries, "portable"), Map.of()))
+                .contains("Linux/aarch64/", "Linux-Musl/x86_64/", "Mac/aarch64/")
+                .doesNotContain("Windows");
+        try (JarFile driver = new JarFile(libraries("sqlite-jdbc-.*").getFirst().toFile())) {
+            assertThat(driver.stream()).noneMatch(entry -> entry.getName().startsWith("org/sqlite/native/"));
+        }
     }
 
     @Test

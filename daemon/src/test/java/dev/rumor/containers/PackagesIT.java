@@ -29,7 +29,16 @@ class PackagesIT {
     @BeforeEach
     void startDebian(RumorImage built) {
         String packages = Checkout.ROOT.resolve("deploy/target/release") + ":/packages:ro";
-        debian = Docker.run("run", "--detach", "--init", "--volume", packages, RumorImage.DEBIAN, "sleep", "infinity");
+        debian = Docker.run(
+                "run",
+                "--detach",
+                "--init",
+                "--tmpfs=/tmp:noexec",
+                "--volume",
+                packages,
+                RumorImage.DEBIAN,
+                "sleep",
+                "infinity");
         assertThat(sh("command -v java || echo none")).isEqualTo("none");
     }
 
@@ -63,9 +72,21 @@ class PackagesIT {
         await("three members")
                 .untilAsserted(() -> assertThat(sh("rumor status")).containsPattern("members +3, 2 connected"));
 
+        sh("rumor set key the-value --wait all --within 5m");
+        assertThat(sh("rumor get key --node 127.0.0.1:7402")).isEqualTo("the-value");
+        await("the key in the store")
+                .ignoreExceptions()
+                .until(() ->
+                        !sh("grep --count the-value /var/lib/rumor/n3/keys.db").isEmpty());
+        assertThat(sh("runuser -u rumor -- sh -c 'cat /proc/[0-9]*/maps 2>/dev/null || true' | grep sqlitejdbc"))
+                .contains("/usr/lib/rumor/native/Linux/x86_64/libsqlitejdbc.so");
+
         assertThat(sh("runuser -u nobody rumor status 2>&1 || true")).contains("token");
 
         Docker.run("restart", "--time", "0", debian); // ends the daemons
+        String acceptLoss = "rumor data accept-loss --data-dir /var/lib/rumor/n1";
+        assertThat(sh(acceptLoss + " 2>&1 || true")).contains("belongs to the user rumor");
+        assertThat(sh("runuser -u rumor -- " + acceptLoss)).contains("n1 has lost no keys");
         sh("dpkg --remove rumor");
         assertThat(files())
                 .contains("/etc/rumor/rumor.env", "/var/lib/rumor/n1")
@@ -102,6 +123,9 @@ class PackagesIT {
         assertThat(sh("/opt/any/rumor-*/rumor version 2>&1 || true")).contains("Java 25 or newer not found");
         assertThat(sh("JAVA_HOME=$(echo /opt/own/rumor-*/runtime) /opt/any/rumor-*/rumor version"))
                 .startsWith("rumor ");
+        assertThat(sh("JAVA_HOME=$(echo /opt/own/rumor-*/runtime) /opt/any/rumor-*/rumor warm-up 2>&1"))
+                .as("a node with a store")
+                .doesNotContain("WARN", "ERROR");
     }
 
     /// All files except temporary files and those that the kernel provides.

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -44,7 +45,9 @@ class RumorImageIT {
     @Test
     void aDaemonStartsFromTheCache(RumorImage image) {
         assertThat(run("--env", "JAVA_TOOL_OPTIONS=-Xlog:class+load", image.name(), "daemon", "--help"))
-                .contains("dev.rumor.Main source: shared objects file");
+                .contains(
+                        "dev.rumor.Main source: shared objects file",
+                        "org.sqlite.core.NativeDB source: shared objects file");
     }
 
     @Test
@@ -79,14 +82,20 @@ class RumorImageIT {
     }
 
     @Test
-    void keepsRecordsAndNameInTheVolume(RumorImage image) {
+    void keepsRecordsKeysAndNameInTheVolumeOfAReadOnlyContainer(RumorImage image) {
         String volume = Docker.run("volume", "create");
         try {
             String name = runWithVolume(volume, image, container -> {
                 Docker.run("exec", container, "rumor", "broadcast", "hello");
+                Docker.run("exec", container, "rumor", "set", "key", "value");
                 return name(container);
             });
+            assertThat(run("--read-only", "--volume", volume + ":/data", image.name(), "data", "accept-loss"))
+                    .contains("nothing was changed");
             runWithVolume(volume, image, another -> {
+                assertThat(Docker.run("exec", another, "rumor", "get", "key")).isEqualTo("value");
+                assertThat(Docker.run("exec", another, "rumor", "history", "key"))
+                        .contains("value");
                 assertThat(Docker.run("exec", another, "rumor", "read")).isEqualTo("hello");
                 assertThat(name(another)).isEqualTo(name);
                 return name;
@@ -99,13 +108,24 @@ class RumorImageIT {
     /// Starts a new container with this volume, calls `action` with its id, and stops it. Each container has
     /// another host name.
     private static String runWithVolume(String volume, RumorImage image, UnaryOperator<String> action) {
-        String container =
-                Docker.run("run", "--detach", "--volume", volume + ":/data", image.name(), "daemon", "--insecure");
+        String container = Docker.run(
+                "run",
+                "--detach",
+                "--read-only",
+                "--env=JAVA_TOOL_OPTIONS=-Xlog:library",
+                "--volume",
+                volume + ":/data",
+                image.name(),
+                "daemon",
+                "--insecure");
         try {
             await("the ready line of the daemon")
                     .until(() -> Docker.run("logs", container).contains("data in /data"));
             String result = action.apply(container);
             Docker.run("stop", "--time", "8", container);
+            assertThat(Docker.execute(List.of("sh", "-c", "docker logs $0 2>&1", container), Map.of()))
+                    .contains("Loaded library /opt/rumor/lib/app/native/Linux/x86_64/libsqlitejdbc.so")
+                    .doesNotContain("WARNING", " ERROR ", "could not be saved");
             return result;
         } finally {
             Docker.run("rm", "--force", container);

@@ -88,7 +88,8 @@ class SystemdServiceIT {
                 .contains("reloaded /etc/rumor/access", "need a restart: RUMOR_SEEDS"));
         assertThat(sh("systemctl show --property MainPID rumor")).isEqualTo(process);
 
-        sh("systemctl stop rumor && rm -r /var/lib/rumor && systemctl start rumor && : </dev/tcp/127.0.0.1/7400");
+        sh("rumor set key the-value && systemctl stop rumor && grep the-value /var/lib/rumor/*/*/keys.db");
+        sh("rm -r /var/lib/rumor && systemctl start rumor && : </dev/tcp/127.0.0.1/7400");
         assertThat(sh("systemctl is-active rumor")).isEqualTo("active");
     }
 

@@ -33,6 +33,8 @@ class OldDaemonIT {
 
     private static final String REFUSAL = "the cluster version is " + CURRENT_CLUSTER_VERSION;
 
+    private static final String[] SMALL_LOG = {"--retain-bytes=64KiB", "--retain-hard=64MiB"};
+
     @Parameter
     private Release old;
 
@@ -97,6 +99,7 @@ class OldDaemonIT {
         }
         awaitKeys(List.of(withKeys.awaitReady()), Map.of("own", "old daemon", "changed", "old daemon"));
 
+        members.getLast().daemon().stop();
         assertOldDaemonRefusesDirectoryOf(members.getLast());
         members.getLast().start(CURRENT).awaitReady();
         awaitKeys(members, keys);
@@ -121,7 +124,6 @@ class OldDaemonIT {
     }
 
     private void assertOldDaemonRefusesDirectoryOf(Host host) throws Exception {
-        host.daemon().stop();
         Map<Path, String> before = checksums(cluster.dataDirectory(host));
 
         host.start(old);
@@ -142,6 +144,61 @@ class OldDaemonIT {
         }
         checksums.remove(Path.of("lock"));
         return checksums;
+    }
+
+    /// The old daemon is alone and its log is trimmed, so it can have the keys only from the files of the downgrade.
+    @Test
+    void beforeTheRiseOldDaemonsOpenTheDirectoryAfterAStopOrADowngrade() throws Exception {
+        Host host = cluster.addHost("n1");
+        Map<String, String> keys = new TreeMap<>();
+        changeKeys(old, host.start(old, SMALL_LOG), keys, "first");
+        host.daemon().stop();
+
+        changeKeys(CURRENT, host.start(CURRENT, SMALL_LOG), keys, "stopped");
+        if (!old.version().equals("0.2")) {
+            cluster.run(CURRENT, host, "set", "kept", "stopped", "--message", "needs the cluster version 0.3");
+        }
+        cluster.awaitVersion(List.of(host), old.version(), List.of());
+        host.daemon().stop();
+        changeKeys(old, host.start(old, SMALL_LOG), keys, "downgraded");
+        host.daemon().stop();
+
+        changeKeys(CURRENT, host.start(CURRENT, SMALL_LOG), keys, "killed");
+        cluster.use(CURRENT, host, client -> client.set("only-in-the-log", "1"));
+        keys.put("only-in-the-log", "1");
+        String[] downgrade = {"data", "downgrade", "--data-dir", host.name()};
+        Path directory = cluster.dataDirectory(host).getParent();
+        try (Program refused = CURRENT.start(directory, Map.of(), List.of(downgrade))) {
+            assertThat(refused.exitCode()).isOne();
+            assertThat(refused.errorLines()).singleElement().asString().contains("is in use by another process");
+        }
+        host.close();
+        assertOldDaemonRefusesDirectoryOf(host);
+        assertThat(CURRENT.run(directory, downgrade))
+                .singleElement()
+                .asString()
+                .startsWith("release " + old.version() + " can now open");
+        awaitKeys(List.of(host.start(old, SMALL_LOG).awaitReady()), keys);
+    }
+
+    /// Checks the keys, changes them, and waits until the log no longer has these changes.
+    private void changeKeys(Release release, Host host, Map<String, String> keys, String step) {
+        awaitKeys(List.of(host.awaitReady()), keys);
+        keys.keySet().removeIf(key -> key.startsWith("until-next/"));
+        cluster.use(release, host, client -> {
+            client.keys().keySet().stream()
+                    .filter(key -> !keys.containsKey(key))
+                    .forEach(client::delete);
+            for (String key : List.of("kept", "added/" + step, "until-next/" + step)) {
+                keys.put(key, step);
+                client.set(key, step);
+            }
+            String marker = client.broadcast("marker");
+            await("the trimmed log of " + host).until(() -> {
+                client.broadcast("x".repeat(400_000));
+                return client.records().stream().noneMatch(each -> each.startsWith(marker + " "));
+            });
+        });
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.rumor.releases;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.rumor.acceptance.Program;
@@ -222,6 +223,10 @@ final class OutputNames {
         command(n3, "leave", "--within=" + TestTimeout.OPTION);
         n2.close();
         n2.log().stream().filter(line -> line.startsWith("{")).forEach(line -> addFields("json log ", parse(line)));
+        // Release 0.4 has added these commands.
+        if (release.run(directory, "--help").stream().anyMatch(line -> line.startsWith("  data "))) {
+            useData();
+        }
         run("unreachable node", "status", "--node=" + n2.address());
         run("wait that times out", "broadcast", "text", "--wait=all", "--within=1ms", "--node=" + n1.address());
         // This metric exists only when a member has lacked records for some seconds. The tools run in the meantime.
@@ -230,6 +235,17 @@ final class OutputNames {
                 .until(() -> n1.get("/metrics").body(), text -> text.contains("\nrumor_committed_blocker{"));
         names.addAll(DeclaredNames.ofMetrics(metrics));
         command(n1, "evict", "n2", "--yes", "--force");
+    }
+
+    /// Uses the directory of a killed node whose store is missing.
+    private void useData() {
+        run("data downgrade in use", "data", "downgrade", "--data-dir=n1");
+        try (Host lone = new Host(directory, "lone", "--data-dir=lone")) {
+            lone.start(release).awaitReady();
+        }
+        assertThat(directory.resolve("lone/keys.db").toFile().delete()).isTrue();
+        run("data accept-loss", "data", "accept-loss", "--json", "--yes", "--data-dir=lone");
+        run("data downgrade", "data", "downgrade", "--json", "--data-dir=lone");
     }
 
     /// Runs a command with `--json`.

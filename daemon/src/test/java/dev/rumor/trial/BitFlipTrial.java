@@ -3,10 +3,14 @@ package dev.rumor.trial;
 import static org.awaitility.Awaitility.await;
 
 import dev.rumor.acceptance.DaemonProcess;
+import dev.rumor.client.RumorClient;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.node.Config;
 import dev.rumor.node.Rumor;
+import dev.rumor.node.StoppedNode;
+import dev.rumor.node.TestTimeout;
 import dev.rumor.protocol.Event;
+import dev.rumor.storage.keys.SqliteRowStore;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.ByteBuffer;
@@ -14,6 +18,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -33,7 +38,12 @@ import picocli.CommandLine.Spec;
 /// Stops one of three nodes, flips one bit in a 4 KiB block of its log, and starts it again. The node must
 /// detect the damage, must not return damaged records, and must repair its log from the others. This is repeated
 /// for each block with a fresh copy of the log, and finally for all blocks at once.
-@Command(name = "bit-flips", description = "Flip a bit in each 4 KiB block of a node's log, one after the other.")
+///
+/// It does the same with the store of the keys. There, a bit can hit unused space, so the node need not notice each
+/// one. It must never return a wrong value or miss a key, and its history must report each gap.
+@Command(
+        name = "bit-flips",
+        description = "Flip a bit in each 4 KiB block of a node's log and of its store of keys, one after the other.")
 final class BitFlipTrial implements Callable<Integer>, AutoCloseable {
 
     private static final int BLOCK_BYTES = 4096;
@@ -45,10 +55,13 @@ final class BitFlipTrial implements Callable<Integer>, AutoCloseable {
     @Option(names = "--records", paramLabel = "N", description = "Number of records in the log (${DEFAULT-VALUE}).")
     private int records = 4_000;
 
+    @Option(names = "--keys", paramLabel = "N", description = "Number of keys in the store (${DEFAULT-VALUE}).")
+    private int keys = 500;
+
     @Option(
             names = "--blocks",
             paramLabel = "N",
-            description = "Test only this many blocks, evenly distributed (default: all).")
+            description = "Test only this many blocks of the log and of the store, evenly distributed (default: all).")
     private int maxBlocks = Integer.MAX_VALUE;
 
     @Option(names = "--seed", paramLabel = "N", description = "Seed for the choice of the bits (${DEFAULT-VALUE}).")
@@ -58,17 +71,19 @@ final class BitFlipTrial implements Callable<Integer>, AutoCloseable {
     private CommandSpec spec;
 
     private final ExpectedRecords expectedRecords = new ExpectedRecords();
+    private final ExpectedKeys expectedKeys = new ExpectedKeys();
     private final Map<String, Rumor> nodes = new HashMap<>();
     private final List<Integer> ports = DaemonProcess.freePorts(3);
     private final List<String> errors = new ArrayList<>();
     private Path directory;
     private int testedBlocks;
+    private int damagedStores;
 
-    /// @param recordOffsets the positions of all record bytes of this block in the file
-    private record Block(Path file, int[] recordOffsets) {
+    /// @param offsets the positions of the bytes of this block that can be flipped
+    private record Block(Path file, int[] offsets) {
         @Override
         public String toString() {
-            return file.getFileName() + " at " + recordOffsets[0] / BLOCK_BYTES * BLOCK_BYTES;
+            return file.getFileName() + " at " + offsets[0] / BLOCK_BYTES * BLOCK_BYTES;
         }
     }
 
@@ -80,8 +95,8 @@ final class BitFlipTrial implements Callable<Integer>, AutoCloseable {
             run(scratch.path());
         }
         out.printf(
-                "a bit flipped in each of %d blocks, then in all blocks at once; %d errors%n",
-                testedBlocks, errors.size());
+                "a bit flipped in each of %d blocks, then in all blocks at once; %d damaged stores set aside; %d errors%n",
+                testedBlocks, damagedStores, errors.size());
         errors.forEach(out::println);
         return errors.isEmpty() ? 0 : 1;
     }
@@ -93,6 +108,7 @@ final class BitFlipTrial implements Callable<Integer>, AutoCloseable {
             start("n" + k, NodeObserver.NONE);
         }
         broadcast();
+        writeKeys();
         nodes.values().forEach(this::awaitRepair);
         nodes.remove(DAMAGED_NODE).close();
         Path data = directory.resolve(DAMAGED_NODE);
@@ -105,9 +121,50 @@ final class BitFlipTrial implements Callable<Integer>, AutoCloseable {
             flip(List.of(blocks.get(k)), random);
             copy(original, data);
         }
+        List<Block> pages = pages(data.resolve(SqliteRowStore.NAME));
+        for (int k = 0; k < pages.size(); k += Math.ceilDiv(pages.size(), maxBlocks), testedBlocks++) {
+            flipInStore(List.of(pages.get(k)), random);
+            copy(original, data);
+        }
+        flipInStore(pages, random);
+        if (damagedStores == 0) {
+            errors.add("the node did not detect any flipped bit in its store");
+        }
+        copy(original, data);
         flip(blocks, random);
         checkWithoutPeers();
         return errors;
+    }
+
+    /// Below the cluster version 0.4, a stopped node would have a second copy of the keys in the old files.
+    private void writeKeys() {
+        Rumor node = nodes.get(DAMAGED_NODE);
+        await("the cluster version 0.4").until(() -> node.versions().cluster().equals("0.4"));
+        try (RumorClient client = RumorClient.connect(nodes.get("n1").address(), TestTimeout.LIMIT)) {
+            for (int k = 0; k < keys; k++) {
+                expectedKeys.writeKey(client, Duration.ZERO);
+            }
+        }
+        nodes.values().forEach(each -> errors.addAll(expectedKeys.awaitComplete(reader(each))));
+    }
+
+    private void flipInStore(List<Block> pages, Random random) throws IOException {
+        for (Block each : pages) {
+            flip(each, random);
+        }
+        String place = pages.size() == 1 ? pages.getFirst().toString() : "all blocks of the store";
+        expectedKeys
+                .checkAfterDamage(reader(start(DAMAGED_NODE, NodeObserver.NONE)))
+                .forEach(error -> errors.add(place + ": " + error));
+        nodes.remove(DAMAGED_NODE).close();
+        damagedStores += Files.exists(Path.of(pages.getFirst().file + ".damaged")) ? 1 : 0;
+        // The repair is durable: the node has all keys again before it meets another member.
+        Path store = pages.getFirst().file.getParent();
+        try (StoppedNode stopped = StoppedNode.open(store)) {
+            if (stopped.hasLostKeys()) {
+                errors.add(place + ": the store was not repaired");
+            }
+        }
     }
 
     private void broadcast() {
@@ -145,7 +202,7 @@ final class BitFlipTrial implements Callable<Integer>, AutoCloseable {
 
     private static void flip(Block block, Random random) throws IOException {
         try (FileChannel file = FileChannel.open(block.file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
-            long at = block.recordOffsets[random.nextInt(block.recordOffsets.length)];
+            long at = block.offsets[random.nextInt(block.offsets.length)];
             ByteBuffer buffer = ByteBuffer.allocate(1);
             file.read(buffer, at);
             file.write(
@@ -159,7 +216,9 @@ final class BitFlipTrial implements Callable<Integer>, AutoCloseable {
     private void checkWithoutPeers() throws IOException {
         nodes.values().forEach(Rumor::close);
         nodes.clear();
-        errors.addAll(reader(start(DAMAGED_NODE, NodeObserver.NONE)).checkComplete(expectedRecords));
+        NodeReader alone = reader(start(DAMAGED_NODE, NodeObserver.NONE));
+        errors.addAll(alone.checkComplete(expectedRecords));
+        errors.addAll(expectedKeys.awaitComplete(alone));
     }
 
     private Rumor start(String name, NodeObserver observer) throws IOException {
@@ -201,18 +260,32 @@ final class BitFlipTrial implements Callable<Integer>, AutoCloseable {
     private static List<Block> blocks(Path data) throws IOException {
         List<Block> blocks = new ArrayList<>();
         for (Path file : files(data)) {
+            if (file.getFileName().toString().startsWith(SqliteRowStore.NAME)) {
+                continue;
+            }
             byte[] bytes = Files.readAllBytes(file);
             for (int start = 0; start < bytes.length; start += BLOCK_BYTES) {
-                int[] recordOffsets = IntStream.range(
-                                Math.max(start, 1), Math.min(start + BLOCK_BYTES, bytes.length - 1))
+                int[] offsets = IntStream.range(Math.max(start, 1), Math.min(start + BLOCK_BYTES, bytes.length - 1))
                         .filter(at -> isPayload(bytes, at))
                         .toArray();
-                if (recordOffsets.length > 0) {
-                    blocks.add(new Block(file, recordOffsets));
+                if (offsets.length > 0) {
+                    blocks.add(new Block(file, offsets));
                 }
             }
         }
         return blocks;
+    }
+
+    /// The blocks of the store, without the zeros that fill its unused space.
+    private static List<Block> pages(Path store) throws IOException {
+        byte[] bytes = Files.readAllBytes(store);
+        return IntStream.range(0, bytes.length / BLOCK_BYTES)
+                .mapToObj(page -> IntStream.range(page * BLOCK_BYTES, (page + 1) * BLOCK_BYTES)
+                        .filter(at -> bytes[at] != 0)
+                        .toArray())
+                .filter(offsets -> offsets.length > 0)
+                .map(offsets -> new Block(store, offsets))
+                .toList();
     }
 
     /// Payloads repeat the alphabet (see [ExpectedRecords#payload]), and no other part of a log does.

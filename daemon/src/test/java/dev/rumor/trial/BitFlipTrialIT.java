@@ -18,8 +18,8 @@ class BitFlipTrialIT {
 
     @Test
     void aFlippedBitIsDetectedAndRepaired() throws IOException {
-        try (BitFlipTrial trial =
-                CommandLine.populateCommand(new BitFlipTrial(), "--records", "1000", "--blocks", "10")) {
+        try (BitFlipTrial trial = CommandLine.populateCommand(
+                new BitFlipTrial(), "--records", "1000", "--keys", "100", "--blocks", "10")) {
             assertThat(trial.run(directory)).isEmpty();
         }
     }

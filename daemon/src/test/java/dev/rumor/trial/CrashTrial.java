@@ -11,17 +11,18 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/// Kills one, several or all daemons at once while clients broadcast through them, and starts them again. At the
-/// end, each daemon must return all acknowledged records.
+/// Kills one, several or all daemons at once while clients broadcast and write keys through them, and starts them
+/// again. At the end, each daemon must return all acknowledged records, keys and entries of the history.
 @Command(
         name = "crash",
         description = "Kill daemons (kill -9) under load, sometimes all at once, and start them again. Then check for "
-                + "missing, duplicate and reordered records.")
+                + "missing, duplicate and reordered records, and check the keys and their history.")
 final class CrashTrial implements Callable<Integer> {
 
     @Option(
@@ -58,6 +59,7 @@ final class CrashTrial implements Callable<Integer> {
     private CommandSpec spec;
 
     private final ExpectedRecords expectedRecords = new ExpectedRecords();
+    private final ExpectedKeys expectedKeys = new ExpectedKeys();
     private int killedProcesses;
     private int timesAllKilled;
 
@@ -71,11 +73,12 @@ final class CrashTrial implements Callable<Integer> {
                 + pauseMillis + " --seed " + seed + " --dir " + directory);
         List<String> errors = run(directory);
         out.printf(
-                "%d processes killed, %d times all at once; %,d records broadcast, %,d acknowledged, %d errors%n",
+                "%d processes killed, %d times all at once; %,d records broadcast, %,d acknowledged; %,d writes of keys; %d errors%n",
                 killedProcesses,
                 timesAllKilled,
                 expectedRecords.broadcastCount(),
                 expectedRecords.acknowledged(),
+                acknowledgedWrites(),
                 errors.size());
         errors.forEach(out::println);
         return errors.isEmpty() ? 0 : 1;
@@ -85,7 +88,7 @@ final class CrashTrial implements Callable<Integer> {
     List<String> run(Path path) {
         try (Daemons daemons = Daemons.of(path, count, "--retain-bytes", "8GiB").start()) {
             List<BroadcastingClient> broadcastingClients = broadcastingClients(daemons);
-            try {
+            try (var _ = expectedKeys.startWriters(daemons.readers(), Duration.ofMillis(4L * pauseMillis))) {
                 Random random = new Random(seed);
                 while (killedProcesses < kills) {
                     killSome(daemons.all(), broadcastingClients, random);
@@ -96,7 +99,8 @@ final class CrashTrial implements Callable<Integer> {
             daemons.all().forEach(DaemonProcess::awaitReady);
             NodeReader.awaitCommitted(daemons.readers());
             return daemons.readers().stream()
-                    .flatMap(each -> each.checkComplete(expectedRecords).stream())
+                    .flatMap(each -> Stream.concat(
+                            each.checkComplete(expectedRecords).stream(), expectedKeys.awaitComplete(each).stream()))
                     .toList();
         }
     }
@@ -124,6 +128,10 @@ final class CrashTrial implements Callable<Integer> {
             throw new AssertionError(daemon + " exited before it was killed: " + daemon.log());
         }
         daemon.kill();
+    }
+
+    int acknowledgedWrites() {
+        return expectedKeys.acknowledged();
     }
 
     int acknowledged() {

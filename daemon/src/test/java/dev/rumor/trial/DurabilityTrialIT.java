@@ -17,16 +17,18 @@ class DurabilityTrialIT {
     private Path directory;
 
     @Test
-    void acknowledgedRecordsSurviveKilledDaemons() {
+    void acknowledgedRecordsAndKeysSurviveKilledDaemons() {
         CrashTrial crash = CommandLine.populateCommand(new CrashTrial(), "--kills", "10");
         assertThat(crash.run(directory)).isEmpty();
         assertThat(crash.acknowledged()).isGreaterThan(100);
+        assertThat(crash.acknowledgedWrites()).isGreaterThan(20);
     }
 
     @Test
-    void acknowledgedRecordsSurvivePowerLoss() throws IOException {
+    void acknowledgedRecordsAndKeysSurvivePowerLoss() throws IOException {
         PowerLossTrial loss = CommandLine.populateCommand(new PowerLossTrial(), "--cycles", "20");
-        assertThat(loss.run()).isEmpty();
+        assertThat(loss.run(directory)).isEmpty();
         assertThat(loss.acknowledged()).isGreaterThan(100);
+        assertThat(loss.acknowledgedWrites()).isGreaterThan(20);
     }
 }
