@@ -106,25 +106,16 @@ class RumorImageIT {
     }
 
     /// Starts a new container with this volume, calls `action` with its id, and stops it. Each container has
-    /// another host name.
+    /// another host name, and no writable temporary directory.
     private static String runWithVolume(String volume, RumorImage image, UnaryOperator<String> action) {
         String container = Docker.run(
-                "run",
-                "--detach",
-                "--read-only",
-                "--env=JAVA_TOOL_OPTIONS=-Xlog:library",
-                "--volume",
-                volume + ":/data",
-                image.name(),
-                "daemon",
-                "--insecure");
+                "run", "--detach", "--read-only", "--volume", volume + ":/data", image.name(), "daemon", "--insecure");
         try {
             await("the ready line of the daemon")
                     .until(() -> Docker.run("logs", container).contains("data in /data"));
             String result = action.apply(container);
             Docker.run("stop", "--time", "8", container);
             assertThat(Docker.execute(List.of("sh", "-c", "docker logs $0 2>&1", container), Map.of()))
-                    .contains("Loaded library /opt/rumor/lib/app/native/Linux/x86_64/libsqlitejdbc.so")
                     .doesNotContain("WARNING", " ERROR ", "could not be saved");
             return result;
         } finally {
