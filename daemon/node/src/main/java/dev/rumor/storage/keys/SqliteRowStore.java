@@ -16,7 +16,6 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.EnumMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -61,21 +60,21 @@ public final class SqliteRowStore implements RowStore {
 
     /// The first use opens the database, and creates it if it does not exist.
     public SqliteRowStore(Path directory) {
-        this(directory, NAME);
+        this(directory, Disk.of(directory));
     }
 
-    private SqliteRowStore(Path directory, String name) {
-        this.disk = Disk.of(directory);
-        this.file = directory.resolve(name);
+    public SqliteRowStore(Path directory, Disk disk) {
+        this(disk, directory.resolve(NAME));
+    }
+
+    private SqliteRowStore(Disk disk, Path file) {
+        this.disk = disk;
+        this.file = file;
     }
 
     private Connection connection() throws SQLException, IOException {
         if (connection == null) {
-            loadLibrary();
-            create(name(""));
-            Properties properties = new Properties();
-            properties.put("jdbc.get_generated_keys", "false");
-            connection = JDBC.createConnection("jdbc:sqlite:" + file.toUri(), properties);
+            connection = connect();
             execute("PRAGMA locking_mode = EXCLUSIVE; PRAGMA journal_mode = PERSIST; PRAGMA synchronous = FULL;"
                     + " PRAGMA journal_size_limit = 1048576; PRAGMA temp_store = MEMORY; PRAGMA cell_size_check = ON");
             if (Files.size(file) == 0) {
@@ -87,6 +86,14 @@ public final class SqliteRowStore implements RowStore {
             }
         }
         return connection;
+    }
+
+    private Connection connect() throws SQLException, IOException {
+        loadLibrary();
+        create(name(""));
+        Properties properties = new Properties();
+        properties.put("jdbc.get_generated_keys", "false");
+        return JDBC.createConnection("jdbc:sqlite:" + file.toUri(), properties);
     }
 
     /// The driver looks in the directory of the system property `org.sqlite.lib.path` first.
@@ -156,18 +163,20 @@ public final class SqliteRowStore implements RowStore {
         return key;
     }
 
-    private static int checksum(byte[] key, byte[] value) {
+    /// A damaged pointer can lead to a page of another table, which has the same keys.
+    private static int checksum(Table table, byte[] key, byte[] value) {
         CRC32C crc = new CRC32C();
+        crc.update(table.ordinal());
         crc.update(key);
         crc.update(value);
         return (int) crc.getValue();
     }
 
     /// Returns whether the row is intact.
-    private static boolean visit(ResultSet row, BiConsumer<String, byte[]> visitor) throws SQLException {
+    private static boolean visit(Table table, ResultSet row, BiConsumer<String, byte[]> visitor) throws SQLException {
         byte[] key = row.getBytes(1);
         byte[] value = row.getBytes(3);
-        boolean isIntact = key != null && value != null && checksum(key, value) == row.getLong(2);
+        boolean isIntact = key != null && value != null && checksum(table, key, value) == row.getLong(2);
         if (isIntact) {
             visitor.accept(new String(reorder(key), UTF_8), value);
         }
@@ -198,7 +207,7 @@ public final class SqliteRowStore implements RowStore {
             boolean[] continues = {true};
             try (ResultSet row = scan.executeQuery()) {
                 while (continues[0] && row.next()) {
-                    if (!visit(row, (key, value) -> continues[0] = visitor.test(key, value))) {
+                    if (!visit(table, row, (key, value) -> continues[0] = visitor.test(key, value))) {
                         throw new StoreException(file + ": checksum mismatch in the table " + table, true);
                     }
                 }
@@ -220,7 +229,7 @@ public final class SqliteRowStore implements RowStore {
                 if (before / CHECK_BYTES < uncommittedBytes / CHECK_BYTES) {
                     requireSpace(value.length + Math.min(uncommittedBytes, MAX_SPARE_BYTES));
                 }
-                statement.setInt(2, checksum(encoded, value));
+                statement.setInt(2, checksum(table, encoded, value));
                 statement.setBytes(3, value);
             }
             return statement.executeUpdate();
@@ -256,6 +265,19 @@ public final class SqliteRowStore implements RowStore {
         close();
     }
 
+    @Override
+    public void verify(Table table) {
+        run(() -> {
+            try (Statement statement = connection().createStatement();
+                    ResultSet result = statement.executeQuery("PRAGMA integrity_check(" + table + ")")) {
+                if (!result.next() || !result.getString(1).equals("ok")) {
+                    throw new StoreException(file + ": the table " + table + " has a damaged page", true);
+                }
+                return true;
+            }
+        });
+    }
+
     /// SQLite leaves old bytes in free pages, in the gaps of used ones, and in the journal.
     @Override
     public void erase() {
@@ -272,9 +294,9 @@ public final class SqliteRowStore implements RowStore {
 
     @Override
     public void salvage() {
+        close();
         replace(() -> {
-            try (SqliteRowStore intact =
-                    new SqliteRowStore(Objects.requireNonNull(file.getParent()), name(TEMPORARY))) {
+            try (SqliteRowStore intact = new SqliteRowStore(disk, file.resolveSibling(name(TEMPORARY)))) {
                 for (Table table : Table.values()) {
                     copyIntactRows(table, intact);
                 }
@@ -295,17 +317,18 @@ public final class SqliteRowStore implements RowStore {
         for (long skipped = 1; skipped < 1L << 32; skipped *= 2, next += skipped) {
             String query =
                     "SELECT key, checksum, value, rowid FROM " + table + " WHERE rowid >= " + next + " ORDER BY rowid";
-            try (Statement statement = connection().createStatement();
-                    ResultSet row = statement.executeQuery(query)) {
+            try (Connection damaged = connect();
+                    Statement statement = damaged.createStatement()) {
+                statement.execute("PRAGMA writable_schema = ON"); // accepts a cut file and a damaged schema
+                ResultSet row = statement.executeQuery(query);
                 while (row.next()) {
-                    if (visit(row, (key, value) -> target.put(table, key, value)) && row.getLong(4) > next) {
+                    if (visit(table, row, (key, value) -> target.put(table, key, value)) && row.getLong(4) > next) {
                         next = row.getLong(4);
                         skipped = 1;
                     }
                 }
                 return;
             } catch (SQLException e) {
-                close();
                 if (OF_SYSTEM.contains(e.getErrorCode() & 0xff)) {
                     throw e;
                 }

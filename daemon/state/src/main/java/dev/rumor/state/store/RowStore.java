@@ -13,7 +13,7 @@ public interface RowStore extends AutoCloseable {
     /// The key of the row that describes the other rows of its table.
     String SUMMARY = "";
 
-    /// The names are part of the format.
+    /// The names and their order are part of the format.
     enum Table {
         ENTRIES,
         ORIGINS,
@@ -37,6 +37,9 @@ public interface RowStore extends AutoCloseable {
     void commit();
 
     void rollback();
+
+    /// Throws if a damage hides rows of this table. Other methods find only damage in the rows that they return.
+    default void verify(Table table) {}
 
     /// Removes every trace of deleted and replaced rows. There must be no uncommitted changes.
     default void erase() {}
