@@ -93,12 +93,22 @@ public final class StoppedNode implements AutoCloseable {
             return true;
         }
         try (RowStore rows = new SqliteRowStore(path())) {
-            return isLossNoted(rows) || new StoredMap(rows).read(any -> {}).isEmpty();
+            return !matchesSummary(rows) || isLossNoted(rows);
+        } catch (StoreException failed) {
+            throw new IOException("cannot read the keys: " + failed.getMessage(), failed);
+        }
+    }
+
+    /// Also false if the rows or the notes cannot be read because of a damage.
+    private static boolean matchesSummary(RowStore rows) {
+        try {
+            StoredKeys.notes(rows);
+            return new StoredMap(rows).read(any -> {}).isPresent();
         } catch (StoreException failed) {
             if (failed.isDamage()) {
-                return true;
+                return false;
             }
-            throw new IOException("cannot read the keys: " + failed.getMessage(), failed);
+            throw failed;
         }
     }
 
@@ -111,16 +121,12 @@ public final class StoppedNode implements AutoCloseable {
     /// @return the number of keys that clients see in these rows
     public long acceptLoss() throws IOException {
         try (RowStore rows = new SqliteRowStore(path())) {
-            try {
-                return acceptLoss(rows);
-            } catch (StoreException failed) {
-                if (!failed.isDamage()) {
-                    throw failed;
-                }
+            // A damaged index can hide intact rows, which only a salvage finds.
+            if (!matchesSummary(rows)) {
                 rows.rollback();
                 rows.salvage();
-                return acceptLoss(rows);
             }
+            return acceptLoss(rows);
         } catch (StoreException failed) {
             throw new IOException("cannot keep the intact keys: " + failed.getMessage(), failed);
         }
