@@ -81,6 +81,7 @@ public final class Main implements Runnable {
                 commands.put("restore", () -> RestoreCommand.spec(stdio, new BackupFiles(Main::defaultNodeName)));
             }
         });
+        commands.put("data", () -> DataCommand.commandLine(stdio, environment));
         commands.put("warm-up", () -> new WarmUpCommand());
         commands.put("completion", () -> new CompletionCommand(stdio));
         commands.put("version", () -> new VersionCommand());
