@@ -52,7 +52,8 @@ class EmbeddedLogIT {
                     client.set("key", "the value".getBytes());
                     System.out.println(client.get("key").orElseThrow().text().orElseThrow());
                 }
-                System.out.println(System.getProperty("org.sqlite.lib.path") + " " + System.getProperty("org.sqlite.tmpdir"));
+                System.out.print(System.getProperty("org.sqlite.lib.path") + " ");
+                System.out.println(System.getProperty("org.sqlite.tmpdir"));
             }
         }
         """;

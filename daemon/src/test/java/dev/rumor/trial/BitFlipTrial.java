@@ -95,7 +95,8 @@ final class BitFlipTrial implements Callable<Integer>, AutoCloseable {
             run(scratch.path());
         }
         out.printf(
-                "a bit flipped in each of %d blocks, then in all blocks at once; %d damaged stores set aside; %d errors%n",
+                "a bit flipped in each of %d blocks, then in all blocks at once; "
+                        + "%d damaged stores set aside; %d errors%n",
                 testedBlocks, damagedStores, errors.size());
         errors.forEach(out::println);
         return errors.isEmpty() ? 0 : 1;

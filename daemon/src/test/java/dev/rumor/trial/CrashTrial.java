@@ -73,7 +73,8 @@ final class CrashTrial implements Callable<Integer> {
                 + pauseMillis + " --seed " + seed + " --dir " + directory);
         List<String> errors = run(directory);
         out.printf(
-                "%d processes killed, %d times all at once; %,d records broadcast, %,d acknowledged; %,d writes of keys; %d errors%n",
+                "%d processes killed, %d times all at once; %,d records broadcast, %,d acknowledged; "
+                        + "%,d writes of keys; %d errors%n",
                 killedProcesses,
                 timesAllKilled,
                 expectedRecords.broadcastCount(),

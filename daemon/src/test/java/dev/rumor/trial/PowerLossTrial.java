@@ -75,7 +75,8 @@ final class PowerLossTrial implements Callable<Integer> {
             errors = run(scratch.path());
         }
         out.printf(
-                "%d power cuts, %d of all nodes at once; %,d records broadcast, %,d acknowledged; %,d writes of keys; %d errors%n",
+                "%d power cuts, %d of all nodes at once; %,d records broadcast, %,d acknowledged; "
+                        + "%,d writes of keys; %d errors%n",
                 cycles,
                 timesAllCut,
                 expectedRecords.broadcastCount(),

@@ -102,7 +102,7 @@ public final class SqliteRowStore implements RowStore {
             SQLiteJDBCLoader.initialize();
         } catch (Exception | LinkageError failed) {
             throw new IOException(
-                    "cannot load SQLite; set the system property org.sqlite.tmpdir to a directory that allows programs: "
+                    "cannot load SQLite; set the property org.sqlite.tmpdir to a directory that allows programs: "
                             + failed.getMessage(),
                     failed);
         }
