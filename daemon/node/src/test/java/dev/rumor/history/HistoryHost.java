@@ -198,7 +198,7 @@ public final class HistoryHost implements AutoCloseable {
     }
 
     private Commit.Result commit() {
-        return keys.commit(new Commit(history.take(), map.takeUnsavedKeys(), NOTES), () -> false);
+        return keys.commit(new Commit(history.take(), map.takeUnsavedKeys(), NOTES));
     }
 
     /// @param values the setting `history-values`

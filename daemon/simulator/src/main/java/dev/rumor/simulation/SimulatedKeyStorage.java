@@ -90,7 +90,7 @@ final class SimulatedKeyStorage {
     }
 
     private Commit.Result commit(Commit commit) {
-        Commit.Result result = keys.commit(commit, () -> false);
+        Commit.Result result = keys.commit(commit);
         if (result.isDurable()) {
             simulation.observers().mapSaved(host, commit.state().map());
         }

@@ -87,7 +87,7 @@ public class TestReplicaHost implements ReplicaInputs, RolloutHost {
 
     public void stop() {
         handle(ReplicaEvent.Signal.STOP);
-        commits.forEach(commit -> keys.commit(commit, () -> true));
+        commits.forEach(commit -> keys.commit(commit));
         commits.clear();
     }
 
@@ -115,7 +115,7 @@ public class TestReplicaHost implements ReplicaInputs, RolloutHost {
 
     public void finishCommits() {
         while (!isDiskHanging && !commits.isEmpty()) {
-            handle(new ReplicaEvent.Committed(keys.commit(commits.remove(), () -> false)));
+            handle(new ReplicaEvent.Committed(keys.commit(commits.remove())));
         }
     }
 

@@ -208,7 +208,7 @@ final class ReplicaHost implements ReplicaInputs {
         }
         isClosed = true;
         timer.cancel(false);
-        commitRequests.forEach(each -> each.complete(new Commit.Result(false, reason)));
+        commitRequests.forEach(each -> each.complete(Commit.Result.failed(reason)));
     }
 
     // --- effects

@@ -92,13 +92,13 @@ public final class KeyStorage {
     private Commit.Result commit(Commit commit) {
         try {
             log.awaitClusterVersion();
-            return keys.commit(commit, thread::isShutdown);
+            return keys.commit(commit);
         } catch (IOException e) {
             keys.add(commit);
-            return new Commit.Result(false, DataDirectory.reason(e));
+            return Commit.Result.failed(DataDirectory.reason(e));
         } catch (RuntimeException | Error bug) {
             rows.rollback();
-            return new Commit.Result(false, "internal error: " + bug);
+            return Commit.Result.failed("internal error: " + bug);
         }
     }
 

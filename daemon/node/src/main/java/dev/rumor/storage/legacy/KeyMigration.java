@@ -181,8 +181,7 @@ public final class KeyMigration {
         LongConsumer commit = horizon -> {
             HistoryState state = new HistoryState(
                     new StateMap().snapshot(), batch[0], Purges.NONE, horizon, System.currentTimeMillis());
-            Commit.Result result =
-                    keys.commit(new Commit(state, new UnsavedKeys(), StoredKeys.notes(rows)), () -> false);
+            Commit.Result result = keys.commit(new Commit(state, new UnsavedKeys(), StoredKeys.notes(rows)));
             if (!result.isDurable()) {
                 throw new StoreException(result.problem(), false);
             }

@@ -18,5 +18,10 @@ public record Commit(HistoryState state, UnsavedKeys keys, Notes notes) {
     public record Notes(byte[] cluster, byte[] rollouts, boolean areFinal) {}
 
     /// @param problem empty unless the commit or the later cleanup has failed
-    public record Result(boolean isDurable, String problem) {}
+    /// @param isShrinking whether the history needs further commits to reach its size
+    public record Result(boolean isDurable, String problem, boolean isShrinking) {
+        public static Result failed(String problem) {
+            return new Result(false, problem, false);
+        }
+    }
 }

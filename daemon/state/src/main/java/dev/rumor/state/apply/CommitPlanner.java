@@ -119,6 +119,9 @@ public final class CommitPlanner {
         ended++;
         hasProblem = !result.problem().isEmpty();
         isPaused = !result.isDurable();
+        if (result.isShrinking()) {
+            requestAlways();
+        }
         if (result.isDurable()) {
             durable = ended;
             durableProgress = begunProgress;

@@ -14,7 +14,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -107,9 +106,8 @@ public final class StoredKeys {
     }
 
     /// Commits, and then erases purged values and shrinks the history.
-    ///
-    /// @param isStopping whether to leave the shrinking to the next process
-    public Commit.Result commit(Commit commit, BooleanSupplier isStopping) {
+
+    public Commit.Result commit(Commit commit) {
         add(commit);
         boolean[] isCommitted = {false};
         try {
@@ -117,11 +115,10 @@ public final class StoredKeys {
                 write(commit);
                 isCommitted[0] = true;
                 history.erase(commit.state());
-                history.shrink(commit.state().nowMillis(), isStopping);
-                return new Commit.Result(true, "");
+                return new Commit.Result(true, "", history.shrink(commit.state().nowMillis()));
             });
         } catch (StoreException failed) {
-            return new Commit.Result(isCommitted[0] && !needsCommit(), String.valueOf(failed.getMessage()));
+            return new Commit.Result(isCommitted[0] && !needsCommit(), String.valueOf(failed.getMessage()), false);
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.rumor.state.history;
 
+import java.util.Arrays;
+
 /// Chooses the revisions that a full history keeps. It first [counts][#count] all keys, and then
 /// [shrinks][#shrink] each of them.
 ///
@@ -24,6 +26,11 @@ final class HistoryShrinker {
 
     private final long now;
     private long horizon;
+    private long countedBytes;
+    private boolean isDivided;
+
+    /// Where the current pass continues.
+    String nextKey = "";
 
     HistoryShrinker(long nowMillis) {
         this.now = nowMillis;
@@ -47,7 +54,16 @@ final class HistoryShrinker {
         return age(key.all().get(Math.min(index + 1, key.all().size() - 1)));
     }
 
+    long countedBytes() {
+        return countedBytes;
+    }
+
+    boolean isDivided() {
+        return isDivided;
+    }
+
     void count(Revisions key) {
+        countedBytes += key.size();
         Revision newest = key.all().getLast();
         long[] share = isCurrent(newest) ? current : deleted;
         if (hasValues(key)) {
@@ -61,6 +77,7 @@ final class HistoryShrinker {
 
     /// The shares leave room for new revisions, so that the history does not shrink again at once.
     void divide(long maxBytes) {
+        isDivided = true;
         for (int age = limit(values, maxBytes / 2); age < AGES; age++) {
             deleted[age] += laterDeleted[age];
             current[age] += laterCurrent[age];
@@ -80,6 +97,7 @@ final class HistoryShrinker {
             }
             rest -= share[age];
         }
+        Arrays.fill(share, 0, first, Long.MAX_VALUE); // commits add revisions during the pass
         return first;
     }
 

@@ -8,7 +8,6 @@ import dev.rumor.state.store.RowStore.Table;
 import dev.rumor.state.store.StoreException;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +22,9 @@ public final class StoredHistory {
     /// @param erased the [Purges#settledIn] at the last erasure
     private record Summary(long horizon, long bytes, long erased) {}
 
+    private static final int PAGES_PER_COMMIT = 8;
+    private static final int SHRINK_PAGES = 8 * PAGES_PER_COMMIT;
+
     private final RowStore store;
     private final HistoryRows rows;
     private final Options options;
@@ -31,6 +33,9 @@ public final class StoredHistory {
     private HistoryBatch unsaved;
 
     private long horizon;
+
+    /// Null unless the history is shrinking.
+    private @Nullable HistoryShrinker shrinker;
     private boolean isVerified;
 
     /// The input of the current query. A commit replaces it, because the rows must not be newer than the map.
@@ -142,37 +147,38 @@ public final class StoredHistory {
         }
     }
 
-    /// Removes the oldest revisions if the history is too large. Each page is a commit, so it needs little free space.
-    public void shrink(long nowMillis, BooleanSupplier isCancelled) {
+    /// Continues to remove the oldest revisions if the history is too large, and returns whether it is not done. A call
+    /// reads a limited number of pages, because the next commit waits for it.
+    public boolean shrink(long nowMillis) {
         Summary summary = summary(nowMillis);
-        if (summary.bytes() >= 0 && summary.bytes() <= options.maxBytes()) {
-            return;
-        }
-        HistoryShrinker shrinker = new HistoryShrinker(nowMillis);
-        long bytes = 0;
-        for (List<Revisions> page = after(List.of()); !page.isEmpty(); page = after(page)) {
-            if (isCancelled.getAsBoolean()) {
-                return;
+        long bytes = summary.bytes();
+        HistoryShrinker pass = shrinker == null && (bytes < 0 || bytes > options.maxBytes())
+                ? new HistoryShrinker(nowMillis)
+                : shrinker;
+        shrinker = null; // a failure begins again
+        for (int pages = 1; pass != null && pages <= SHRINK_PAGES; pages++) {
+            List<Revisions> page = rows.page(pass.nextKey, any -> true);
+            pass.nextKey = page.isEmpty() ? "" : page.getLast().key() + '\0';
+            if (pass.isDivided()) {
+                for (Revisions each : page) {
+                    bytes += rows.update(each, pass::shrink);
+                }
+                horizon = Math.max(horizon, pass.horizon());
+                pass = page.isEmpty() ? null : pass;
+            } else if (page.isEmpty()) {
+                bytes = bytes < 0 ? pass.countedBytes() : bytes;
+                pass.divide(options.maxBytes());
+                pass = bytes > options.maxBytes() ? pass : null;
+            } else {
+                page.forEach(pass::count);
             }
-            page.forEach(shrinker::count);
-            bytes += page.stream().mapToLong(Revisions::size).sum();
-        }
-        boolean isTooLarge = bytes > options.maxBytes();
-        shrinker.divide(options.maxBytes());
-        List<Revisions> page = List.of();
-        do {
-            page = isTooLarge ? after(page) : page;
-            for (Revisions each : page) {
-                bytes += rows.update(each, shrinker::shrink);
+            if (pass == null || pages % PAGES_PER_COMMIT == 0) { // a short transaction needs little free space
+                put(store, new Summary(horizon, bytes, summary.erased()));
+                store.commit();
             }
-            horizon = Math.max(horizon, shrinker.horizon());
-            put(store, new Summary(horizon, bytes, summary.erased()));
-            store.commit();
-        } while (!page.isEmpty() && !isCancelled.getAsBoolean());
-    }
-
-    private List<Revisions> after(List<Revisions> page) {
-        return rows.page(page.isEmpty() ? "" : page.getLast().key() + '\0', any -> true);
+        }
+        shrinker = pass;
+        return pass != null;
     }
 
     // --- queries

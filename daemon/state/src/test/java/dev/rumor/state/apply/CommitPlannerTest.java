@@ -88,7 +88,7 @@ class CommitPlannerTest {
 
     private void endCommit(boolean succeeds) {
         host.isDiskFull = !succeeds;
-        host.handle(new ReplicaEvent.Committed(host.keys.commit(host.commits.remove(), () -> false)));
+        host.handle(new ReplicaEvent.Committed(host.keys.commit(host.commits.remove())));
     }
 
     private StateMap saved() {

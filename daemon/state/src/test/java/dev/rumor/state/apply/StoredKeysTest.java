@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.log.Run;
 import dev.rumor.state.TestReplicaHost;
 import dev.rumor.state.entry.Change;
 import dev.rumor.state.entry.Lifetime;
@@ -15,6 +16,7 @@ import dev.rumor.state.entry.Writes;
 import dev.rumor.state.history.HistoryRecorder;
 import dev.rumor.state.history.HistoryView;
 import dev.rumor.state.history.KeyTimeline;
+import dev.rumor.state.history.Revision;
 import dev.rumor.state.map.StateMap;
 import dev.rumor.state.store.MemoryRowStore;
 import dev.rumor.state.store.RowStore;
@@ -22,6 +24,7 @@ import dev.rumor.state.store.RowStore.Table;
 import dev.rumor.state.store.StoreException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -81,7 +84,7 @@ class StoredKeysTest {
 
     private boolean commit(int rollouts, boolean isFinal) {
         Commit.Notes notes = new Commit.Notes(new byte[0], new byte[rollouts], isFinal);
-        return keys.commit(new Commit(history.take(), map.takeUnsavedKeys(), notes), () -> false)
+        return keys.commit(new Commit(history.take(), map.takeUnsavedKeys(), notes))
                 .isDurable();
     }
 
@@ -211,5 +214,32 @@ class StoredKeysTest {
         });
 
         assertThat(seen).isEqualTo("a 0123456789");
+    }
+
+    @Test
+    void a_large_history_shrinks_over_several_commits_and_keeps_their_revisions() {
+        Commit.Notes notes = new Commit.Notes(new byte[0], new byte[0], false);
+        history = new HistoryRecorder(map, 10, () -> 1_000_000);
+        IntStream.range(0, 40_000).forEach(k -> write(WRITER, "k" + k, "1"));
+        assertThat(keys.commit(new Commit(history.take(), map.takeUnsavedKeys(), notes))
+                        .isShrinking())
+                .isTrue();
+
+        clock = 1_000_000L << Run.CLOCK_COUNTER_BITS;
+        write(WRITER, "z", "earlier");
+        write(WRITER, "z", "current");
+        assertThat(keys.commit(new Commit(history.take(), map.takeUnsavedKeys(), notes))
+                        .isShrinking())
+                .isFalse();
+        assertThat(store.get(RowStore.Table.HISTORY, "k9999")).isNull();
+        Optional<Revision> previous = keys.query(
+                history.select("z", false),
+                "z",
+                false,
+                () -> {},
+                view -> view.next().previous());
+        assertThat(previous)
+                .hasValueSatisfying(write ->
+                        assertThat(write.value().read()).asString(UTF_8).isEqualTo("earlier"));
     }
 }
