@@ -104,7 +104,8 @@ public final class RestoreCommand implements Callable<Integer> {
         require(directory == null || prefix == null, "--data-dir and --prefix cannot be combined");
         require(
                 directory != null || prefix != null || dryRun,
-                "restore needs --data-dir for a new cluster, --prefix for a running one, or --dry-run to check the file");
+                "restore needs --data-dir for a new cluster,"
+                        + " --prefix for a running one, or --dry-run to check the file");
         require(directory != null || !has("--name"), "--name needs --data-dir");
         OF_PREFIX.forEach(option -> require(prefix != null || !has(option), option + " needs --prefix"));
         require(prune || !force, "--force needs --prune");
