@@ -507,6 +507,10 @@ final class Membership implements Roster {
         return !tooSmall.isEmpty();
     }
 
+    boolean isTooSmall(String name) {
+        return tooSmall.stream().anyMatch(origin -> origin.name().equals(name));
+    }
+
     /// Whether the member is present, but cannot confirm changes of keys.
     boolean isTooSmall(Member member) {
         return tooSmall.contains(member.origin()) && !isAbsent(member);

@@ -47,6 +47,7 @@ final class Retention {
 
     private final Context context;
     private final Settings.Retention limits;
+    private final String name;
     private final Logs logs;
     private final Membership membership;
     private final Supplier<List<Member>> unreachable;
@@ -79,6 +80,7 @@ final class Retention {
         this.membership = membership;
         this.context = context;
         this.limits = settings.retention();
+        this.name = settings.name();
         this.logs = logs;
         this.unreachable = unreachable;
     }
@@ -224,8 +226,10 @@ final class Retention {
         return Math.max(removableBySetting(log), log.storedWithoutSmall(membership.activeHash()));
     }
 
+    /// A node that is too small has no map that keeps the keys of its removed records.
     private long removableBySetting(OriginLog log) {
-        return switch (limits.whenFull()) {
+        boolean needsMajority = limits.whenFull() == Settings.WhenFull.TRIM && membership.isTooSmall(name);
+        return switch (needsMajority ? Settings.WhenFull.MAJORITY : limits.whenFull()) {
             case MAJORITY -> Math.max(log.majority, committed(log));
             case REFUSE -> committed(log);
             case TRIM -> Long.MAX_VALUE;

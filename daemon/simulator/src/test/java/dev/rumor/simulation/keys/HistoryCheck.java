@@ -138,11 +138,15 @@ final class HistoryCheck implements SimulationObserver {
         for (int k = 0; k < key.all().size(); k++) {
             KeyWrite replaced = replaced(host, key, key.all().get(k));
             long previous = k == 0 ? 0 : key.all().get(k - 1).timestamp();
+            // A late write can be the current value, and then follows the deletion that has replaced it.
+            boolean isCurrent =
+                    replaced != null && replaced.has(key.all().getLast().version());
             Violation.unless(
-                    replaced == null || replaced.version.timestamp() <= previous || key.gapBefore(k) > 0,
-                    "the history of %s lacks the replaced write %s, and states no gap",
+                    replaced == null || isCurrent || replaced.version.timestamp() <= previous || key.gapBefore(k) > 0,
+                    "the history of %s lacks the replaced write %s, and states no gap: %s",
                     host,
-                    replaced);
+                    replaced,
+                    key);
         }
     }
 

@@ -9,7 +9,6 @@ import dev.rumor.simulation.SimulationObserver;
 import dev.rumor.simulation.invariant.Violation;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.StateEvent;
-import dev.rumor.state.entry.SystemKeys;
 import dev.rumor.state.map.Snapshot;
 import java.time.Duration;
 import java.util.List;
@@ -17,8 +16,8 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 
-/// A client that watches all keys, and resumes at random hosts with its cursor. Its view must end up equal to the
-/// map.
+/// A client that watches the keys of the [KeyWriters], and resumes at random hosts with its cursor. Its view
+/// must end up equal to the map.
 final class RoamingWatcher implements SimulationObserver {
 
     /// How long a node waits for the changes up to a cursor.
@@ -83,7 +82,7 @@ final class RoamingWatcher implements SimulationObserver {
             return;
         }
         if (cursor != null && map.canResume(cursor)) {
-            map.changesSince(cursor, "").forEach(this::apply);
+            map.changesSince(cursor, KeyWriters.PREFIX).forEach(this::apply);
             lastResume += ", resumed at " + host + " after " + simulation.now() / 1e9 + " s";
         } else {
             reset(map);
@@ -94,7 +93,7 @@ final class RoamingWatcher implements SimulationObserver {
 
     private void reset(Snapshot map) {
         view.clear();
-        map.stream("").forEach(this::apply);
+        map.stream(KeyWriters.PREFIX).forEach(this::apply);
         lastResume = "was reset at " + host + " after " + simulation.now() / 1e9 + " s";
     }
 
@@ -119,7 +118,8 @@ final class RoamingWatcher implements SimulationObserver {
         }
         position = host.replica().map().snapshot();
         for (StateEvent event : events) {
-            if (event instanceof StateEvent.Changed(KeyEntry _, KeyEntry after) && !SystemKeys.contains(after.key())) {
+            if (event instanceof StateEvent.Changed(KeyEntry _, KeyEntry after)
+                    && after.key().startsWith(KeyWriters.PREFIX)) {
                 apply(after);
             }
         }
@@ -146,7 +146,7 @@ final class RoamingWatcher implements SimulationObserver {
         if (isLive) {
             Map<String, String> differences = new TreeMap<>();
             view.forEach((key, value) -> differences.put(key, value + " instead of nothing"));
-            for (KeyEntry entry : host.replica().map().stream("").toList()) {
+            for (KeyEntry entry : host.replica().map().stream(KeyWriters.PREFIX).toList()) {
                 String value = describe(entry);
                 String seen = view.getOrDefault(entry.key(), "nothing");
                 differences.compute(entry.key(), (_, _) -> value.equals(seen) ? null : seen + " instead of " + value);

@@ -7,6 +7,12 @@ final class RolloutBugs {
 
     static final List<PlantedBug> ALL = List.of(
             new PlantedBug(
+                    "rollouts: a member that is too small trims records that only it has",
+                    103,
+                    "protocol/Retention.java",
+                    "&& membership.isTooSmall(name);",
+                    "&& false;"),
+            new PlantedBug(
                     "rollouts: members of later stages show the staged values",
                     1,
                     "state/rollout/Rollout.java",
