@@ -17,6 +17,7 @@ import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.Member;
 import dev.rumor.client.MemberDiagnosis;
+import dev.rumor.client.Purged;
 import dev.rumor.client.Receipts;
 import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
@@ -109,7 +110,12 @@ class ReplyTest {
                 new Reply.Service(13, true),
                 new Reply.Catalog(14, catalog()),
                 new Reply.Diagnosis(17, diagnosis(member)),
-                new Reply.Backup(60, backupPart()));
+                new Reply.Backup(60, backupPart()),
+                new Reply.Purged(
+                        61,
+                        new Purged(
+                                new Acknowledgement(ID, 1, false, Optional.of(RECEIPTS)), List.of(Purged.RECORD_LOG)),
+                        WAIT));
         assertThat(replies).extracting(reply -> (Object) reply.getClass()).containsExactlyInAnyOrder((Object[])
                 Reply.class.getPermittedSubclasses());
         Map<String, byte[]> frames = new LinkedHashMap<>();

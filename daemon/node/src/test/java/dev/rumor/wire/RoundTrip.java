@@ -17,6 +17,7 @@ import dev.rumor.proto.client.v2.GetRequest;
 import dev.rumor.proto.client.v2.LeaveRequest;
 import dev.rumor.proto.client.v2.MembersRequest;
 import dev.rumor.proto.client.v2.NewRecord;
+import dev.rumor.proto.client.v2.PurgeRequest;
 import dev.rumor.proto.client.v2.ReadRequest;
 import dev.rumor.proto.client.v2.ReceiptsRequest;
 import dev.rumor.proto.client.v2.StatusRequest;
@@ -139,9 +140,7 @@ public final class RoundTrip {
             case Request.Revert revert ->
                 request.setRevert(HistoryMapper.toProtobuf(revert.revert(), revert.message(), revert.waitFor())
                         .setDryRun(revert.isDryRun()));
-            case Request.Purge purge ->
-                request.setPurge(HistoryMapper.purgeRequest(purge.key(), purge.message(), purge.waitFor())
-                        .setDeleteBroadcasts(purge.deleteBroadcasts()));
+            case Request.Purge purge -> request.setPurge(purge(purge));
             case Request.Write write ->
                 request.setWrite(
                         ProtobufMapper.toProtobuf(write.changes(), write.attributes(), write.waitFor()).toBuilder()
@@ -192,5 +191,10 @@ public final class RoundTrip {
                     && Arrays.deepEquals(first, b.draft().records().toArray(byte[][]::new));
         }
         return one.equals(other);
+    }
+
+    private static PurgeRequest.Builder purge(Request.Purge purge) {
+        return HistoryMapper.purgeRequest(purge.key(), purge.message(), purge.waitFor())
+                .setDeleteBroadcasts(purge.deleteBroadcasts());
     }
 }

@@ -24,7 +24,7 @@ record PlantedBug(String description, long seed, String file, String original, S
             // The author of these bugs had not read the checks of the swarm.
             new PlantedBug(
                     "a comparison that excludes the newest records counts as a receipt for them",
-                    6,
+                    11,
                     "protocol/AntiEntropy.java",
                     "return digest.vector() == logs.vectorHash(Long.MAX_VALUE);",
                     "return isEqual;"),
@@ -151,7 +151,7 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "written = gap.upTo().equals(written) ? gap.upTo() : written;"),
             new PlantedBug(
                     "a node replaces damaged records in any order, and forgets those that are still missing",
-                    554,
+                    598,
                     "protocol/OriginLog.java",
                     "run.previous().equals(repairs.getOrDefault(gap.after(), gap.after()))",
                     "run.previous().number() >= gap.after().number()"),
@@ -163,7 +163,7 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "if (removal != null && isLeaving) {"),
             new PlantedBug(
                     "a node acknowledges new records when it has repaired old ones",
-                    52,
+                    42,
                     "protocol/Publisher.java",
                     "|| event.upTo().number() < first",
                     "|| event.upTo().number() < 0"),
@@ -201,7 +201,7 @@ record PlantedBug(String description, long seed, String file, String original, S
             // The replicated map.
             new PlantedBug(
                     "a deleted key is forgotten before all members have sent their older writes",
-                    250,
+                    130,
                     "state/map/StateMap.java",
                     "long complete = lifetimes.completeTimestamp(this::timestamp);",
                     // The map also keeps no tombstone for watchers, as when it is near its limits.
@@ -220,13 +220,13 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "lastTimestamp = Math.min(StateRecord.MAX_TIMESTAMP, wall);"),
             new PlantedBug(
                     "a node deletes the keys that another member has not received yet",
-                    16,
+                    10,
                     "state/map/StateMap.java",
                     "&& other.mayHaveRemoved(own.version())) {",
                     "&& true) {"),
             new PlantedBug(
                     "a member does not send the values that are not in the log",
-                    6,
+                    82,
                     "state/sync/MapSync.java",
                     "if (own.hash() == theirs.hash()) {",
                     "if (own.hash() == own.hash()) {"),
@@ -245,7 +245,7 @@ record PlantedBug(String description, long seed, String file, String original, S
             new PlantedBug(
                     "a write names only the write that it replaces, and a conflict is reported only if two"
                             + " writes name the same one",
-                    8,
+                    7,
                     "state/entry/KeyEntry.java",
                     "return (isUndo || !writes.covers(other.version)) && !isExpired",
                     "return writes.newest().stream().skip(1).findFirst()"
@@ -264,7 +264,7 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "return current.isBefore(ClusterVersion.V0_2)"),
             new PlantedBug(
                     "a node does not announce on its open links that the cluster version has risen",
-                    77,
+                    117,
                     "protocol/Links.java",
                     "if (!link.isHelloSent || link.statedVersion.isBefore(versions.current())) {",
                     "if (!link.isHelloSent) {"));

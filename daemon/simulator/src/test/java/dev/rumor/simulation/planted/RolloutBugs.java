@@ -32,7 +32,7 @@ final class RolloutBugs {
                     "> rollout.tolerated() + 1"),
             new PlantedBug(
                     "rollouts: a gate without a result counts as passing",
-                    4,
+                    10,
                     "state/rollout/RolloutParticipant.java",
                     "arePassing &= gate",
                     "arePassing |= gate"),
