@@ -31,6 +31,7 @@ final class DataCommand implements Runnable {
             + "'rumor daemon' does, also in the environment and in a file. Run it as the user of the daemon.";
 
     @Spec
+    @SuppressWarnings("NullAway.Init") // picocli sets it
     private CommandSpec spec;
 
     static CommandLine commandLine(Stdio stdio, Map<String, String> environment) {
@@ -53,6 +54,7 @@ final class DataCommand implements Runnable {
         private final Map<String, String> environment;
 
         @Spec
+        @SuppressWarnings("NullAway.Init") // picocli sets it
         CommandSpec spec;
 
         @Option(names = "--json", description = "Print JSON.")

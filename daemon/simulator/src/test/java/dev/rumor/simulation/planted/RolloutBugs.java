@@ -50,13 +50,13 @@ final class RolloutBugs {
                     "RolloutNote.decode(saved.rollouts());"),
             new PlantedBug(
                     "rollouts: a member trusts its saved notes after a crash",
-                    157,
+                    1801,
                     "state/rollout/RolloutNotes.java",
                     "afterRestart(note, saved.areFinal())",
                     "afterRestart(note, true)"),
             new PlantedBug(
                     "rollouts: a member shows the staged values before it has saved a note",
-                    88,
+                    62,
                     "state/rollout/RolloutParticipant.java",
                     "reservation == RolloutNotes.Reservation.DURABLE",
                     "true"),
@@ -67,8 +67,7 @@ final class RolloutBugs {
                     "marksIn(cursor).equals(marks)",
                     "marksIn(cursor).containsAll(marks)"),
             new PlantedBug(
-                    "rollouts: a watcher keeps stable values at a selected member",
-                    2,
+                    "rollouts: a watcher keeps stable values at a selected member", 3,
                     "state/map/StagedValues.java",
                     "marksIn(cursor).equals(marks)",
                     "marks.containsAll(marksIn(cursor))"),
@@ -80,7 +79,7 @@ final class RolloutBugs {
                     ""),
             new PlantedBug(
                     "rollouts: the final write of a rollout wins against an abort",
-                    65,
+                    58,
                     "state/rollout/RolloutEnd.java",
                     "compareTo(COMPLETED) < 0",
                     "compareTo(COMPLETED) < 0 && this != ABORTED"),
