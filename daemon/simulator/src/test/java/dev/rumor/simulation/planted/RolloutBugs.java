@@ -67,7 +67,8 @@ final class RolloutBugs {
                     "marksIn(cursor).equals(marks)",
                     "marksIn(cursor).containsAll(marks)"),
             new PlantedBug(
-                    "rollouts: a watcher keeps stable values at a selected member", 3,
+                    "rollouts: a watcher keeps stable values at a selected member",
+                    3,
                     "state/map/StagedValues.java",
                     "marksIn(cursor).equals(marks)",
                     "marks.containsAll(marksIn(cursor))"),
