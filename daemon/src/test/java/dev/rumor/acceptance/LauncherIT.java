@@ -109,7 +109,8 @@ class LauncherIT {
                 """;
             try (Program shell = Program.start(directory, "bash", "-c", script)) {
                 assertThat(shell.exitCode()).isZero();
-                assertThat(shell.outputLines()).containsExactly("broadcast", "--delivery-budget", "read revert");
+                assertThat(shell.outputLines())
+                        .containsExactly("broadcast", "--delivery-budget", "read revert restore");
                 assertThat(shell.errorLines()).isEmpty();
             }
         }
