@@ -201,7 +201,7 @@ record PlantedBug(String description, long seed, String file, String original, S
             // The replicated map.
             new PlantedBug(
                     "a deleted key is forgotten before all members have sent their older writes",
-                    130,
+                    170,
                     "state/map/StateMap.java",
                     "long complete = lifetimes.completeTimestamp(this::timestamp);",
                     // The map also keeps no tombstone for watchers, as when it is near its limits.
