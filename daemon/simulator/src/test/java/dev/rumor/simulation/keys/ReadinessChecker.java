@@ -115,7 +115,11 @@ final class ReadinessChecker implements SimulationObserver {
         boolean isWriting = host.disk().pendingWrites() > 0;
         if (host.replica().isReady()) {
             directory.wasReady |= !isWriting;
-        } else if (isWriting || host.isPaused() || host.isReadingKeys() || hasConnections(host)) {
+        } else if (isWriting
+                || host.isPaused()
+                || host.isReadingKeys()
+                || host.isCommittingKeys()
+                || hasConnections(host)) {
             directory.idleSince = simulation.now();
         } else if (directory.wasReady && !directory.isDamaged && host.origin() != null) {
             Violation.unless(
