@@ -2,13 +2,13 @@ package dev.rumor.client;
 
 import dev.rumor.client.protocol.BackupMapper;
 import dev.rumor.client.protocol.BackupPart;
+import dev.rumor.client.protocol.Sha256;
 import dev.rumor.proto.client.v2.BackupRequest;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.NullMarked;
@@ -20,7 +20,7 @@ record BackupDownload(Connection connection) {
 
     BackupSummary copyTo(OutputStream file, BiConsumer<Integer, Integer> progress) throws IOException {
         connection.start(ClientRequest.newBuilder().setBackup(BackupRequest.getDefaultInstance()));
-        MessageDigest received = sha256();
+        MessageDigest received = Sha256.newDigest();
         BackupPart part;
         do {
             part = VersionExchange.requiring("backups", connection.address(), this::receive);
@@ -39,13 +39,5 @@ record BackupDownload(Connection connection) {
     private BackupPart receive() {
         return connection.next(
                 ClientReply.AnsweredCase.BACKUP, false, reply -> BackupMapper.fromProtobuf(reply.getBackup()));
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
     }
 }

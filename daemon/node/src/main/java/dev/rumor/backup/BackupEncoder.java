@@ -2,6 +2,7 @@ package dev.rumor.backup;
 
 import dev.rumor.backup.BackupFormat.Header;
 import dev.rumor.client.protocol.BackupPart;
+import dev.rumor.client.protocol.Sha256;
 import dev.rumor.state.entry.Encoder;
 import dev.rumor.state.entry.KeyEntry;
 import java.io.ByteArrayOutputStream;
@@ -17,9 +18,9 @@ final class BackupEncoder {
     private final BackupFormat.Totals totals = new BackupFormat.Totals();
 
     /// The checksum at the end of the file, and that of the whole file.
-    private final MessageDigest ofBlocks = BackupFormat.sha256();
+    private final MessageDigest ofBlocks = Sha256.newDigest();
 
-    private final MessageDigest ofFile = BackupFormat.sha256();
+    private final MessageDigest ofFile = Sha256.newDigest();
 
     private ByteArrayOutputStream part = new ByteArrayOutputStream();
     private int items;

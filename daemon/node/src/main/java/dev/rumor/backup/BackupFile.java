@@ -8,6 +8,7 @@ import dev.rumor.backup.BackupFormat.Write;
 import dev.rumor.client.BackupSummary;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.BackupContent;
+import dev.rumor.client.protocol.Sha256;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.state.entry.Change;
 import dev.rumor.state.entry.InvalidStateException;
@@ -131,8 +132,8 @@ final class BackupFile {
     /// One pass over the file.
     private final class Input implements AutoCloseable {
 
-        private final MessageDigest ofBlocks = BackupFormat.sha256();
-        private final MessageDigest ofFile = BackupFormat.sha256();
+        private final MessageDigest ofBlocks = Sha256.newDigest();
+        private final MessageDigest ofFile = Sha256.newDigest();
         private final DataInputStream stream;
         private final long size;
 

@@ -17,8 +17,6 @@ import dev.rumor.state.history.Revision;
 import dev.rumor.state.map.ForgottenOrigins;
 import dev.rumor.state.map.LostRecords;
 import dev.rumor.state.map.MapProgress;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -94,14 +92,6 @@ final class BackupFormat {
 
     static boolean isRolloutDefinition(KeyEntry entry) {
         return !entry.isTombstone() && RolloutKeys.isDefinition(entry.key());
-    }
-
-    static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
     }
 
     // --- HEADER

@@ -2,6 +2,7 @@ package dev.rumor.history;
 
 import dev.rumor.api.NodeException;
 import dev.rumor.client.ErrorCode;
+import dev.rumor.client.protocol.Sha256;
 import dev.rumor.net.Loops;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.history.HistoryRecorder;
@@ -11,8 +12,6 @@ import dev.rumor.state.map.StateMap;
 import dev.rumor.state.store.StoreException;
 import dev.rumor.storage.keys.KeyStorage;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayDeque;
 import java.util.HexFormat;
 import java.util.concurrent.CompletableFuture;
@@ -103,17 +102,9 @@ public final class KeyHistory {
     public static Draft purge(String key, StateMap map, boolean deletesBroadcasts) {
         return Purges.draft(
                 key,
-                HexFormat.of().formatHex(sha256().digest(key.getBytes(StandardCharsets.UTF_8))),
+                HexFormat.of().formatHex(Sha256.newDigest().digest(key.getBytes(StandardCharsets.UTF_8))),
                 map.find(key),
                 deletesBroadcasts);
-    }
-
-    static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
     }
 
     /// The permit for a revert of several records, whose values remain in memory. Any thread can use it.

@@ -11,6 +11,7 @@ import dev.rumor.client.RecordId;
 import dev.rumor.client.Revert;
 import dev.rumor.client.RevertPlan;
 import dev.rumor.client.RevertProgress;
+import dev.rumor.client.protocol.Sha256;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.client.text.Timestamps;
 import dev.rumor.protocol.Settings;
@@ -71,7 +72,7 @@ public final class RevertPlanner {
     private final int maxPayload;
     private final long latestMillis = System.currentTimeMillis() + MAX_SKEW_MILLIS;
     private final long maxRecordBytes;
-    private final MessageDigest digest = KeyHistory.sha256();
+    private final MessageDigest digest = Sha256.newDigest();
     private final List<RevertPlan.Step> steps = new ArrayList<>();
     private final List<Part> parts = new ArrayList<>();
     private int changes;

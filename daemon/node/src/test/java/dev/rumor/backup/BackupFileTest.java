@@ -9,6 +9,7 @@ import dev.rumor.backup.BackupFormat.Write;
 import dev.rumor.client.BackupSummary;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.protocol.BackupPart;
+import dev.rumor.client.protocol.Sha256;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Encoder;
@@ -121,7 +122,7 @@ class BackupFileTest {
 
     private static byte[] withNewChecksum(byte[] bytes) {
         int end = bytes.length - BackupFormat.CHECKSUM_BYTES;
-        byte[] checksum = BackupFormat.sha256().digest(Arrays.copyOf(bytes, end));
+        byte[] checksum = Sha256.newDigest().digest(Arrays.copyOf(bytes, end));
         System.arraycopy(checksum, 0, bytes, end, checksum.length);
         return bytes;
     }
@@ -163,7 +164,7 @@ class BackupFileTest {
         assertThat(content.getLast()).isEqualTo(77L);
         assertThat(sample(file -> {}).end()).contains(summary);
         assertThat(summary.sha256())
-                .isEqualTo(HexFormat.of().formatHex(BackupFormat.sha256().digest(golden)));
+                .isEqualTo(HexFormat.of().formatHex(Sha256.newDigest().digest(golden)));
     }
 
     @Test

@@ -52,8 +52,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Keeps the [StateMap] of a node up to date, and decides when it is saved.
 ///
-/// Like the node itself, the replica receives events and returns effects. Its [Phase] states what it may do. All
-/// methods belong to one thread.
+/// The replica receives events and returns effects. Its [Phase] lists the allowed actions. All methods belong to one
+/// thread.
 @NullMarked
 public final class Replica {
 

@@ -25,10 +25,14 @@ record KeyReadiness(
     KeyReadiness next(Replica replica, boolean isReadableNow, boolean isEphemeral) {
         Contact contact = replica.contact();
         boolean isWaiting = replica.acceptsWrites() && !contact.isSynchronised();
-        boolean isTooSmall = replica.phase().isTooSmall();
-        String reason = isTooSmall
-                ? KeyMemory.describeProblem(replica.usage(), isEphemeral)
-                : contact.hasLostKeys() ? LOST : isWaiting ? NodeException.NOT_SYNCHRONISED : "";
+        String reason = "";
+        if (replica.phase().isTooSmall()) {
+            reason = KeyMemory.describeProblem(replica.usage(), isEphemeral);
+        } else if (contact.hasLostKeys()) {
+            reason = LOST;
+        } else if (isWaiting) {
+            reason = NodeException.NOT_SYNCHRONISED;
+        }
         return new KeyReadiness(
                 isReadableNow, isReadableNow || wasReadable, reason, isWaiting, contact.outOfContactSince());
     }

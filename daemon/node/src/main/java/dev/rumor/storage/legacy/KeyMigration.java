@@ -45,7 +45,7 @@ import org.slf4j.LoggerFactory;
 @NullMarked
 public final class KeyMigration {
 
-    /// The row in which a downgrade leaves its time, and what identifies the map on both sides.
+    /// The row with the time of the last downgrade, and with the checkpoint and the fingerprint of its map.
     private static final String DOWNGRADE = "downgrade";
 
     private final Path path;

@@ -32,8 +32,8 @@ public final class CommitPlanner {
     /// After a failure, only the next periodic update tries again.
     private boolean isPaused;
 
-    /// Whether the store needs a commit without any change. At the start, its limits can be new.
-    private boolean hasProblem;
+    /// Whether the store needs a commit without any change: after a failure, and at the start for new limits.
+    private boolean needsCommit;
 
     private MapProgress begunProgress;
     private MapProgress durableProgress;
@@ -48,7 +48,7 @@ public final class CommitPlanner {
         this.context = context;
         this.begunProgress = context.map().progress();
         this.durableProgress = begunProgress;
-        this.hasProblem = context.options().isDurable();
+        this.needsCommit = context.options().isDurable();
     }
 
     /// Requests a commit of the current state, and returns its number. A store in memory needs none.
@@ -82,7 +82,7 @@ public final class CommitPlanner {
     public void update() {
         isPaused = false;
         requestIfChanged();
-        if (hasProblem && ended == begun) {
+        if (needsCommit && ended == begun) {
             requestAlways();
         }
     }
@@ -117,7 +117,7 @@ public final class CommitPlanner {
 
     public void ended(Commit.Result result) {
         ended++;
-        hasProblem = !result.problem().isEmpty();
+        needsCommit = !result.problem().isEmpty();
         isPaused = !result.isDurable();
         if (result.isShrinking()) {
             requestAlways();
@@ -136,8 +136,8 @@ public final class CommitPlanner {
         trimNumber = context.options().isDurable() ? requestIfChanged() : 0;
     }
 
-    /// Emits the effects that have waited for the store. If the commit has failed, the log removes what an earlier
-    /// one contains, because the disk may be full.
+    /// Emits the effects that have waited for the store. If the commit has failed, the log still removes the
+    /// records of earlier commits, because the disk may be full.
     public void releaseEffects() {
         if (!isBehind()) {
             context.releaseRequests();

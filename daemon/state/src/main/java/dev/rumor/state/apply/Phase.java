@@ -2,7 +2,7 @@ package dev.rumor.state.apply;
 
 import org.jspecify.annotations.NullMarked;
 
-/// The phase of a replica. [#next] has its transitions, and [#allows] states what it may do.
+/// The phase of a replica. [#next] defines the transitions, and [#allows] lists the actions of each phase.
 @NullMarked
 public enum Phase {
     /// The node has no origin yet.

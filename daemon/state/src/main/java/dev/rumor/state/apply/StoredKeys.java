@@ -93,7 +93,7 @@ public final class StoredKeys {
                 store.get(Table.NOTES, FINAL) != null);
     }
 
-    /// Writes only what differs, so equal notes need no space.
+    /// Writes only the changed notes, so equal ones need no space.
     public static void write(RowStore store, Commit.Notes notes) {
         BiConsumer<String, byte @Nullable []> put = (key, value) -> {
             if (!Arrays.equals(store.get(Table.NOTES, key), value)) {

@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Joins the history of a key or a prefix with the map. It is valid during one query, and reads a page of keys at a
-/// time. The history and the entry of each key are of the same moment.
+/// time. The history and the entry of each key come from the same moment.
 public final class HistoryView {
 
     private static final int PAGE_KEYS = 1_000;

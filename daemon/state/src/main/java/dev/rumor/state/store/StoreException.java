@@ -22,7 +22,7 @@ public final class StoreException extends RuntimeException {
         T run() throws InvalidStateException;
     }
 
-    /// A row that has a valid checksum and cannot be decoded is of a newer release, and must remain as it is.
+    /// If a row has a valid checksum and cannot be decoded, a newer release has written it. It is not damaged.
     public static <T> T decode(Decoding<T> decoding) {
         try {
             return decoding.run();
