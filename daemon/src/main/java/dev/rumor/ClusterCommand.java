@@ -215,7 +215,7 @@ final class ClusterCommand implements Callable<Integer> {
     /// @param overrides the settings of one node, which have priority over those of the user
     private ConfigSources sources(Map<Setting<?>, String> overrides) {
         ConfigSources sources = new ConfigSources(ProgramSettings.ALL, ALIASES).addOptions(overrides);
-        return SettingOptions.addSources(sources, spec, environment);
+        return SettingOptions.arguments(spec).addTo(sources, environment);
     }
 
     /// Waits until each node is connected to all others.

@@ -82,7 +82,7 @@ final class DataCommand implements Runnable {
         private Path findDirectory() {
             try {
                 ConfigSources sources =
-                        SettingOptions.addSources(new ConfigSources(ProgramSettings.DAEMON), spec, environment);
+                        SettingOptions.arguments(spec).addTo(new ConfigSources(ProgramSettings.DAEMON), environment);
                 return Config.dataDir(sources, () -> StoppedNode.defaultPath(sources))
                         .orElseThrow(() -> new IllegalArgumentException(
                                 "an ephemeral node has no data directory; use --data-dir"));

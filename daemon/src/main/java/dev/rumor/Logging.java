@@ -3,7 +3,6 @@ package dev.rumor;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
-import ch.qos.logback.classic.PatternLayout;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.ConsoleAppender;
@@ -13,6 +12,10 @@ import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.text.TerminalText;
 import dev.rumor.client.text.Timestamps;
 import java.nio.charset.StandardCharsets;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+import java.util.TimeZone;
 import java.util.function.Function;
 import org.slf4j.LoggerFactory;
 
@@ -20,9 +23,10 @@ import org.slf4j.LoggerFactory;
 /// Logback, because it would also apply to an application that has this program on its class path.
 final class Logging {
 
-    /// The lines of a stack trace are joined by ` | `.
-    private static final String TEXT = "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger: %msg"
-            + "%replace(%replace(%ex){'[\\r\\n]+\\s*', ' | '}){'(?s)^(.+?)( \\| )?$', ' | $1'}%nopex";
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSXXX", Locale.ROOT);
+
+    private static final int LEVEL_WIDTH = 5;
 
     private Logging() {}
 
@@ -51,7 +55,7 @@ final class Logging {
     static Encoder<ILoggingEvent> encoder(LogLineFormat format, LoggerContext context) {
         Lines lines = new Lines(
                 switch (format) {
-                    case TEXT -> text(context)::doLayout;
+                    case TEXT -> Logging::text;
                     case JSON -> Logging::json;
                 });
         lines.setContext(context);
@@ -59,12 +63,18 @@ final class Logging {
         return lines;
     }
 
-    private static PatternLayout text(LoggerContext context) {
-        PatternLayout layout = new PatternLayout();
-        layout.setContext(context);
-        layout.setPattern(TEXT);
-        layout.start();
-        return layout;
+    /// A pattern of Logback, or a [java.time.ZoneId], would load the rules of all time zones and delay the start.
+    private static String text(ILoggingEvent event) {
+        String level = event.getLevel().toString();
+        ZoneOffset offset = ZoneOffset.ofTotalSeconds(TimeZone.getDefault().getOffset(event.getTimeStamp()) / 1000);
+        String line = TIME.format(event.getInstant().atOffset(offset)) + " " + level
+                + " ".repeat(LEVEL_WIDTH - level.length() + 1) + event.getLoggerName() + ": "
+                + event.getFormattedMessage();
+        if (event.getThrowableProxy() == null) {
+            return line;
+        }
+        return line + " | "
+                + ThrowableProxyUtil.asString(event.getThrowableProxy()).strip().replaceAll("[\\r\\n]+\\s*", " | ");
     }
 
     /// Uses the keys that log pipelines expect: `time` (RFC 3339, UTC), `level`, `logger`, `message`, and

@@ -10,7 +10,6 @@ import dev.rumor.node.NodeSettings;
 import dev.rumor.settings.ConfigSources;
 import dev.rumor.settings.Setting;
 import java.io.IOException;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,35 +65,24 @@ final class MaelstromCommand implements Callable<Integer> {
 
     /// Empty if picocli must handle the command: for help, for errors, and if there is a configuration file.
     private static Optional<MaelstromHost.Options> parseArguments(String[] arguments, Map<String, String> environment) {
-        if (arguments.length % 2 == 0
-                || !arguments[0].equals(NAME)
-                || environment.containsKey(ConfigSources.FILE_VARIABLE)) {
+        if (environment.containsKey(ConfigSources.FILE_VARIABLE)) {
             return Optional.empty();
         }
         try {
-            Map<Setting<?>, String> values = new HashMap<>();
-            for (int k = 1; k < arguments.length; k += 2) {
-                values.put(setting(arguments[k]), arguments[k + 1]);
-            }
-            ConfigSources sources = new ConfigSources(ProgramSettings.ALL);
-            return Optional.of(options(sources.addOptions(values).addEnvironment(environment)));
+            return SettingArguments.parse(arguments, NAME, SETTINGS)
+                    .filter(parsed -> parsed.file().isEmpty())
+                    .map(parsed -> options(parsed.addTo(new ConfigSources(ProgramSettings.ALL), environment)));
         } catch (IllegalArgumentException invalid) {
             return Optional.empty();
         }
-    }
-
-    private static Setting<?> setting(String option) {
-        return SETTINGS.stream()
-                .filter(each -> each.option().equals(option))
-                .findFirst()
-                .orElseThrow(IllegalArgumentException::new);
     }
 
     @Override
     public Integer call() throws InterruptedException {
         MaelstromHost.Options options;
         try {
-            options = options(SettingOptions.addSources(new ConfigSources(ProgramSettings.ALL), spec, environment));
+            options =
+                    options(SettingOptions.arguments(spec).addTo(new ConfigSources(ProgramSettings.ALL), environment));
         } catch (IllegalArgumentException invalid) {
             throw SettingOptions.usageError(spec, invalid.getMessage());
         }

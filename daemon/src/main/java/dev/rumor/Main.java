@@ -8,6 +8,7 @@ import dev.rumor.client.cli.Stdio;
 import dev.rumor.node.Version;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
@@ -42,8 +43,12 @@ public final class Main implements Runnable {
     public static void main(String[] arguments) throws InterruptedException {
         Stdio stdio = Stdio.system();
         Map<String, String> environment = System.getenv();
-        System.exit(MaelstromCommand.runWithoutPicocli(arguments, stdio, environment)
-                .orElseGet(() -> commandLine(stdio, environment, arguments).execute(arguments)));
+        OptionalInt code = MaelstromCommand.runWithoutPicocli(arguments, stdio, environment);
+        if (code.isEmpty() && arguments.length > 0 && arguments[0].equals(DaemonCommand.NAME)) {
+            code = DaemonCommand.runWithoutPicocli(arguments, stdio, environment);
+        }
+        System.exit(
+                code.orElseGet(() -> commandLine(stdio, environment, arguments).execute(arguments)));
     }
 
     /// The command line with all commands.
@@ -70,7 +75,7 @@ public final class Main implements Runnable {
     /// All commands by name, in the order of the help.
     private static Map<String, Supplier<Object>> commands(Stdio stdio, Map<String, String> environment) {
         Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
-        commands.put("daemon", () -> DaemonCommand.commandLine(stdio, environment));
+        commands.put(DaemonCommand.NAME, () -> DaemonCommand.commandLine(stdio, environment));
         commands.put("cluster", () -> ClusterCommand.commandLine(stdio, environment));
         commands.put(MaelstromCommand.NAME, () -> MaelstromCommand.commandLine(stdio, environment));
         commands.put("simulate", () -> SimulateCommand.commandLine(stdio));

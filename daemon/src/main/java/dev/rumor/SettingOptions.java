@@ -1,6 +1,5 @@
 package dev.rumor;
 
-import dev.rumor.client.text.UserText;
 import dev.rumor.compat.program.Release01Program;
 import dev.rumor.node.NodeSettings;
 import dev.rumor.settings.ConfigSources;
@@ -9,6 +8,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -18,7 +18,7 @@ import picocli.CommandLine.ParseResult;
 /// Offers settings as options of a command. Picocli passes the values as text, and [Setting] validates them.
 final class SettingOptions {
 
-    private static final String FILE = "--config";
+    static final String FILE = "--config";
 
     private SettingOptions() {}
 
@@ -115,16 +115,10 @@ final class SettingOptions {
         return new ConfigSources(values.keySet()).addOptions(values);
     }
 
-    /// Adds the command line, the environment and the file to the sources.
-    ///
-    /// @throws IllegalArgumentException with a sentence for the user if a source contains an unknown setting
-    static ConfigSources addSources(ConfigSources sources, CommandSpec spec, Map<String, String> environment) {
+    /// The settings and the file on the command line.
+    static SettingArguments arguments(CommandSpec spec) {
         ParseResult command = spec.commandLine().getParseResult();
-        sources.addOptions(values(command)).addEnvironment(environment);
-        if (command.hasMatchedOption(FILE)) {
-            return sources.addFile(UserText.path(command.matchedOptionValue(FILE, "")));
-        }
-        String variable = environment.getOrDefault(ConfigSources.FILE_VARIABLE, "");
-        return UserText.value(variable).isEmpty() ? sources : sources.addFile(UserText.pathOfVariable(variable));
+        return new SettingArguments(
+                values(command), Optional.ofNullable(command.<String>matchedOptionValue(FILE, null)));
     }
 }

@@ -18,11 +18,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// Runs a node until it is ready. `rumor create-caches` runs this command and caches the classes that it loads,
-/// so that later starts are faster.
-///
-/// The JVM keeps the whole cache in memory, so the cache contains only classes that every daemon needs. The
-/// classes for HTTP, clients and other members are loaded at their first use.
+/// Runs nodes for a short time. `rumor create-caches` runs this command and caches the classes that it loads, so that
+/// later starts are faster.
 @Command(name = "warm-up", hidden = true, description = "Run a node, and then a program that uses it.")
 final class WarmUpCommand implements Callable<Integer> {
 
@@ -41,16 +38,22 @@ final class WarmUpCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         Logging.start(LogLineFormat.TEXT, Level.INFO);
-        try (TemporaryDirectory data = new TemporaryDirectory();
-                DaemonNode node = start(data)) {
+        try (TemporaryDirectory data = new TemporaryDirectory()) {
+            if (program.isEmpty()) {
+                ClusterWarmUp.run(data.path());
+            }
+            return program.isEmpty() && !isSecured ? 0 : runClient(data);
+        }
+    }
+
+    private int runClient(TemporaryDirectory data) throws IOException, InterruptedException {
+        try (DaemonNode node = start(data)) {
             node.rumor().ready().join();
             Path token = data.path().resolve("n1").resolve(Token.LOCAL_FILE);
             if (!program.isEmpty()) {
                 return runProgram(node, token);
             }
-            if (isSecured) {
-                runStatus(node, token);
-            }
+            runStatus(node, token);
             return 0;
         }
     }

@@ -167,6 +167,7 @@ class DaemonIT {
                                 "--sun-misc-unsafe-memory-access=allow",
                                 "-XX:TieredStopAtLevel=1",
                                 "-XX:AOTCache=target/rumor.aot",
+                                "-XX:+UseCompactObjectHeaders",
                                 "-Xlog:aot=off",
                                 "-Djava.io.tmpdir=" + temporary,
                                 "-cp",

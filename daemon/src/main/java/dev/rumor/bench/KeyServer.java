@@ -13,7 +13,7 @@ public record KeyServer(String name, ProcessHandle process, Address address, Str
 
     private static final int POLL_MILLIS = 5;
 
-    static KeyServer withRoutesOfRumor(String name, ProcessHandle process, Address address) {
+    public static KeyServer withRoutesOfRumor(String name, ProcessHandle process, Address address) {
         return new KeyServer(name, process, address, "/v1/keys/", "");
     }
 

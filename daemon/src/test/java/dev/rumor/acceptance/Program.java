@@ -95,6 +95,7 @@ public final class Program implements AutoCloseable {
         List<String> options = new ArrayList<>(List.of(jvmOptions));
         options.add("-Xbootclasspath/a:" + bootClassPath());
         options.add("-XX:AOTCache=" + HOME.resolve("target/rumor.aot"));
+        options.add("-XX:+UseCompactObjectHeaders");
         options.add("-Xlog:aot=off");
         return options;
     }

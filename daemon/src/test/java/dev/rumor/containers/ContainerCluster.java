@@ -132,10 +132,10 @@ final class ContainerCluster implements AutoCloseable {
 
     /// Repeats a broadcast that waits for all members until only this daemon is reported as missing.
     void awaitMissing(DaemonContainer missing, DaemonContainer sender) {
-        await("only " + missing + " missing").until(() -> {
+        await("only " + missing + " missing").untilAsserted(() -> {
             ExecResult result = broadcast(sender, "--wait", "all", "--within", "2s");
             assertThat(result.getExitCode()).as(result.getStderr()).isEqualTo(4);
-            return result.getStderr().strip().endsWith("missing at " + missing);
+            assertThat(result.getStderr().strip()).endsWith("missing at " + missing);
         });
     }
 

@@ -1,7 +1,6 @@
 package dev.rumor.client.cli;
 
 import dev.rumor.client.RumorException;
-import dev.rumor.client.text.TerminalText;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
@@ -24,7 +23,7 @@ public final class CommandLineSetup {
         rumor.setExpandAtFiles(false);
         rumor.setOut(writer(stdio.rawOut()));
         rumor.setErr(writer(stdio.err()));
-        rumor.setParameterExceptionHandler(new UsageErrorHandler());
+        rumor.setParameterExceptionHandler(new UsageErrorHandler(stdio));
         rumor.setExecutionExceptionHandler(new FailureHandler(stdio));
         addHelp(rumor);
         return rumor;
@@ -54,10 +53,11 @@ public final class CommandLineSetup {
 
     // The following classes are not lambdas, for the reason given in CommandBuilder.
 
-    private record UsageErrorHandler() implements IParameterExceptionHandler {
+    private record UsageErrorHandler(Stdio stdio) implements IParameterExceptionHandler {
         @Override
         public int handleParseException(ParameterException error, String[] arguments) {
-            return printUsageError(error);
+            return stdio.printUsageError(
+                    error.getCommandLine().getCommandSpec().qualifiedName(), UsageError.message(error));
         }
     }
 
@@ -67,14 +67,6 @@ public final class CommandLineSetup {
                 throws Exception {
             return printFailure(failure, stdio);
         }
-    }
-
-    private static int printUsageError(ParameterException error) {
-        CommandLine command = error.getCommandLine();
-        PrintWriter err = command.getErr();
-        err.println("rumor: " + TerminalText.escape(UsageError.message(error)));
-        err.println("Try '" + command.getCommandSpec().qualifiedName() + " --help'.");
-        return ExitCode.USAGE.number();
     }
 
     private static int printFailure(Exception failure, Stdio stdio) throws Exception {

@@ -2,10 +2,8 @@ package dev.rumor.client.cli;
 
 import java.io.FileInputStream;
 import java.io.IOException;
-import java.lang.invoke.MethodHandle;
-import java.lang.invoke.MethodHandleProxies;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.MethodType;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import org.jspecify.annotations.NullMarked;
 
 /// Handles SIGHUP, with which operators ask a service to read its files again.
@@ -41,11 +39,14 @@ public final class Hangup {
     private static void install(Runnable handler) throws ReflectiveOperationException {
         Class<?> signal = Class.forName("sun.misc.Signal");
         Class<?> handlerType = Class.forName("sun.misc.SignalHandler");
-        MethodHandle run = MethodHandles.publicLookup()
-                .findVirtual(Runnable.class, "run", MethodType.methodType(void.class))
-                .bindTo(handler);
-        Object proxy =
-                MethodHandleProxies.asInterfaceInstance(handlerType, MethodHandles.dropArguments(run, 0, signal));
+        InvocationHandler call = (self, method, arguments) -> {
+            if (method.getDeclaringClass() == Object.class) {
+                return method.invoke(handler, arguments);
+            }
+            handler.run();
+            return null;
+        };
+        Object proxy = Proxy.newProxyInstance(Hangup.class.getClassLoader(), new Class<?>[] {handlerType}, call);
         Object hangup = signal.getConstructor(String.class).newInstance("HUP");
         signal.getMethod("handle", signal, handlerType).invoke(null, hangup, proxy);
     }

@@ -69,6 +69,15 @@ public final class Stdio {
         writeError("rumor: " + TerminalText.escape(message) + "\n");
     }
 
+    /// Reports an invalid command line or setting, and returns the exit code.
+    ///
+    /// @param command the words that select it, such as `rumor set`
+    public int printUsageError(String command, String message) {
+        printError(message);
+        writeError("Try '" + command + " --help'.\n");
+        return ExitCode.USAGE.number();
+    }
+
     /// Writes text to standard error without changes.
     public void writeError(String text) {
         try {

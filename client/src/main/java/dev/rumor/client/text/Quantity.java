@@ -50,6 +50,10 @@ public final class Quantity {
     public static Optional<Duration> parseDuration(String text) {
         String value = UserText.value(text);
         Matcher part = DURATION_PART.matcher(value);
+        if (part.matches() && isSmallInteger(part.group(1))) {
+            return Optional.of(unit(part.group(2)).getDuration().multipliedBy(Long.parseLong(part.group(1))));
+        }
+        part.reset();
         BigDecimal millis = BigDecimal.ZERO;
         ChronoUnit last = ChronoUnit.FOREVER;
         int end = 0;
@@ -60,6 +64,12 @@ public final class Quantity {
             end = part.end();
         }
         return end > 0 && end == value.length() ? exact(millis).map(Duration::ofMillis) : Optional.empty();
+    }
+
+    /// Such a number fits into a `long` with each unit. It needs no [BigDecimal], which delays the start of a program
+    /// because its class computes large tables.
+    private static boolean isSmallInteger(String number) {
+        return number.length() <= 6 && number.indexOf('.') < 0;
     }
 
     private static Optional<Long> exact(BigDecimal number) {
@@ -90,9 +100,13 @@ public final class Quantity {
         if (parts.group(1) != null) {
             return Optional.of(Long.parseLong(parts.group(1)));
         }
-        BigDecimal base = BigDecimal.valueOf(parts.group(4).equals("B") ? 1000 : 1024);
-        BigDecimal unit = base.pow(1 + "KMGT".indexOf(parts.group(3)));
-        return exact(new BigDecimal(parts.group(2)).multiply(unit).setScale(0, RoundingMode.DOWN));
+        long unit = (long) Math.pow(parts.group(4).equals("B") ? 1000 : 1024, 1 + "KMGT".indexOf(parts.group(3)));
+        if (isSmallInteger(parts.group(2))) {
+            return Optional.of(Long.parseLong(parts.group(2)) * unit);
+        }
+        return exact(new BigDecimal(parts.group(2))
+                .multiply(BigDecimal.valueOf(unit))
+                .setScale(0, RoundingMode.DOWN));
     }
 
     /// Formats a duration: `0.4 ms`, `1.5 s`, `27 min`, `36 h` or `5 d`.

@@ -7,6 +7,7 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.message.Message;
 import java.time.Duration;
+import java.util.List;
 import java.util.random.RandomGenerator;
 
 /// The identity of this node's data directory.
@@ -38,6 +39,11 @@ final class Directory {
     private boolean isNew;
     private boolean hasJoined;
     private long queryDeadline;
+
+    /// Whether the seeds of a new directory are only this node, so that nobody answers its query.
+    private boolean isOwnSeed;
+
+    private boolean isAwaited;
 
     Directory(Context context, Settings settings, RandomGenerator random, Logs logs) {
         this.context = context;
@@ -102,6 +108,25 @@ final class Directory {
             replace("has lost records that other members have");
         }
         open();
+    }
+
+    void seedsReached(List<String> names) {
+        isOwnSeed = isNew && names.stream().allMatch(settings.name()::equals);
+        openForPeer();
+    }
+
+    /// A peer has sent its hello message, and waits until the directory is open.
+    void peerWaits() {
+        isAwaited = true;
+        openForPeer();
+    }
+
+    /// Without a peer, the node uses the whole time of the query: if it has lost its disk, its cluster needs this time
+    /// to connect again, and the node should not begin with an empty map.
+    private void openForPeer() {
+        if (state == State.QUERYING && isOwnSeed && isAwaited) {
+            open();
+        }
     }
 
     private void open() {

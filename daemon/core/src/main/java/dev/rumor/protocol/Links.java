@@ -307,7 +307,7 @@ final class Links {
         if (hello.process() == process) {
             refuse(link, Reason.SAME_PROCESS, "'" + link.name() + "' has connected to itself");
         } else if (!directory.isOpen()) {
-            return; // continued by directoryOpened()
+            directory.peerWaits(); // continued by directoryOpened()
         } else if (!ownsName(link)) {
             refuseName(link);
         } else if (link.name().equals(settings.name())) {

@@ -154,7 +154,10 @@ public final class Node implements Links.Listener, Routing.Listener {
             case Event.Connected connected -> links.connected(connected.link(), connected.isDialler());
             case Event.Authenticated peer -> links.authenticated(peer.link(), peer.key());
             case Event.Disconnected disconnected -> disconnected(disconnected.link());
-            case Event.SeedsReached _ -> versions.seedsReached();
+            case Event.SeedsReached(List<String> names) -> {
+                versions.seedsReached();
+                directory.seedsReached(names);
+            }
             case Event.SendBufferFull full -> links.setFull(full.link(), true);
             case Event.SendBufferDrained drained -> {
                 links.setFull(drained.link(), false);

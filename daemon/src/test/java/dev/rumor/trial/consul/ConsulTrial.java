@@ -5,7 +5,6 @@ import dev.rumor.bench.KeyServer;
 import dev.rumor.bench.Processes;
 import dev.rumor.trial.MachineDescription;
 import dev.rumor.trial.ScratchDirectory;
-import dev.rumor.trial.consul.Row.Target;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.lang.ProcessBuilder.Redirect;
@@ -38,12 +37,14 @@ public final class ConsulTrial implements Callable<Integer> {
     static final int CLIENTS = 32;
     static final int VALUE_BYTES = 100;
 
-    private static final int SERVERS = 3;
-    private static final Duration IDLE = Duration.ofSeconds(5);
+    static final int SERVERS = 3;
 
     /// In the order of the run. Memory comes first, because a load enlarges the heap.
     private enum Part {
         BASELINE,
+        START,
+        COLD,
+        RECOVERY,
         IDLE,
         WATCHER_MEMORY,
         GET,
@@ -52,6 +53,7 @@ public final class ConsulTrial implements Callable<Integer> {
         WATCHER_CHANGE,
         WATCHER_WRITE,
         LIST,
+        SAVE,
         STEADY,
         RATES,
         BLOCKED,
@@ -63,7 +65,7 @@ public final class ConsulTrial implements Callable<Integer> {
         }
 
         boolean needsConsul() {
-            return this == IDLE || this == GET || this == PUT || this == WATCH || isAboutServices();
+            return Set.of(START, COLD, RECOVERY, IDLE, GET, PUT, WATCH).contains(this) || isAboutServices();
         }
 
         @Override
@@ -73,9 +75,9 @@ public final class ConsulTrial implements Callable<Integer> {
     }
 
     @Option(names = "--rows", split = ",", paramLabel = "NAME", description = "Any of ${COMPLETION-CANDIDATES}.")
-    private Set<Part> parts = EnumSet.range(Part.IDLE, Part.LIST);
+    private Set<Part> parts = EnumSet.range(Part.START, Part.SAVE);
 
-    @Option(names = "--discovery", description = "Measure the rows from steady to outage, instead of idle to list.")
+    @Option(names = "--discovery", description = "Measure the rows from steady to outage, instead of start to save.")
     private boolean isDiscovery;
 
     @Option(names = "--services", paramLabel = "N", description = "N services of N instances (${DEFAULT-VALUE}).")
@@ -109,7 +111,7 @@ public final class ConsulTrial implements Callable<Integer> {
     @Option(names = "--watchers", paramLabel = "N", description = "Number of watchers (${DEFAULT-VALUE}).")
     private int watchers = 10_000;
 
-    @Option(names = "--keys", paramLabel = "N", description = "Number of keys for the list (${DEFAULT-VALUE}).")
+    @Option(names = "--keys", paramLabel = "N", description = "Number of keys for list and save (${DEFAULT-VALUE}).")
     private int keys = 1_000_000;
 
     @Spec
@@ -120,6 +122,7 @@ public final class ConsulTrial implements Callable<Integer> {
     private List<KeyServer> rumor;
     private List<KeyServer> consul;
     private Agents.Pair agents;
+    private ManyKeysRows manyKeys;
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -235,20 +238,25 @@ public final class ConsulTrial implements Callable<Integer> {
         processes.close();
         rumor = null;
         consul = null;
+        manyKeys = null;
     }
 
     private List<Row> measure(Part part) throws Exception {
         Rounds rounds = new Rounds(roundCount, Duration.ofNanos((long) (seconds * 1e9)));
         return switch (part) {
             case BASELINE -> compareWithBaseline(rounds);
-            case IDLE -> idle();
+            case START -> new ColdRows(processes, this::daemonSettings, consulServers, rounds).start();
+            case COLD -> new ColdRows(processes, this::daemonSettings, consulServers, rounds).put();
+            case RECOVERY -> recovery();
+            case IDLE -> new MemoryRows(rumor(), consul()).idle();
             case WATCHER_MEMORY -> new WatcherRows(rumor(), watchers, rounds).memory(processes);
             case GET -> new RequestRows(rumor(), consul(), rounds).get(processes);
             case PUT -> new RequestRows(rumor(), consul(), rounds).put();
             case WATCH -> new RequestRows(rumor(), consul(), rounds).watch();
             case WATCHER_CHANGE -> new WatcherRows(rumor(), watchers, rounds).change();
             case WATCHER_WRITE -> new WatcherRows(rumor(), watchers, rounds).otherPrefixes(parts.contains(Part.PUT));
-            case LIST -> list(rounds);
+            case LIST -> manyKeys().list(rounds);
+            case SAVE -> manyKeys().save(rounds);
             case STEADY -> new CheckRows(agents(), processes, rounds).steady(services);
             case RATES -> new DiscoveryRows(agents(), rounds).rates(services);
             case BLOCKED -> new DiscoveryRows(agents(), rounds).blocked(watchers);
@@ -301,28 +309,21 @@ public final class ConsulTrial implements Callable<Integer> {
         return consul;
     }
 
-    private List<Row> idle() throws IOException, InterruptedException {
-        double[] ofRumor = idleMebibytes(rumor());
-        double[] ofConsul = idleMebibytes(consul());
-        String name = "idle memory with HTTP, " + IDLE.toSeconds() + " s after the start, MiB";
-        return List.of(Row.of(name, ofRumor, "Consul", ofConsul, Target.atMost(85, "MiB")));
-    }
-
-    /// @param servers a cluster that has just become ready
-    private static double[] idleMebibytes(List<KeyServer> servers) throws IOException, InterruptedException {
-        Thread.sleep(IDLE);
-        double[] sizes = new double[servers.size()];
-        for (int k = 0; k < sizes.length; k++) {
-            sizes[k] = servers.get(k).residentBytes() / (1 << 20);
-        }
-        return sizes;
+    private List<Row> recovery() throws Exception {
+        List<Row> rows = new MemoryRows(rumor(), consul()).afterLoad();
+        stopServers();
+        return rows;
     }
 
     /// Uses one new daemon, because the list must contain only its own keys.
-    private List<Row> list(Rounds rounds) throws Exception {
-        stopServers();
-        Processes.Daemon daemon =
-                processes.startDaemon(daemonSettings(processes.directory().resolve("list")));
-        return new ListRows(processes, daemon.address(), keys).measure(rounds);
+    private ManyKeysRows manyKeys() throws Exception {
+        if (manyKeys == null) {
+            stopServers();
+            Path directory = Files.createTempDirectory(processes.directory(), "list");
+            ManyKeysRows started = new ManyKeysRows(processes, processes.startDaemon(daemonSettings(directory)), keys);
+            started.fill();
+            manyKeys = started;
+        }
+        return manyKeys;
     }
 }

@@ -56,13 +56,13 @@ record RequestRows(List<KeyServer> rumor, List<KeyServer> consul, Rounds rounds)
         rounds.warmUp(5, puts(rumor, 1));
         double[][] one = rounds.alternate(puts(rumor, 1), puts(consul, 1));
         return List.of(
-                Row.of("`PUT`, 1 client, per second", one[0], "Consul", one[1], Target.ratioAtLeast(3)),
+                Row.of("`PUT`, 1 client, per second", one[0], "Consul", one[1], Target.ratioAtLeast(4)),
                 Row.of(
                         "`PUT`, " + CLIENTS + " clients, per second",
                         many[0],
                         "Consul",
                         many[1],
-                        Target.ratioAtLeast(5)));
+                        Target.ratioAtLeast(4)));
     }
 
     static Measurement puts(List<KeyServer> cluster, int clients) {

@@ -158,6 +158,7 @@ final class Rack extends Host {
         Path home = installation.program().resolve("daemon/target");
         List<String> options =
                 new ArrayList<>(List.of("-XX:AOTCache=" + home.resolve("rumor.aot"), "-Xlog:aot=off", "-Xlog:cds=off"));
+        options.add("-XX:+UseCompactObjectHeaders");
         try (Stream<Path> libraries = Files.list(home.resolve("lib"))) {
             libraries
                     .filter(each -> each.getFileName().toString().matches("(bc|picocli).*"))
