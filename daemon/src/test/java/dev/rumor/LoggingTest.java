@@ -8,6 +8,8 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.LoggingEvent;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.time.Instant;
+import java.util.TimeZone;
 import org.junit.jupiter.api.Test;
 
 class LoggingTest {
@@ -23,6 +25,21 @@ class LoggingTest {
                 .contains(
                         ": a\\u001b[31m\\nERROR forged\\u202e\\u009b\\u2028 'end' | java.lang.IllegalStateException: a")
                 .contains(" | at dev.rumor.LoggingTest.");
+    }
+
+    @Test
+    void aTextEventBeginsWithItsLocalTime() {
+        LoggingEvent event = new LoggingEvent("", context.getLogger("rumor.n1"), Level.ERROR, "text", null, null);
+        event.setInstant(Instant.parse("2026-07-01T10:00:00.120Z"));
+        TimeZone zone = TimeZone.getDefault();
+        TimeZone.setDefault(TimeZone.getTimeZone("Europe/Berlin"));
+        try {
+            assertThat(Logging.encoder(LogLineFormat.TEXT, context).encode(event))
+                    .asString(UTF_8)
+                    .isEqualTo("2026-07-01T12:00:00.120+02:00 ERROR rumor.n1: text\n");
+        } finally {
+            TimeZone.setDefault(zone);
+        }
     }
 
     @Test

@@ -135,7 +135,7 @@ class LauncherBuildIT {
 
     @Test
     void optionsOfTheUserReplaceOnlyConflictingDefaults() {
-        assertThat(javaArguments("", "daemon")).contains("-XX:MaxRAMPercentage=25 -XX:MinHeapSize=8m");
+        assertThat(javaArguments("", "daemon")).contains("-XX:MaxRAMPercentage=25 -Xms8m");
         assertThat(javaArguments("-Xmx4g", "daemon"))
                 .containsSubsequence("-XX:+ExitOnOutOfMemoryError", "-Xmx4g")
                 .endsWith("dev.rumor.Main daemon");

@@ -1,10 +1,12 @@
 package dev.rumor.simulation;
 
 import dev.rumor.simulation.disk.SimulatedKeyStore;
+import dev.rumor.simulation.time.Delay;
 import dev.rumor.state.apply.Commit;
 import dev.rumor.state.apply.ReplicaOptions;
 import dev.rumor.state.apply.StoredKeys;
 import dev.rumor.state.cluster.ClusterNotes;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Objects;
 import java.util.SplittableRandom;
@@ -16,6 +18,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class SimulatedKeyStorage {
 
+    private static final long SPEED_CHECK_NANOS = Duration.ofSeconds(10).toNanos();
     private static final long PAUSE_CHECK_NANOS = 100_000_000;
 
     private final Simulation simulation;
@@ -98,7 +101,23 @@ final class SimulatedKeyStorage {
     }
 
     private void afterSync(Runnable step) {
-        simulation.queue().scheduleAfter(host.commitDelay().sample(random), () -> runInProcess(step));
+        Delay delay = host.commitDelay();
+        await(delay, delay.sample(random), step);
+    }
+
+    /// A long sync ends early if the speed of the disk changes, because a repair must end all faults.
+    private void await(Delay delay, long nanos, Runnable step) {
+        if (nanos <= SPEED_CHECK_NANOS) {
+            simulation.queue().scheduleAfter(nanos, () -> runInProcess(step));
+            return;
+        }
+        simulation.queue().scheduleAfter(SPEED_CHECK_NANOS, () -> {
+            if (host.commitDelay().equals(delay)) {
+                await(delay, nanos - SPEED_CHECK_NANOS, step);
+            } else {
+                afterSync(step);
+            }
+        });
     }
 
     private void runInProcess(Runnable step) {

@@ -99,7 +99,7 @@ public final class Replica {
         returning = new ReturningValues(context, follower, notes.origins());
         contact = new Contact(context, commits, notes, clock, members, returning);
         shortage = new MemoryShortage(
-                context, follower, records.limits(), saved.map().unloadedMemory());
+                context, follower, commits, records.limits(), saved.map().unloadedMemory());
         tombstones = new TombstoneRetention(context, shortage, follower);
         catchUp = new CatchUp(context, follower, commits, contact, shortage);
         rollouts = new RolloutEngine(context, gates, records, clock, commits, saved.notes());
@@ -218,6 +218,7 @@ public final class Replica {
             case ReplicaEvent.Committed(Commit.Result result) -> {
                 commits.ended(result);
                 contact.committed();
+                shortage.recover();
                 rollouts.committed();
                 pending.reportProgress();
             }
@@ -314,6 +315,11 @@ public final class Replica {
         previous = started.origin().orElse(null);
         returning.start(started);
         started.entries().forEach(this::changeMembers);
+        for (Entry entry : started.entries()) {
+            if (entry instanceof Member member && member.origin().equals(previous)) {
+                shortage.start(member);
+            }
+        }
         boolean hasSavedMap = !map.versionVector().isEmpty();
         for (Event.StoredLog log : started.logs()) {
             follower.start(log, hasSavedMap);
@@ -447,7 +453,6 @@ public final class Replica {
             map.removeTombstones();
         }
         if (shortage.tryAgain()) {
-            context.history().recordsMissed();
             context.emit(new ReplicaEffect.Cleared());
         }
     }
@@ -493,6 +498,9 @@ public final class Replica {
         if (before.isTooSmall() != next.isTooSmall()) {
             shortage.changed();
         }
+        if (next != before) {
+            shortage.recover();
+        }
         rollouts.setReady(context.may(Action.STAGE) ? records.origin() : null);
         if (context.may(Action.STAGE) && !wasStaging) {
             publish(members.update(context.status()), false);
@@ -512,7 +520,7 @@ public final class Replica {
 
         @Override
         public boolean hasAppliedLogs(boolean acceptsOldGap) {
-            return follower.isCaughtUp(acceptsOldGap);
+            return follower.isCaughtUp(acceptsOldGap && !shortage.isStoreOutdated());
         }
 
         @Override

@@ -2,6 +2,8 @@ package dev.rumor.simulation.keys;
 
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
+import dev.rumor.protocol.cluster.Details;
+import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.Simulation;
@@ -16,7 +18,7 @@ import java.util.Map;
 import java.util.Set;
 
 /// A node that has never reached its cluster is not ready. A node that was ready once is ready again after a
-/// restart, even if it reaches no other member.
+/// restart, even if it reaches no other member, as long as it has memory for the keys.
 final class ReadinessChecker implements SimulationObserver {
 
     /// How long a node without connections may need after it has opened its directory and read its log.
@@ -113,7 +115,9 @@ final class ReadinessChecker implements SimulationObserver {
 
     private void check(SimulatedHost host, Directory directory) {
         boolean isWriting = host.disk().pendingWrites() > 0;
-        if (host.replica().isReady()) {
+        if (host.replica().phase().isTooSmall() || hasStatedTooSmall(host)) {
+            directory.wasReady = false;
+        } else if (host.replica().isReady()) {
             directory.wasReady |= !isWriting;
         } else if (isWriting
                 || host.isPaused()
@@ -124,9 +128,17 @@ final class ReadinessChecker implements SimulationObserver {
         } else if (directory.wasReady && !directory.isDamaged && host.origin() != null) {
             Violation.unless(
                     simulation.now() - directory.idleSince < ALONE_NANOS,
-                    "%s was synchronised once, but is not ready while it is alone",
-                    host);
+                    "%s was synchronised once, but is not ready while it is alone; its phase is %s",
+                    host,
+                    host.replica().phase());
         }
+    }
+
+    private static boolean hasStatedTooSmall(SimulatedHost host) {
+        return host.disk().entries().stream()
+                .anyMatch(entry -> entry instanceof Member member
+                        && member.origin().equals(host.disk().origin())
+                        && member.details().has(Details.TOO_SMALL));
     }
 
     private static boolean knowsOthers(SimulatedHost host) {

@@ -13,6 +13,7 @@ import dev.rumor.simulation.invariant.Violation;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.StateEvent;
 import dev.rumor.state.entry.SystemKeys;
+import dev.rumor.state.map.Snapshot;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,7 +22,7 @@ import java.util.Map;
 import java.util.Set;
 
 /// A node never shows a value again that it has let expire. It shows a hidden value again only after news of its
-/// writer. Both also hold after a restart.
+/// writer. Both also hold after a restart; a hidden value needs a store that has completed its commits.
 final class ReappearanceChecker implements SimulationObserver {
 
     /// A report remains news for this time, because the node also needs the report from the other end of a link.
@@ -36,6 +37,15 @@ final class ReappearanceChecker implements SimulationObserver {
     /// The values that have disappeared from the map of each disk.
     private final Map<SimulatedDisk, Set<KeyWrite>> disappeared = new HashMap<>();
 
+    /// The hidden values of a process that its store lacks.
+    private static final class Unsaved {
+        private final Set<KeyWrite> committing = new HashSet<>();
+        private final Set<KeyWrite> later = new HashSet<>();
+        private boolean isCommitOpen;
+    }
+
+    private final Map<SimulatedHost, Unsaved> unsaved = new HashMap<>();
+
     ReappearanceChecker(Simulation simulation, KeyHistory history) {
         this.simulation = simulation;
         this.history = history;
@@ -43,6 +53,35 @@ final class ReappearanceChecker implements SimulationObserver {
 
     private Set<KeyWrite> disappeared(SimulatedHost host) {
         return disappeared.computeIfAbsent(host.disk(), _ -> new HashSet<>());
+    }
+
+    private Unsaved unsaved(SimulatedHost host) {
+        return unsaved.computeIfAbsent(host, _ -> new Unsaved());
+    }
+
+    @Override
+    public void commitBegan(SimulatedHost host) {
+        Unsaved writes = unsaved(host);
+        writes.committing.addAll(writes.later);
+        writes.later.clear();
+        writes.isCommitOpen = true;
+    }
+
+    @Override
+    public void mapSaved(SimulatedHost host, Snapshot map) {
+        unsaved(host).committing.clear();
+        unsaved(host).isCommitOpen = false;
+    }
+
+    /// A node that has not even tried to save a hidden value must still hide it.
+    @Override
+    public void processEnded(SimulatedHost host, String reason) {
+        Unsaved writes = unsaved(host);
+        if (writes.isCommitOpen || host.isCommittingKeys()) {
+            disappeared(host).removeAll(writes.committing);
+            disappeared(host).removeAll(writes.later);
+        }
+        unsaved.remove(host);
     }
 
     /// A clock that was set back shows a time before the expiry again.
@@ -68,7 +107,11 @@ final class ReappearanceChecker implements SimulationObserver {
                     check(host, host.replica().map().get(after.key()));
                 } else if (before.version().equals(after.version())
                         && (isHiddenWithoutNews(host, after) || hasExpired)) {
-                    disappeared(host).add(history.find(before));
+                    KeyWrite write = history.find(before);
+                    disappeared(host).add(write);
+                    if (!hasExpired) {
+                        unsaved(host).later.add(write);
+                    }
                 }
             }
         }

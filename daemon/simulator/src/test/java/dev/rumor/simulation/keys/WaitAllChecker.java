@@ -126,9 +126,12 @@ final class WaitAllChecker implements SimulationObserver {
         }
     }
 
-    /// The member had the confirmed write, and has removed its tombstone before the write of a stranger arrived.
+    /// The member had the confirmed write, and has removed its tombstone before an older write arrived: that of a
+    /// stranger, or one that another copy of its directory has bypassed.
     private boolean hasOutlivedTombstone(SimulatedHost host, KeyWrite current, KeyWrite write) {
-        return strangers.hasWritten(current)
+        boolean isBypassed = strangers.isForgottenBefore(current, current)
+                && history.bypassing(current).findAny().isPresent();
+        return (strangers.hasWritten(current) || isBypassed)
                 && history.of(write.key()).stream()
                         .anyMatch(other -> !write.isNewerThan(other)
                                 && lifetimes.canBeAbsent(other)

@@ -145,13 +145,22 @@ final class SwarmCommand {
 
     private static void printProgress(Swarm swarm) {
         boolean isTerminal = System.console() != null && System.console().isTerminal();
+        int announced = 0;
         try {
-            while (isTerminal) {
+            while (true) {
                 Thread.sleep(1_000);
-                System.err.print("\r" + swarm.summary() + " ");
+                List<Swarm.Failure> failures = swarm.failures();
+                for (; announced < failures.size(); announced++) {
+                    Swarm.Failure next = failures.get(announced);
+                    System.err.println((isTerminal ? "\n" : "") + "found after " + swarm.completed() + " seeds: seed "
+                            + next.seed());
+                }
+                if (isTerminal) {
+                    System.err.print("\r" + swarm.summary() + " ");
+                }
             }
         } catch (InterruptedException done) {
-            System.err.println();
+            System.err.print(isTerminal ? "\n" : "");
         }
     }
 }

@@ -190,6 +190,7 @@ public final class CatchUp {
             context.map().recordsMayBeLost();
         }
         if (context.phase() == Phase.EMPTIED) {
+            context.history().recordsMissed(); // the next commit drops the keys of the store
             follower.continueAfterCopy();
         }
         need = Need.NONE;

@@ -71,7 +71,15 @@ public record ClusterNotes(
                         .distinct()
                         .count()
                 > 1;
-        byte[] decided = notes.with(isActive && knowsOthers ? Synchronised.YES : Synchronised.NO)
+        SortedSet<Origin> origins = new TreeSet<>(notes.origins());
+        started.origin().ifPresent(origins::add); // the node can rejoin before its next commit too
+        byte[] decided = new ClusterNotes(
+                        isActive && knowsOthers ? Synchronised.YES : Synchronised.NO,
+                        notes.contactMillis(),
+                        notes.clockCorrectionMillis(),
+                        notes.reachedMillis(),
+                        notes.hidden(),
+                        origins)
                 .encode();
         keys.commit(new Commit.Notes(decided, saved.notes().rollouts(), false));
         return new StoredKeys.Saved(

@@ -3,6 +3,8 @@ package dev.rumor.state.cluster;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.cluster.Details;
+import dev.rumor.protocol.cluster.Member;
+import dev.rumor.state.apply.CommitPlanner;
 import dev.rumor.state.apply.LogFollower;
 import dev.rumor.state.apply.Phase;
 import dev.rumor.state.apply.ReplicaContext;
@@ -33,23 +35,35 @@ public final class MemoryShortage {
     /// The pause if the size of the other maps is unknown.
     private static final long BLIND_PAUSE_NANOS = Duration.ofMinutes(1).toNanos();
 
+    private static final long NOT_REQUESTED = Long.MAX_VALUE;
+
     private final ReplicaContext context;
     private final Limits limits;
     private final LogFollower follower;
+    private final CommitPlanner commits;
     private final WriteLimits writeLimits;
 
     private MemberCapacities others = MemberCapacities.NONE;
     private Details stated = Details.NONE;
+
+    /// The number of the commit that ends the shortage on the disk too; [#NOT_REQUESTED] until the map has all keys.
+    private long recoveryCommit;
 
     private boolean hasCopyFailed;
     private long neededMemory;
     private long lastAttempt;
     private long pause = MIN_PAUSE_NANOS;
 
-    public MemoryShortage(ReplicaContext context, LogFollower follower, WriteLimits writeLimits, long unloadedMemory) {
+    public MemoryShortage(
+            ReplicaContext context,
+            LogFollower follower,
+            CommitPlanner commits,
+            WriteLimits writeLimits,
+            long unloadedMemory) {
         this.context = context;
         this.limits = context.limits();
         this.follower = follower;
+        this.commits = commits;
         this.writeLimits = writeLimits;
         this.neededMemory = unloadedMemory;
         this.hasCopyFailed = unloadedMemory > 0;
@@ -112,10 +126,33 @@ public final class MemoryShortage {
         }
     }
 
+    /// A node that is too small trims records that its store lacks, even if it has confirmed them. Its saved keys must
+    /// not be served then. Its entry in the member list keeps this fact over a restart.
+    public boolean isStoreOutdated() {
+        return !commits.isDurable(recoveryCommit);
+    }
+
+    /// @param own the entry of this node before its start
+    public void start(Member own) {
+        if (own.details().has(Details.TOO_SMALL)) {
+            recoveryCommit = NOT_REQUESTED;
+            stateShortage();
+        }
+    }
+
+    /// Call this when the phase may have changed, and after a commit.
+    public void recover() {
+        if (recoveryCommit == NOT_REQUESTED && context.may(Phase.Action.STAGE)) {
+            recoveryCommit = commits.request();
+        }
+        stateShortage();
+    }
+
     /// The node has become too small, or is not too small any more.
     public void changed() {
         lastAttempt = context.nanos();
         pause = MIN_PAUSE_NANOS;
+        recoveryCommit = NOT_REQUESTED;
         stateShortage();
     }
 
@@ -154,7 +191,7 @@ public final class MemoryShortage {
             state(MemberCapacities.MEMORY, "");
         }
         String kind = context.phase().isUnloaded() ? MemberCapacities.UNLOADED : MemberCapacities.LOADED;
-        state(Details.TOO_SMALL, isTooSmall() ? kind : "");
+        state(Details.TOO_SMALL, isTooSmall() || isStoreOutdated() ? kind : "");
     }
 
     private void state(String name, String value) {

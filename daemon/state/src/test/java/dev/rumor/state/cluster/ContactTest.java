@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
+import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.TestReplicaHost;
 import dev.rumor.state.apply.StoredKeys;
 import dev.rumor.state.cluster.ClusterNotes.Synchronised;
 import dev.rumor.state.store.MemoryRowStore;
 import dev.rumor.state.store.RowStore;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ContactTest {
@@ -34,5 +37,18 @@ class ContactTest {
         ClusterNotes.load(new StoredKeys(store, true, TestReplicaHost.HISTORY, text -> {}), 1, Event.Started.empty(1));
         store.rollback();
         assertThat(ClusterNotes.decodeOrNew(StoredKeys.notes(store).cluster())).isEqualTo(ClusterNotes.NEW);
+    }
+
+    @Test
+    void the_origin_of_an_older_directory_is_durable_before_the_node_can_replace_it() {
+        RowStore store = new MemoryRowStore();
+        StoredKeys.create(store, ClusterNotes.NONE.encode(), 0);
+        store.commit();
+        Event.Started started = new Event.Started(
+                Optional.of(TestReplicaHost.SELF), 0, List.of(), 0, List.of(), 1, ClusterVersion.V0_2);
+        ClusterNotes.load(new StoredKeys(store, true, TestReplicaHost.HISTORY, text -> {}), 1, started);
+        store.rollback();
+        assertThat(ClusterNotes.decodeOrNew(StoredKeys.notes(store).cluster()).origins())
+                .containsExactly(TestReplicaHost.SELF);
     }
 }

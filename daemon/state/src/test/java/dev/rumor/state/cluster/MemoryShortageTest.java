@@ -9,24 +9,31 @@ import dev.rumor.protocol.Status.Reachability;
 import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.Replica;
+import dev.rumor.state.TestNode;
 import dev.rumor.state.TestReplicaHost;
 import dev.rumor.state.entry.Attributes;
+import dev.rumor.state.entry.Change;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.KeyEntry;
+import dev.rumor.state.entry.Lifetime;
 import dev.rumor.state.entry.Limits;
 import dev.rumor.state.entry.LoggedRecord;
 import dev.rumor.state.entry.Preparation;
 import dev.rumor.state.entry.StateEvent;
 import dev.rumor.state.entry.StateRecord;
+import dev.rumor.state.entry.StateRecordId;
+import dev.rumor.state.entry.Writes;
 import dev.rumor.state.map.Snapshot;
 import dev.rumor.state.map.StateMap;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -411,5 +418,69 @@ class MemoryShortageTest {
             assertThat(each.replica.isReady()).isTrue();
             assertThat(each.keys()).hasSize(14).allMatch(key -> key.startsWith("c"));
         });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_member_that_was_too_small_serves_no_keys_before_its_trimmed_records(boolean wasTooSmall) {
+        Origin writer = new Origin("writer", 1);
+        StateMap saved = new StateMap();
+        saved.skip(writer, 1);
+        List<Event> posted = new ArrayList<>();
+        TestReplicaHost host = new TestReplicaHost() {
+            @Override
+            public void post(Event event) {
+                posted.add(event);
+            }
+        };
+        host.start(saved.snapshot(), TestNode.LIMITS);
+        Member own = new Member(TestReplicaHost.SELF, 1, true, 0, false, List.of(), "0.4.0")
+                .withDetails(Details.NONE.with(Details.TOO_SMALL, wasTooSmall ? MemberCapacities.LOADED : ""));
+        Event.StoredLog trimmed = new Event.StoredLog(writer, new Position(5, 0), List.of(), List.of(), List.of());
+        host.occurred(new Event.Started(
+                Optional.of(own.origin()), 0, List.of(trimmed), 0, List.of(own), 1, ClusterVersion.V0_3));
+        host.performed(new Effect.Ready(own.origin()));
+        assertThat(host.replica.isReady()).isEqualTo(!wasTooSmall);
+        assertThat(posted.contains(new Event.DetailChanged(Details.TOO_SMALL, MemberCapacities.LOADED)))
+                .as("the next restart must know it too")
+                .isEqualTo(wasTooSmall);
+    }
+
+    @Test
+    void a_member_states_that_it_is_too_small_until_its_store_has_the_copy() {
+        Node large = new Node("large", LARGE, "small");
+        Node small = new Node("small", SMALL);
+        large.put("k", 100, 1_000);
+        run(100);
+        small.isDiskFull = true;
+        large.delete("k", 100);
+        run(100);
+        assertThat(small.replica.isReady()).isTrue();
+        assertThat(small.details.has(Details.TOO_SMALL)).isTrue();
+        small.isDiskFull = false;
+        run(10);
+        assertThat(small.details.has(Details.TOO_SMALL)).isFalse();
+    }
+
+    @Test
+    void the_history_has_a_gap_when_an_empty_copy_replaces_a_saved_map_that_is_too_large() {
+        Node large = new Node("large", LARGE, "small");
+        Node small = new Node("small", LARGE);
+        StateMap saved = new StateMap();
+        for (int k = 1; k <= 100; k++) {
+            saved.apply(
+                    new StateRecordId(new Origin("gone", 1), k),
+                    0,
+                    new StateRecord(
+                            k,
+                            List.of(new Change(
+                                    "k" + k, new byte[1_000], Lifetime.PERMANENT, Writes.NONE, Attributes.NONE)),
+                            Attributes.NONE));
+        }
+        small.start(saved, SMALL);
+        run(100);
+        assertThat(small.replica.isReady()).isTrue();
+        assertThat(small.keys()).isEqualTo(large.keys()).isEmpty();
+        assertThat(small.replica.history().select("", true).horizon()).isPositive();
     }
 }
