@@ -26,13 +26,14 @@ final class JGroupsCluster implements BenchCluster {
 
     private final List<JChannel> channels = new ArrayList<>();
     private final Receiver receiver;
+    private final boolean isNoDelay;
     private final Semaphore greetings = new Semaphore(0);
 
     /// Repeats the start, because two members of a large cluster sometimes remain disconnected.
-    static JGroupsCluster start(BenchPlan plan, Receiver receiver) throws IOException {
+    static JGroupsCluster start(BenchPlan plan, Receiver receiver, boolean isNoDelay) throws IOException {
         for (int attempt = 1; ; attempt++) {
             try {
-                return new JGroupsCluster(plan, receiver);
+                return new JGroupsCluster(plan, receiver, isNoDelay);
             } catch (IOException failed) {
                 if (attempt == MAX_ATTEMPTS) {
                     throw failed;
@@ -42,7 +43,8 @@ final class JGroupsCluster implements BenchCluster {
         }
     }
 
-    private JGroupsCluster(BenchPlan plan, Receiver receiver) throws IOException {
+    private JGroupsCluster(BenchPlan plan, Receiver receiver, boolean isNoDelay) throws IOException {
+        this.isNoDelay = isNoDelay;
         this.receiver = receiver;
         try {
             List<Integer> ports = DaemonProcess.freePorts(plan.nodes());
@@ -76,6 +78,7 @@ final class JGroupsCluster implements BenchCluster {
         channels.add(channel);
         TCP transport = (TCP) channel.getProtocolStack().getTransport();
         transport.setBindAddress(loopback).setBindPort(port);
+        transport.tcpNodelay(isNoDelay);
         transport.getDiagnosticsHandler().setEnabled(false);
         channel.getProtocolStack()
                 .<FD_SOCK2>findProtocol(FD_SOCK2.class)

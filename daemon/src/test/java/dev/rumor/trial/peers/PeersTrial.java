@@ -53,7 +53,9 @@ public final class PeersTrial implements Callable<Integer> {
     private enum Peer {
         RUMOR,
         JGROUPS,
+        JGROUPS_NODELAY,
         RUMOR_COPY,
+        BASELINE_COPY,
         NETTY,
         NATS,
         RUMOR_DISK,
@@ -70,6 +72,21 @@ public final class PeersTrial implements Callable<Integer> {
             paramLabel = "NAME",
             description = "Any of ${COMPLETION-CANDIDATES} (all).")
     private List<Peer> peers = List.of(Peer.values());
+
+    @Option(
+            names = "--baseline",
+            paramLabel = "FILE",
+            description = "The rumor.jar of another release, for BASELINE_COPY.")
+    private Path baselineJar;
+
+    @Option(
+            names = "--payload",
+            split = ",",
+            paramLabel = "BYTES",
+            description = "The floods: 64, 1024, or both (both).")
+    private List<Integer> payloads = List.of(SMALL_FLOOD.payload, LARGE_FLOOD.payload);
+
+    private OtherRelease baseline;
 
     @Option(names = "--load", split = ",", paramLabel = "NAME", description = "FLOOD, PACED, or both (both).")
     private List<LoadType> loadTypes = List.of(LoadType.FLOOD, LoadType.PACED);
@@ -102,6 +119,13 @@ public final class PeersTrial implements Callable<Integer> {
         if (!List.of(LoadType.FLOOD, LoadType.PACED).containsAll(loadTypes)) {
             throw new ParameterException(spec.commandLine(), "--load must be FLOOD or PACED, not " + loadTypes);
         }
+        List<Load> floods = Stream.of(SMALL_FLOOD, LARGE_FLOOD)
+                .filter(each -> payloads.contains(each.payload))
+                .toList();
+        if (floods.size() != payloads.size()) {
+            throw new ParameterException(spec.commandLine(), "--payload must be 64 or 1024, not " + payloads);
+        }
+        loadBaseline();
         PrintWriter out = spec.commandLine().getOut();
         out.println(MachineDescription.of(Path.of(System.getProperty("java.io.tmpdir"))));
         out.printf(
@@ -110,11 +134,22 @@ public final class PeersTrial implements Callable<Integer> {
             rows.clear();
             // The paced load has its own rounds, because the JVM compiles the code again after a flood.
             for (LoadType type : loadTypes) {
-                measureRounds(nodes, type == LoadType.FLOOD ? List.of(SMALL_FLOOD, LARGE_FLOOD) : List.of(PACED));
+                measureRounds(nodes, type == LoadType.FLOOD ? floods : List.of(PACED));
             }
             print(nodes, out);
         }
         return 0;
+    }
+
+    private void loadBaseline() throws IOException {
+        if (baselineJar == null && !spec.commandLine().getParseResult().hasMatchedOption("--systems")) {
+            peers = peers.stream().filter(each -> each != Peer.BASELINE_COPY).toList();
+        } else if (peers.contains(Peer.BASELINE_COPY)) {
+            if (baselineJar == null || !Files.isRegularFile(baselineJar)) {
+                throw new ParameterException(spec.commandLine(), "BASELINE_COPY needs --baseline with a rumor.jar");
+            }
+            baseline = new OtherRelease(baselineJar);
+        }
     }
 
     private void measureRounds(int nodes, List<Load> loads) throws IOException, InterruptedException {
@@ -199,7 +234,8 @@ public final class PeersTrial implements Callable<Integer> {
             case RUMOR_COPY -> RumorCluster.startCopying(plan, deliveries);
             case DISK -> throw new IllegalArgumentException("the disk is not a cluster");
             case NETTY -> NettyCluster.start(plan, deliveries);
-            case JGROUPS -> JGroupsCluster.start(plan, deliveries);
+            case JGROUPS, JGROUPS_NODELAY -> JGroupsCluster.start(plan, deliveries, peer == Peer.JGROUPS_NODELAY);
+            case BASELINE_COPY -> baseline.startCopying(plan, deliveries);
             case NATS -> new NatsCluster(natsServer, plan, deliveries);
         };
     }
