@@ -22,7 +22,9 @@ import java.util.Map;
 import java.util.Set;
 
 /// A node never shows a value again that it has let expire. It shows a hidden value again only after news of its
-/// writer. Both also hold after a restart; a hidden value needs a store that has completed its commits.
+/// writer. Both also hold after a restart. Unless the own clock of the node shows that the value has expired, this
+/// needs
+/// a store that has completed its commits.
 final class ReappearanceChecker implements SimulationObserver {
 
     /// A report remains news for this time, because the node also needs the report from the other end of a link.
@@ -37,11 +39,14 @@ final class ReappearanceChecker implements SimulationObserver {
     /// The values that have disappeared from the map of each disk.
     private final Map<SimulatedDisk, Set<KeyWrite>> disappeared = new HashMap<>();
 
-    /// The hidden values of a process that its store lacks.
+    /// The values whose disappearance only the next commits of a process make durable.
     private static final class Unsaved {
         private final Set<KeyWrite> committing = new HashSet<>();
         private final Set<KeyWrite> later = new HashSet<>();
         private boolean isCommitOpen;
+
+        /// Whether the next commit has to wait for the end of the previous one.
+        private boolean isQueued;
     }
 
     private final Map<SimulatedHost, Unsaved> unsaved = new HashMap<>();
@@ -65,6 +70,7 @@ final class ReappearanceChecker implements SimulationObserver {
         writes.committing.addAll(writes.later);
         writes.later.clear();
         writes.isCommitOpen = true;
+        writes.isQueued = false;
     }
 
     @Override
@@ -73,11 +79,11 @@ final class ReappearanceChecker implements SimulationObserver {
         unsaved(host).isCommitOpen = false;
     }
 
-    /// A node that has not even tried to save a hidden value must still hide it.
+    /// A node that has not even tried to save a disappearance must still remember it.
     @Override
     public void processEnded(SimulatedHost host, String reason) {
         Unsaved writes = unsaved(host);
-        if (writes.isCommitOpen || host.isCommittingKeys()) {
+        if (writes.isCommitOpen || writes.isQueued) {
             disappeared(host).removeAll(writes.committing);
             disappeared(host).removeAll(writes.later);
         }
@@ -109,8 +115,9 @@ final class ReappearanceChecker implements SimulationObserver {
                         && (isHiddenWithoutNews(host, after) || hasExpired)) {
                     KeyWrite write = history.find(before);
                     disappeared(host).add(write);
-                    if (!hasExpired) {
+                    if (host.wallMillis() < after.lifetime().expiresMillis() || !hasExpired) {
                         unsaved(host).later.add(write);
+                        unsaved(host).isQueued |= host.isCommittingKeys();
                     }
                 }
             }
