@@ -4,7 +4,7 @@ import dev.rumor.api.Catalog;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.message.Message;
-import dev.rumor.storage.log.DurableStore;
+import dev.rumor.storage.DurableStore;
 import dev.rumor.wire.Reply;
 import dev.rumor.wire.Request;
 import java.net.InetSocketAddress;

@@ -12,6 +12,7 @@ import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.storage.DataDirectory;
 import dev.rumor.storage.DirectoryFormat;
 import dev.rumor.storage.Disk;
+import dev.rumor.storage.DurableStore.StoreObserver;
 import dev.rumor.storage.log.LogWriter.WriteRequest;
 import dev.rumor.storage.log.LogWriter.WrittenGroup;
 import dev.rumor.storage.log.RetainedSegments.TrimLimits;
@@ -56,19 +57,6 @@ public final class DurableStore implements Store {
     private static final long PENDING = 0;
 
     static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
-
-    /// Receives measurements on the event loop.
-    @FunctionalInterface
-    public interface StoreObserver {
-
-        /// A group of records was written and synced.
-        ///
-        /// @param nanos duration of the write and the sync
-        void synced(int records, long nanos);
-
-        /// A read from the disk failed and will be repeated.
-        default void readFailed() {}
-    }
 
     private final StoreOptions options;
     private final Consumer<Event> post;
