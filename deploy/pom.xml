@@ -181,6 +181,8 @@
                 <argument>--add-modules</argument>
                 <argument>${runtime.modules}</argument>
                 <argument>--compress=zip-6</argument>
+                <!-- The start-up cache repeats these classes, so their line numbers would count twice. -->
+                <argument>--strip-java-debug-attributes</argument>
                 <argument>--no-man-pages</argument>
                 <argument>--no-header-files</argument>
               </arguments>
