@@ -44,6 +44,9 @@ final class IdleHeap {
     private long shrunkSize;
     private int intervalsToWait;
 
+    /// The collector also enlarges the heap of an idle daemon. That must not cause one collection after another.
+    private boolean wasBusy = true;
+
     IdleHeap(Heap heap) {
         this.heap = heap;
         this.allocated = heap.allocated();
@@ -67,13 +70,17 @@ final class IdleHeap {
     void intervalEnded() {
         long before = allocated;
         allocated = heap.allocated();
+        boolean isBusy = allocated - before >= IDLE_BYTES;
+        wasBusy |= isBusy;
         if (intervalsToWait > 0) {
             intervalsToWait--;
-        } else if (allocated - before < IDLE_BYTES
+        } else if (wasBusy
+                && !isBusy
                 && heap.size() > shrunkSize + MIN_GROWTH_BYTES
                 && heap.oldBytes() <= MAX_OLD_BYTES) {
             heap.shrink();
             shrunkSize = heap.size();
+            wasBusy = false;
             intervalsToWait = INTERVALS_BETWEEN_COLLECTIONS;
         }
     }

@@ -68,6 +68,14 @@ class IdleHeapTest {
     }
 
     @Test
+    void anIdleDaemonDoesNotCollectAgainWhenTheCollectorEnlargesItsHeap() {
+        pass(1, 0);
+        heap.size = 40 * MIB;
+        pass(100, 1_000);
+        assertThat(heap.collections).isOne();
+    }
+
+    @Test
     void aDaemonWithMuchDataIsNotPaused() {
         heap.old = 150 * MIB;
         pass(100, 0);

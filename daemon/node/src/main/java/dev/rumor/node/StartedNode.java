@@ -15,7 +15,7 @@ import dev.rumor.services.ServiceEngine;
 import dev.rumor.storage.DataDirectory;
 import dev.rumor.storage.legacy.Format1Migration;
 import dev.rumor.storage.legacy.KeyMigration;
-import dev.rumor.storage.log.DurableStore;
+import dev.rumor.storage.log.DiskStore;
 import dev.rumor.storage.log.MemoryStore;
 import dev.rumor.storage.log.Store;
 import dev.rumor.storage.log.StoreOptions;
@@ -115,7 +115,7 @@ final class StartedNode {
             SqliteLibrary.load(directory.path());
             new KeyMigration(directory).upgrade(config.keys().history().limits(), config.mustJoin());
             BiFunction<Consumer<Event>, Executor, Store> store =
-                    (post, loop) -> new DurableStore(options, post, loop, observer);
+                    (post, loop) -> new DiskStore(options, post, loop, observer);
             return new StartedNode(named, startHost(named, store, observer, adjust), observer);
         } catch (IOException | RuntimeException failed) {
             close(directory);

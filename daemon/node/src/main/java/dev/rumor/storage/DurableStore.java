@@ -2,7 +2,7 @@ package dev.rumor.storage;
 
 import org.jspecify.annotations.NullMarked;
 
-/// Keeps the name of [StoreObserver], which the public type `NodeObserver` extends. The store is in the package `log`.
+/// Keeps the name of [StoreObserver], which the public type `NodeObserver` extends. The store is `log.DiskStore`.
 @NullMarked
 public final class DurableStore {
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rumor.protocol.Event;
 import dev.rumor.storage.log.Block;
-import dev.rumor.storage.log.DurableStore;
+import dev.rumor.storage.log.DiskStore;
 import dev.rumor.storage.log.FaultyDisk;
 import dev.rumor.storage.log.Segment;
 import dev.rumor.storage.log.Store;
@@ -56,7 +56,7 @@ class DataDirectoryTest {
     @Test
     void onlyTheOwnerCanReadTheFiles() throws IOException {
         DataDirectory directory = DataDirectory.open(path, "web-1");
-        DurableStore store = TestStore.create(directory, 1 << 20, event -> {}, Runnable::run);
+        DiskStore store = TestStore.create(directory, 1 << 20, event -> {}, Runnable::run);
         store.open(1);
         store.close();
         assertThat(permissions(path)).isEqualTo("rwx------");

@@ -6,14 +6,14 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
-/// The options of a [DurableStore].
+/// The options of a [DiskStore].
 ///
 /// @param name name of the node, for threads and log lines
 /// @param lock is closed after the last write
 /// @param segmentBytes size at which the next segment begins
 /// @param wallMillis milliseconds since 1970
 /// @param saltSource random numbers for [Segment#salt]
-/// @param closeTimeout how long [DurableStore#close] waits for the disk
+/// @param closeTimeout how long [DiskStore#close] waits for the disk
 public record StoreOptions(
         String name,
         Disk disk,
@@ -33,9 +33,9 @@ public record StoreOptions(
                 directory.name(),
                 directory.disk(),
                 lock,
-                Math.clamp(retainBytes / DurableStore.RETAINED_SEGMENTS, MIN_SEGMENT_BYTES, MAX_SEGMENT_BYTES),
+                Math.clamp(retainBytes / DiskStore.RETAINED_SEGMENTS, MIN_SEGMENT_BYTES, MAX_SEGMENT_BYTES),
                 System::currentTimeMillis,
                 new SecureRandom()::nextLong,
-                DurableStore.CLOSE_TIMEOUT);
+                DiskStore.CLOSE_TIMEOUT);
     }
 }

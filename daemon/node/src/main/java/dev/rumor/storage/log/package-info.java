@@ -1,10 +1,10 @@
-/// Stores the records of a node, in memory ([MemoryStore]) or in a log on disk ([DurableStore]).
+/// Stores the records of a node, in memory ([MemoryStore]) or in a log on disk ([DiskStore]).
 ///
 /// **Content.** The log of an origin is a chain of runs. A run is a batch of records that is never divided, and
 /// it contains the end of the previous run. A part of the chain can be missing because it is damaged, or because
 /// no member has the records any more. Old records are removed only at the begin of a log.
 ///
-/// **Write path.** The event loop calls [DurableStore#append]. [LogIndex] keeps the run in memory, and
+/// **Write path.** The event loop calls [DiskStore#append]. [LogIndex] keeps the run in memory, and
 /// [LogWriter] adds it to a queue. The thread of the `LogWriter` takes the queued runs as one group, and
 /// [SegmentWriter] writes the group to a file and syncs the file. The `LogWriter` then reports the group to the
 /// event loop, and the node acknowledges the records. Runs that arrive in the meantime form the next group, so a

@@ -12,7 +12,7 @@ public record LogRange(Origin origin, long begin, long last) {
 
     /// The logs of all origins, ordered by origin.
     public static List<LogRange> allOf(Store store) {
-        LogIndex index = store instanceof MemoryStore memory ? memory.index() : ((DurableStore) store).index();
+        LogIndex index = store instanceof MemoryStore memory ? memory.index() : ((DiskStore) store).index();
         List<LogRange> ranges = new ArrayList<>();
         index.logs()
                 .forEach((origin, log) -> ranges.add(

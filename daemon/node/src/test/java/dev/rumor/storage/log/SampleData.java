@@ -40,7 +40,7 @@ public final class SampleData {
         Format1Migration.runIfNeeded(
                 StoreOptions.of(directory, directory, 256 << 20),
                 Runtime.getRuntime().maxMemory());
-        try (DurableStore store = TestStore.create(directory, 256 << 20, event -> {}, task -> {})) {
+        try (DiskStore store = TestStore.create(directory, 256 << 20, event -> {}, task -> {})) {
             for (Entry entry : store.open(System.currentTimeMillis()).entries()) {
                 if (entry instanceof Member old) {
                     store.saveEntry(new Member(

@@ -26,8 +26,8 @@ public final class SlowDisk {
                 SEGMENT_BYTES,
                 System::currentTimeMillis,
                 new SecureRandom()::nextLong,
-                DurableStore.CLOSE_TIMEOUT);
-        return new DurableStore(options, post, loop, (records, nanos) -> {});
+                DiskStore.CLOSE_TIMEOUT);
+        return new DiskStore(options, post, loop, (records, nanos) -> {});
     }
 
     private static <T> T slow(Class<T> type, T real) {

@@ -90,10 +90,10 @@ final class StoreBenchmark {
         }
     }
 
-    private DurableStore store(Path path, Consumer<Event> post) throws Exception {
+    private DiskStore store(Path path, Consumer<Event> post) throws Exception {
         DataDirectory dataDirectory = DataDirectory.open(path, "benchmark");
         Disk disk = new CountingDisk(dataDirectory.disk(), syncCount);
-        DurableStore store = new DurableStore(
+        DiskStore store = new DiskStore(
                 new StoreOptions(
                         "benchmark",
                         disk,
@@ -101,7 +101,7 @@ final class StoreBenchmark {
                         16 << 20,
                         System::currentTimeMillis,
                         System::nanoTime,
-                        DurableStore.CLOSE_TIMEOUT),
+                        DiskStore.CLOSE_TIMEOUT),
                 post,
                 loop,
                 (records, nanos) -> {});
@@ -113,7 +113,7 @@ final class StoreBenchmark {
     private void measureWriters(int writers, double diskSyncs) throws Exception {
         long[] acknowledged = new long[1];
         long[] next = {writers};
-        DurableStore[] store = new DurableStore[1];
+        DiskStore[] store = new DiskStore[1];
         store[0] = store(directory.resolve("w" + writers), event -> {
             if (event instanceof Event.Stored done) {
                 for (long k = done.after().number(); k < done.upTo().number(); k++) {
@@ -144,7 +144,7 @@ final class StoreBenchmark {
 
     private void writeAMillion(Path path) throws Exception {
         Semaphore window = new Semaphore(10_000);
-        DurableStore written = store(path, event -> {
+        DiskStore written = store(path, event -> {
             if (event instanceof Event.Stored done) {
                 window.release((int) (done.upTo().number() - done.after().number()));
             }
@@ -162,7 +162,7 @@ final class StoreBenchmark {
 
     private void readAMillion(Path path) throws Exception {
         long start = System.nanoTime();
-        DurableStore opened = store(path, event -> {});
+        DiskStore opened = store(path, event -> {});
         print("opened in %.2f s, with %d MiB in use", secondsSince(start), usedHeapMib());
         start = System.nanoTime();
         Semaphore done = new Semaphore(0);
@@ -172,7 +172,7 @@ final class StoreBenchmark {
         loop.submit(opened::close).get();
     }
 
-    private static void readRemaining(DurableStore store, long after, Semaphore done) {
+    private static void readRemaining(DiskStore store, long after, Semaphore done) {
         if (after == MILLION) {
             done.release();
         } else {

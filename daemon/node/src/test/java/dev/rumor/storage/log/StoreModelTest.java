@@ -94,7 +94,7 @@ class StoreModelTest {
     }
 
     @Test
-    void theDurableStoreMatchesTheModel() throws IOException {
+    void theDiskStoreMatchesTheModel() throws IOException {
         open();
         int trims = 0;
         for (int step = 0; step < STEPS; step++) {

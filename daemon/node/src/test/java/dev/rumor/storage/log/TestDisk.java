@@ -59,7 +59,7 @@ public final class TestDisk {
                 SEGMENT_BYTES,
                 System::currentTimeMillis,
                 random::nextLong,
-                DurableStore.CLOSE_TIMEOUT);
-        return new DurableStore(options, post, loop, (records, nanos) -> {});
+                DiskStore.CLOSE_TIMEOUT);
+        return new DiskStore(options, post, loop, (records, nanos) -> {});
     }
 }

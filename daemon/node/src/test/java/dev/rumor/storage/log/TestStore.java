@@ -25,7 +25,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/// An open [DurableStore]. The thread of the test is its event loop.
+/// An open [DiskStore]. The thread of the test is its event loop.
 public final class TestStore implements AutoCloseable {
     static final Origin OWN = TestRuns.A;
     static final long SEGMENT_BYTES = 1 << 20;
@@ -36,7 +36,7 @@ public final class TestStore implements AutoCloseable {
 
     final List<Event> events = new ArrayList<>();
     public final Event.Started started;
-    public final DurableStore durableStore;
+    public final DiskStore durableStore;
     private final Deque<Run> pending = new ArrayDeque<>();
     private final LinkedBlockingQueue<Runnable> eventLoop = new LinkedBlockingQueue<>();
     private volatile long wallMillis = WALL_MILLIS;
@@ -48,7 +48,7 @@ public final class TestStore implements AutoCloseable {
         StoreOptions options =
                 new StoreOptions("test", disk, lock, segmentBytes, () -> wallMillis, SALTS::nextLong, closeTimeout);
         Format1Migration.runIfNeeded(options, Runtime.getRuntime().maxMemory());
-        durableStore = new DurableStore(options, this::handleEvent, eventLoop::add, (records, nanos) -> {});
+        durableStore = new DiskStore(options, this::handleEvent, eventLoop::add, (records, nanos) -> {});
         durableStore.setDiskFullListener(reason -> fullReason = reason);
         try {
             started = durableStore.open(wallMillis);
@@ -210,7 +210,7 @@ public final class TestStore implements AutoCloseable {
     }
 
     /// Returns a store that is not open yet, and that closes the directory.
-    public static DurableStore create(DataDirectory directory, long retainBytes, Consumer<Event> post, Executor loop) {
-        return new DurableStore(StoreOptions.of(directory, directory, retainBytes), post, loop, (records, nanos) -> {});
+    public static DiskStore create(DataDirectory directory, long retainBytes, Consumer<Event> post, Executor loop) {
+        return new DiskStore(StoreOptions.of(directory, directory, retainBytes), post, loop, (records, nanos) -> {});
     }
 }

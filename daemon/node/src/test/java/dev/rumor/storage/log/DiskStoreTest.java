@@ -31,7 +31,7 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
-class DurableStoreTest {
+class DiskStoreTest {
     private static final int RECORD_BYTES = 1_000;
     private static final int LARGE_RECORD_BYTES = 200_000;
 

@@ -35,7 +35,7 @@ import org.slf4j.event.Level;
 
 /// Stores records in a log on disk. [LogWriter] writes the records, [LogIndex] finds them, and
 /// [BackgroundReader] reads them if they are not in memory.
-public final class DurableStore implements Store {
+public final class DiskStore implements Store {
 
     /// The retained records fill about this many segments. Only complete segments can be deleted, so a log of a
     /// few large segments would exceed its limits by far.
@@ -84,7 +84,7 @@ public final class DurableStore implements Store {
     private final DirectoryFormat format;
 
     /// @param post receives the events on the event loop
-    public DurableStore(StoreOptions options, Consumer<Event> post, Executor eventLoop, StoreObserver observer) {
+    public DiskStore(StoreOptions options, Consumer<Event> post, Executor eventLoop, StoreObserver observer) {
         this.options = options;
         this.post = post;
         this.eventLoop = eventLoop;
