@@ -170,12 +170,19 @@ public final class StateMap implements CopyTarget {
         WriteVersion write = written.version();
         KeyEntry known = find(written.key());
         if (isAtMostOlderTombstone(known, written)) {
-            return !mayHaveRemoved(written) || lifetimes.isReturning(written);
+            return !mayHaveRemoved(written) || lifetimes.isReturning(written) || isAfterProgress(written);
         }
         if (known.version().isSameWrite(write)) {
             return known.isTombstone() && lifetimes.isReturning(written);
         }
         return written.compareOrder(known) > 0 || known.writes().lacks(write);
+    }
+
+    /// The timestamps of an origin rise. If the applied number covers a write with a higher one, that number comes
+    /// from another continuation of the log, even if no member has that continuation any more.
+    private boolean isAfterProgress(KeyEntry written) {
+        long applied = timestamp(written.writer());
+        return applied > 0 && written.timestamp() > applied;
     }
 
     /// A comparison deletes a value under its own version. Such a tombstone does not show that a newer write is

@@ -8,7 +8,9 @@ import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.TestNode;
 import dev.rumor.state.entry.Draft;
+import dev.rumor.state.entry.OriginProgress;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /// A map gets or lacks a value although its record counts as applied.
@@ -81,5 +83,20 @@ class RepairsTest {
 
         assertThat(b.map.find("key").isTombstone()).isTrue();
         assertThat(b.map.missingPart(second.id(), second.record()).changes()).isEmpty();
+    }
+
+    @Test
+    void the_copied_number_of_another_continuation_does_not_hide_a_newer_write() {
+        TestNode.Logged common = a.put("common", "1");
+        TestNode.Logged write = a.put("key", "1");
+        long number = write.id().number() + 100;
+        Map<Origin, OriginProgress> ofClone =
+                Map.of(a.origin, new OriginProgress(number, common.record().timestamp(), 0));
+
+        b.map.advance(new MapProgress(
+                new TreeMap<>(ofClone), write.record().timestamp() + 1, ForgottenOrigins.NONE, LostRecords.NONE));
+
+        assertThat(b.map.missingPart(common.id(), common.record()).changes()).isEmpty();
+        assertThat(b.map.missingPart(write.id(), write.record()).changes()).hasSize(1);
     }
 }
