@@ -64,9 +64,11 @@ final class SteadyState {
         }
     }
 
+    /// The last change is in the future while a delayed message is on its way.
     private void forgetEarlierProgress() {
-        if (collectedSince != lastChange()) {
-            collectedSince = lastChange();
+        long change = Math.min(lastChange(), simulation.now());
+        if (collectedSince != change) {
+            collectedSince = change;
             groups.separateAll();
             removals.clear();
         }
