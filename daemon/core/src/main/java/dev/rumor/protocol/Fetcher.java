@@ -62,7 +62,8 @@ final class Fetcher {
     /// A member does not have the next records.
     ///
     /// @param member the entry of this member at that time; null if it was not known yet
-    private record Refusal(Member member, Message.Unavailable answer) {}
+    /// @param isDiverged whether it has another continuation of the log, and will never get these records
+    private record Refusal(Member member, Message.Unavailable answer, boolean isDiverged) {}
 
     private static final class Request {
         /// The last record that some member has.
@@ -198,26 +199,25 @@ final class Fetcher {
     /// The peer has sent this part of its version vector.
     void offered(Link link, Message.Stored stored) {
         offered(link, stored.origin(), stored.upTo());
-        Request repair = requests.get(new Key(stored.origin(), true));
-        if (repair != null) {
-            repair.skippedBy.put(link, stored.skipped());
-            withdrawRefusal(link, stored, repair);
-        }
-        Request request = requests.get(new Key(stored.origin(), false));
-        if (request != null) {
-            withdrawRefusal(link, stored, request);
+        for (boolean isRepair : new boolean[] {false, true}) {
+            Request request = requests.get(new Key(stored.origin(), isRepair));
+            if (request != null) {
+                request.skippedBy.put(link, stored.skipped());
+                withdrawRefusal(link, stored, request);
+            }
         }
     }
 
-    /// A vector ends before damaged records. If it passes those that the peer has refused, the peer has repaired
-    /// them, and it can be the only member that this node can ask.
+    /// A vector ends before damaged records. If it passes those that the peer has refused, the peer has received or
+    /// repaired them, and it can be the only member that this node can ask.
     private static void withdrawRefusal(Link link, Message.Stored stored, Request request) {
         Refusal refusal = request.refusals.get(link.name());
-        if (refusal == null || refusal.answer.isTrimmed()) {
+        if (refusal == null || refusal.answer.isTrimmed() || refusal.isDiverged) {
             return;
         }
-        long end = refusal.answer.next().number();
-        if (end > 0 && stored.upTo().number() >= end && !stored.skipped().contains(request.after.number() + 1)) {
+        long first = request.after.number() + 1;
+        long end = Math.max(first, refusal.answer.next().number());
+        if (stored.upTo().number() >= end && !stored.skipped().contains(first)) {
             request.refusals.remove(link.name());
         }
     }
@@ -350,15 +350,23 @@ final class Fetcher {
 
     /// The peer does not have the next records. If it has not trimmed them, only the answer to the last request
     /// counts: an older one can have been delayed until the peer has received the records.
-    void refused(Link link, Message.Unavailable received) {
-        boolean isBackwards = received.next().number() > 0
-                && received.next().number() <= received.after().number();
-        if (isBackwards) {
+    void refused(Link link, Message.Unavailable answer) {
+        if (answer.next().number() > 0
+                && answer.next().number() <= answer.after().number()) {
             return;
         }
-        Message.Unavailable answer = isMoved(received)
-                ? new Message.Unavailable(received.origin(), received.after(), Position.START, false)
-                : received;
+        if (isMoved(answer)) {
+            diverged(link, answer.origin(), answer.after());
+        } else {
+            refused(link, answer, false);
+        }
+    }
+
+    private void diverged(Link link, Origin origin, Position after) {
+        refused(link, new Message.Unavailable(origin, after, Position.START, false), true);
+    }
+
+    private void refused(Link link, Message.Unavailable answer, boolean isDiverged) {
         if (answer.next().number() > 0) {
             offered(link, new Key(answer.origin(), false), answer.next().number(), false);
         }
@@ -370,7 +378,7 @@ final class Fetcher {
                     && !isComplete(key, request)
                     && answer.after().equals(position(key))) {
                 request.moveTo(answer.after());
-                request.refusals.put(link.name(), new Refusal(membership.get(link.name()), answer));
+                request.refusals.put(link.name(), new Refusal(membership.get(link.name()), answer, isDiverged));
                 request.timeout = MIN_TIMEOUT_NANOS; // the network works again
                 request.source = null;
                 retryNow(request);
@@ -405,7 +413,21 @@ final class Fetcher {
             long known = isOutOfReach ? receipt.upTo().number() : skipped.upTo();
             Position next = known >= end.number() ? end : Position.START;
             Message.Unavailable answer = new Message.Unavailable(receipt.origin(), request.after, next, false);
-            request.refusals.putIfAbsent(name, new Refusal(membership.get(name), answer));
+            request.refusals.putIfAbsent(name, new Refusal(membership.get(name), answer, false));
+        }
+    }
+
+    /// A member without a link has trimmed records. The peer in between can have skipped them for that reason, but
+    /// reports them like lost ones. Only its answer has the hash for the end of the gap.
+    void trimmed(Link link, String member, Message.Trimmed trimmed) {
+        for (boolean isRepair : new boolean[] {false, true}) {
+            Request request = requests.get(new Key(trimmed.origin(), isRepair));
+            Refusal ofPeer = request == null ? null : request.refusals.get(link.name());
+            Position end = ofPeer == null ? Position.START : ofPeer.answer.next();
+            if (end.number() > 0 && end.number() <= trimmed.upTo()) {
+                Message.Unavailable answer = new Message.Unavailable(trimmed.origin(), request.after, end, true);
+                request.refusals.put(member, new Refusal(membership.get(member), answer, false));
+            }
         }
     }
 
@@ -429,7 +451,7 @@ final class Fetcher {
     void diverged(Link link, Origin origin) {
         Key key = new Key(origin, true);
         if (hasRequested(link, key)) {
-            refused(link, new Message.Unavailable(origin, requests.get(key).after, Position.START, false));
+            diverged(link, origin, requests.get(key).after);
         }
     }
 
@@ -618,7 +640,7 @@ final class Fetcher {
             return false;
         }
         request.awaitsOriginSince = Math.min(request.awaitsOriginSince, context.now());
-        routes.visit(member);
+        ask(member, origin);
         return context.now() < request.awaitsOriginSince + ORIGIN_NANOS;
     }
 
@@ -649,13 +671,18 @@ final class Fetcher {
         for (Member member : membership.others()) {
             if (!request.refusals.containsKey(member.name()) && unasked < MAX_VISITS) {
                 unasked++;
-                routes.visit(member);
-                if (routes.indirectMembers().contains(member.origin())) {
-                    relay.send(List.of(member.origin()), new Message.Statements(List.of(), List.of(), List.of(origin)));
-                }
+                ask(member, origin);
             }
         }
         return unasked == 0;
+    }
+
+    /// The dial can fail, so a member behind a detour also gets a query.
+    private void ask(Member member, Origin origin) {
+        routes.visit(member);
+        if (routes.indirectMembers().contains(member.origin())) {
+            relay.send(List.of(member.origin()), new Message.Statements(List.of(), List.of(), List.of(origin)));
+        }
     }
 
     long alarm() {

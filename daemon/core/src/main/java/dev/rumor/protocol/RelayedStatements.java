@@ -1,5 +1,6 @@
 package dev.rumor.protocol;
 
+import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.protocol.message.Message.Receipt;
 import dev.rumor.protocol.message.Message.Statements;
@@ -22,6 +23,9 @@ record RelayedStatements(
         }
         Statements statements = message.statements();
         statements.receipts().forEach(each -> fetcher.described(link, each));
+        statements
+                .trimmed()
+                .forEach(each -> fetcher.trimmed(link, message.from().name(), each));
         receipts.received(
                 link, statements.receipts().stream().filter(this::counts).toList());
         receipts.receivedCommits(statements.commits());
@@ -30,7 +34,18 @@ record RelayedStatements(
                 new Statements(
                         sender.ownReceipts(statements.queried()),
                         announcer.ownCommits(statements.queried()),
-                        List.of()));
+                        List.of(),
+                        List.of(),
+                        trimmed(statements.queried())));
+    }
+
+    private List<Message.Trimmed> trimmed(List<Origin> origins) {
+        return origins.stream()
+                .map(logs::get)
+                .filter(log -> log != null && log.positions.begin().number() > 0)
+                .map(log ->
+                        new Message.Trimmed(log.origin, log.positions.begin().number()))
+                .toList();
     }
 
     /// An origin that has a detour collects the receipts for its log itself.

@@ -190,7 +190,8 @@ final class RandomMessages {
                                 some(this::receipt),
                                 some(this::commit),
                                 some(this::origin),
-                                random.nextBoolean() ? List.of() : List.of(new Message.Removed(origin(), number()))),
+                                random.nextBoolean() ? List.of() : List.of(new Message.Removed(origin(), number())),
+                                some(() -> new Message.Trimmed(origin(), number()))),
                         "");
             case 22 ->
                 new Message.Checkpoint(

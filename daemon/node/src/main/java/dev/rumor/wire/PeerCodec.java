@@ -51,6 +51,7 @@ public final class PeerCodec {
             .with(Report.getDescriptor(), Report.CONTACTS_FIELD_NUMBER, dev.rumor.protocol.cluster.Report.MAX_CONTACTS)
             .with(Subscribe.getDescriptor(), Subscribe.LOGS_FIELD_NUMBER, MAX_SUBSCRIBED)
             .with(Relayed.getDescriptor(), Relayed.QUERIED_FIELD_NUMBER, MAX_ENTRIES)
+            .with(Relayed.getDescriptor(), Relayed.TRIMMED_FIELD_NUMBER, MAX_ENTRIES)
             .with(Checkpoint.getDescriptor(), Checkpoint.MARKS_FIELD_NUMBER, MAX_ENTRIES)
             .with(CheckpointReceipts.getDescriptor(), CheckpointReceipts.RECEIPTS_FIELD_NUMBER, MAX_ENTRIES)
             .with(Runs.getDescriptor(), Runs.RUNS_FIELD_NUMBER, MAX_ENTRIES)

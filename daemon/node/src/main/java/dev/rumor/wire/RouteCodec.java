@@ -50,6 +50,9 @@ final class RouteCodec {
                 .forEach(each -> encoded.getRemovedBuilder()
                         .setMember(frame.index(each.member()))
                         .setRemovedMs(each.millis()));
+        for (Message.Trimmed each : statements.trimmed()) {
+            encoded.addTrimmedBuilder().setOrigin(frame.index(each.origin())).setUpTo(each.upTo());
+        }
         return encoded;
     }
 
@@ -117,7 +120,11 @@ final class RouteCodec {
                         decodeAll(message.getReceipts().getReceiptsList(), frame::receipt),
                         decodeAll(message.getCommits().getCommitsList(), frame::commit),
                         decodeAll(message.getQueriedList(), frame::origin),
-                        message.hasRemoved() ? List.of(decode(message.getRemoved(), frame)) : List.of()),
+                        message.hasRemoved() ? List.of(decode(message.getRemoved(), frame)) : List.of(),
+                        decodeAll(
+                                message.getTrimmedList(),
+                                each -> new Message.Trimmed(
+                                        frame.origin(each.getOrigin()), checkNumber(each.getUpTo())))),
                 checkBase64("a signature", message.getSignature(), PeerDecoder.MAX_SIGNATURE_CHARACTERS));
     }
 

@@ -87,7 +87,8 @@ public final class SampleMessages {
                             List.of(new Message.Receipt(OTHER, 3, 1, ORIGIN, LATE)),
                             List.of(new Message.Commit(OTHER, EARLY, 3, -7, true)),
                             List.of(ORIGIN),
-                            List.of(new Message.Removed(ORIGIN, 1_800_000_000_000L))),
+                            List.of(new Message.Removed(ORIGIN, 1_800_000_000_000L)),
+                            List.of(new Message.Trimmed(ORIGIN, FIRST))),
                     "c2lnbmF0dXJl"),
             new Message.Checkpoint(
                     41,

@@ -192,18 +192,28 @@ public sealed interface Message {
 
     /// @param queried the receiver answers with its receipts for these logs, and with the commits of its own one
     /// @param removed at most one; the receiver then ignores the other statements
-    record Statements(List<Receipt> receipts, List<Commit> commits, List<Origin> queried, List<Removed> removed) {
+    /// @param trimmed a part of the answer to a query
+    record Statements(
+            List<Receipt> receipts,
+            List<Commit> commits,
+            List<Origin> queried,
+            List<Removed> removed,
+            List<Trimmed> trimmed) {
 
         public Statements(List<Receipt> receipts, List<Commit> commits, List<Origin> queried) {
-            this(receipts, commits, queried, List.of());
+            this(receipts, commits, queried, List.of(), List.of());
         }
 
         public static Statements of(Removed removed) {
-            return new Statements(List.of(), List.of(), List.of(), List.of(removed));
+            return new Statements(List.of(), List.of(), List.of(), List.of(removed), List.of());
         }
 
         public boolean isEmpty() {
-            return receipts.isEmpty() && commits.isEmpty() && queried.isEmpty() && removed.isEmpty();
+            return receipts.isEmpty()
+                    && commits.isEmpty()
+                    && queried.isEmpty()
+                    && removed.isEmpty()
+                    && trimmed.isEmpty();
         }
 
         /// Whether these are only the receipts of this member, and the commits of its log.
@@ -229,6 +239,7 @@ public sealed interface Message {
             }
             queried.forEach(each -> text.append(" query " + each));
             removed.forEach(each -> text.append(" removed " + each.member() + " " + each.millis()));
+            trimmed.forEach(each -> text.append(" trimmed " + each.origin() + " " + each.upTo()));
             return text.toString();
         }
     }
@@ -238,6 +249,9 @@ public sealed interface Message {
     ///
     /// @param millis the time of the removal, as the member list of the sender has it
     record Removed(Origin member, long millis) {}
+
+    /// The sender has removed the records of a log up to this number. Its receipt still covers them.
+    record Trimmed(Origin origin, long upTo) {}
 
     /// In a tree: the version vector of the root. The receiver forwards it to its children, and confirms it.
     ///

@@ -115,6 +115,7 @@ public final class MessageSize {
                         + sum(it.statements().receipts(), each -> NESTED + NUMBER + POSITION + ORIGIN_REFERENCE)
                         + sum(it.statements().commits(), each -> NESTED + POSITION + FIXED32 + ORIGIN_REFERENCE)
                         + sum(it.statements().queried(), each -> ORIGIN_REFERENCE)
+                        + sum(it.statements().trimmed(), each -> NESTED + NUMBER + ORIGIN_REFERENCE)
                         + Math.min(SIGNATURE, it.signature().length());
             case Message.Checkpoint it ->
                 FIXED64 + BOOL + sum(it.marks(), each -> NESTED + origin(each.origin()) + POSITION);

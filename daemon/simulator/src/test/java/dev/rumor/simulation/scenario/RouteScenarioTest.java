@@ -352,6 +352,44 @@ class RouteScenarioTest {
         assertThat(records(cluster.host(3))).contains(1_000L).hasSizeLessThan(1_000);
     }
 
+    /// The hub has skipped the records that the others have trimmed, and reports them like lost ones.
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void recordsThatTheMembersBehindTheDetourHaveTrimmedDoNotBlockTheirLog(boolean hasSecurity) {
+        Settings.Retention small = new Settings.Retention(10_000, 50_000, Duration.ZERO, Settings.WhenFull.TRIM);
+        TestCluster cluster = settled(
+                options(4).withSettings(each -> each.name().equals("n2") ? each : each.withRetention(small)),
+                hasSecurity);
+        cluster.host(1).kill();
+        cluster.host(3).kill();
+        cluster.broadcastEach(cluster.host(0), 1_000, Quorum.ONE);
+        cluster.simulation.partition(Partition.hub(1), "hub and spokes");
+        cluster.host(1).start();
+        cluster.run(30);
+        cluster.host(3).start();
+        cluster.run(90);
+
+        assertThat(records(cluster.host(3))).contains(1_000L);
+    }
+
+    @Test
+    void aNodeAsksAgainForDamagedRecordsThatItsOnlyPeerHasReceivedLater() {
+        TestCluster cluster = settled(options(3));
+        cluster.host(1).kill();
+        cluster.broadcastEach(cluster.host(0), 2, Quorum.ONE);
+        cluster.run(5);
+        Origin writer = cluster.host(0).origin();
+        hosts(cluster, 0, 3).forEach(SimulatedHost::kill);
+        cluster.host(2).corruptDisk(cluster.host(2).disk().runs(writer).getFirst());
+        cluster.simulation.partition(Partition.hub(1), "hub and spokes");
+        hosts(cluster, 1, 3).forEach(SimulatedHost::start);
+        cluster.run(30);
+        cluster.host(0).start();
+        cluster.run(60);
+
+        assertThat(records(cluster.host(2))).hasSize(2);
+    }
+
     /// A node cancels a dial when it finds a parent. If this counted as a failure, it would move twice more.
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4})
