@@ -34,6 +34,7 @@ import java.util.stream.Stream;
 /// can have followed another continuation of the log.
 public final class LogFollower {
     private static final int MAX_GAPS = 64;
+    private static final long UNKNOWN = Long.MAX_VALUE;
 
     private static final class Log {
         /// The last record that can be read.
@@ -44,6 +45,9 @@ public final class LogFollower {
 
         /// The log does not contain the next records up to this number. 0 if it contains them.
         private long missingUpTo;
+
+        /// The timestamp of the last record that was read, unless the log has passed records since.
+        private long timestamp = UNKNOWN;
 
         /// The number of the current read, or 0.
         private long read;
@@ -131,6 +135,7 @@ public final class LogFollower {
             log.read = 0;
             log.missingUpTo = 0;
             log.undecodable = 0;
+            log.timestamp = UNKNOWN;
         }
     }
 
@@ -295,6 +300,8 @@ public final class LogFollower {
                         + ", so this node skips its writes that are older than a forgotten deletion;"
                         + " set a key again if it is missing");
             }
+            map.logContinues(id.origin(), log.timestamp, whole.timestamp());
+            log.timestamp = whole.timestamp();
             context.history().applying(id, logged, whole);
             if (context.options().reportsRecords()) {
                 context.emit(new ReplicaEffect.Applied(id, logged.topic(), whole));
@@ -303,6 +310,7 @@ public final class LogFollower {
             events.addAll(map.findHiddenConflicts(id, logged.clock(), whole));
             return true;
         } catch (InvalidStateException e) {
+            log.timestamp = UNKNOWN;
             if (isCopied) {
                 return true;
             }
@@ -355,6 +363,7 @@ public final class LogFollower {
             Log log = logs.get(origin);
             log.read = 0;
             log.missingUpTo = upTo;
+            log.timestamp = UNKNOWN;
             context.history().recordsMissed();
             if (map.precedesBranch(new StateRecordId(origin, upTo))) {
                 map.skip(origin, upTo);

@@ -149,7 +149,7 @@ public record KeyEntry(
         return (isTombstone() ? other : this).with(writes.merge(other.writes));
     }
 
-    private KeyEntry with(Writes newWrites) {
+    public KeyEntry with(Writes newWrites) {
         return new KeyEntry(key, version, wallMillis, value, lifetime, isHidden, newWrites, attributes);
     }
 

@@ -62,6 +62,16 @@ public record Writes(long upTo, List<WriteVersion> newest) {
         return new Writes(Math.max(upTo, other.upTo), merged);
     }
 
+    /// Omits the write of this origin if the list has it under another origin too.
+    public Writes withoutFormerId(Origin divided) {
+        return new Writes(
+                upTo,
+                newest.stream()
+                        .filter(each -> !each.id().origin().equals(divided)
+                                || newest.stream().filter(each::isSameWrite).count() == 1)
+                        .toList());
+    }
+
     Writes rename(UnaryOperator<StateRecordId> ids) {
         return new Writes(upTo, newest.stream().map(each -> each.rename(ids)).toList());
     }

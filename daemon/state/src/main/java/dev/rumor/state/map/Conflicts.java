@@ -1,13 +1,16 @@
 package dev.rumor.state.map;
 
+import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.StateEvent;
 import dev.rumor.state.entry.SystemKeys;
 import dev.rumor.state.entry.WriteVersion;
 import dev.rumor.state.entry.Writes;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SequencedMap;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +35,10 @@ final class Conflicts {
         }
     }
 
+    /// The log of an origin has no record with these timestamps, although a copy has contained some.
+    private record Bypassed(long after, long upTo) {}
+
+    private final Map<Origin, Bypassed> bypassed = new HashMap<>();
     private final LifetimeRules lifetimes;
     private final SequencedMap<String, Earlier> earlier = new LinkedHashMap<>();
     private long memory;
@@ -49,6 +56,7 @@ final class Conflicts {
     /// The map has lost its entries, or their ids have changed.
     void reset() {
         earlier.clear();
+        bypassed.clear();
         memory = 0;
         keepsEarlierEntries = false;
     }
@@ -64,6 +72,25 @@ final class Conflicts {
         if (kept != null) {
             WriteVersion lost = conflict.lost().version();
             put(new Earlier(kept.key(), kept.entry(), kept.reported().with(lost)));
+        }
+    }
+
+    void bypassed(Origin origin, long after, long upTo) {
+        bypassed.put(origin, new Bypassed(after, upTo));
+    }
+
+    /// A write counts as having seen all earlier ones of its origin. This is wrong for those of another continuation,
+    /// and if no log has that continuation, no branch gives them another origin.
+    void replacing(@Nullable KeyEntry known, KeyEntry written, Writes seen, List<StateEvent> events) {
+        Bypassed range = bypassed.get(written.writer());
+        if (range != null
+                && known != null
+                && known.writer().equals(written.writer())
+                && range.after() < known.timestamp()
+                && known.timestamp() <= range.upTo()
+                && written.compareOrder(known) > 0
+                && written.with(seen).conflictsWith(known)) {
+            events.add(new StateEvent.Conflict(known, written));
         }
     }
 
@@ -100,6 +127,19 @@ final class Conflicts {
             remove(kept);
         } else {
             put(new Earlier(kept.key(), merged, kept.reported()));
+        }
+    }
+
+    /// A copy can name a write of a branch under its former id too. That id seems to follow this write.
+    void readFromDividedLog(KeyEntry written, @Nullable KeyEntry current, List<StateEvent> events) {
+        if (current == null || current.version().isSameWrite(written.version())) {
+            return;
+        }
+        Writes moved = current.writes().withoutFormerId(written.writer());
+        if (!moved.equals(current.writes())
+                && current.compareOrder(written) > 0
+                && current.with(moved).conflictsWith(written)) {
+            events.add(new StateEvent.Conflict(written, current));
         }
     }
 

@@ -138,7 +138,11 @@ public final class StateMap implements CopyTarget {
         if (isForgotten(new WriteVersion(record.timestamp(), id))) {
             missingPart(id, record).changes().forEach(change -> update.copy(entry(id, clock, record, change)));
         } else {
-            record.changes().forEach(change -> update.write(entry(id, clock, record, change)));
+            for (Change change : record.changes()) {
+                KeyEntry written = entry(id, clock, record, change);
+                conflicts.replacing(find(change.key()), written, change.seen(), update.events);
+                update.write(written);
+            }
         }
         lastChange = record.changes().isEmpty() ? lastChange : id;
         advance(id.origin(), new OriginProgress(id.number(), record.timestamp(), 0));
@@ -227,10 +231,22 @@ public final class StateMap implements CopyTarget {
         return events;
     }
 
+    /// The log has no record of keys between these two timestamps. Call this before [#apply].
+    public void logContinues(Origin origin, long previous, long next) {
+        long applied = timestamp(origin);
+        if (previous < applied && applied < next) {
+            conflicts.bypassed(origin, previous, applied);
+        }
+    }
+
     /// The conflicts that a copy has hidden. Call this for each record of the log, after [#apply] or [#repair].
     public List<StateEvent> findHiddenConflicts(StateRecordId id, long clock, StateRecord record) {
         List<StateEvent> events = new ArrayList<>();
+        boolean isDivided = hasBranch(id.origin());
         for (Change change : record.changes()) {
+            if (isDivided) {
+                conflicts.readFromDividedLog(entry(id, clock, record, change), find(change.key()), events);
+            }
             if (conflicts.awaitsRecords(change.key())) {
                 conflicts.read(entry(id, clock, record, change), find(change.key()), events);
             }

@@ -99,4 +99,21 @@ class RepairsTest {
         assertThat(b.map.missingPart(common.id(), common.record()).changes()).isEmpty();
         assertThat(b.map.missingPart(write.id(), write.record()).changes()).hasSize(1);
     }
+
+    @Test
+    void the_former_id_of_a_moved_write_does_not_hide_its_conflict_with_the_other_continuation() {
+        TestNode.Logged lost = new TestNode("a").put("key", "first");
+        a.put("earlier", "1");
+        TestNode.Logged moved = a.put("key", "second");
+        Branch branch = branchAt(moved);
+        b.receiveAll(a);
+        b.map.branchFound(branch);
+        b.map.moveRecords(a.origin, 0, branch.target());
+        b.syncFrom(a);
+
+        assertThat(b.map.findHiddenConflicts(lost.id(), lost.clock(), lost.record()))
+                .hasSize(1);
+        assertThat(b.map.findHiddenConflicts(moved.id(), moved.clock(), moved.record()))
+                .isEmpty();
+    }
 }
