@@ -13,10 +13,13 @@ import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.SimulationObserver;
 import dev.rumor.simulation.SimulationOptions;
 import dev.rumor.simulation.time.Delay;
+import dev.rumor.state.entry.Change;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.Lifetime;
 import dev.rumor.state.entry.StateEvent;
+import dev.rumor.state.entry.StateRecord;
 import dev.rumor.state.entry.StateRecordId;
+import dev.rumor.state.entry.Writes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -127,5 +130,77 @@ class LostRecordsScenarioTest {
         cluster.assertAllHave("key", "first");
         cluster.write(1, put("key", "third"));
         cluster.assertAllHave("key", "third");
+    }
+
+    /// A restored directory has continued its log, and only a map still has a write of the other continuation.
+    @Test
+    void aWriteThatOnlyAMapHasLosesAReportedConflictWithItsOwnOrigin() {
+        cluster = KeyCluster.started(2, ROOMY);
+        Origin writer = cluster.host(1).origin();
+        cluster.write(1, put("common", "value"));
+        Change first = new Change("key", new byte[] {1}, Lifetime.PERMANENT, Writes.NONE);
+        cluster.map(0)
+                .apply(
+                        new StateRecordId(writer, cluster.map(0).applied(writer) + 1),
+                        1,
+                        new StateRecord(cluster.map(0).timestamp(writer) + 1, List.of(first)));
+        List<StateEvent> events = new ArrayList<>();
+        cluster.simulation.observe(new SimulationObserver() {
+            @Override
+            public void keysChanged(SimulatedHost host, List<StateEvent> changes) {
+                events.addAll(changes);
+            }
+        });
+
+        cluster.host(1).write(List.of(put("key", "second")));
+        cluster.write(1, put("key", "third"));
+
+        assertThat(events).filteredOn(StateEvent.Conflict.class::isInstance).hasSize(1);
+        cluster.assertAllHave("key", "third");
+    }
+
+    @Test
+    void aWhileUpValueSurvivesTwoRejoinsAndACrashWithoutACommit() {
+        cluster = KeyCluster.started(3, ROOMY);
+        SimulatedHost writer = cluster.host(2);
+        writer.refuseCommits(Duration.ofHours(1));
+        cluster.host(0).evict(writer, true);
+        cluster.run(10);
+        cluster.write(2, put("key", "value").with(Lifetime.WHILE_UP));
+        assertValueSurvivesRejoinAndCrash(writer);
+    }
+
+    @Test
+    void aNodeThatIsAloneAfterARejoinRemembersItsOrigin() {
+        cluster = KeyCluster.started(2, ROOMY);
+        SimulatedHost writer = cluster.host(1);
+        Origin first = writer.origin();
+        cluster.host(0).evict(writer, true);
+        writer.evict(cluster.host(0), true);
+        cluster.runUntil(() -> !first.equals(writer.disk().origin()));
+        cluster.cutOff(0);
+        cluster.run(10);
+        assertThat(writer.status().members()).hasSize(1);
+        cluster.write(1, put("key", "value").with(Lifetime.WHILE_UP));
+        cluster.run(10);
+
+        writer.refuseCommits(Duration.ofHours(1));
+        cluster.reconnect(0);
+        writer.addSeed(cluster.host(0));
+        cluster.restart(0);
+        cluster.runUntil(() -> cluster.get(0, "key") != null);
+        assertValueSurvivesRejoinAndCrash(writer);
+    }
+
+    private void assertValueSurvivesRejoinAndCrash(SimulatedHost writer) {
+        Origin second = writer.origin();
+
+        cluster.host(0).evict(writer, true);
+        cluster.runUntil(() -> !second.equals(writer.disk().origin()));
+        writer.refuseCommits(Duration.ZERO);
+        cluster.restart(writer.number());
+        cluster.run(30);
+
+        cluster.assertAllHave("key", "value");
     }
 }

@@ -294,12 +294,14 @@ public final class Contact {
         }
         contactMillis = links.isEmpty() ? contactMillis : context.wallMillis();
         ClusterNotes notes = notes();
+        boolean hasOtherOrigins = !notes.origins().equals(saved.origins());
         boolean hasChanged = notes.synchronised() != saved.synchronised()
                 || notes.clockCorrectionMillis() != saved.clockCorrectionMillis()
-                || !notes.origins().equals(saved.origins())
+                || hasOtherOrigins
                 || !notes.hidden().equals(saved.hidden())
                 || Math.abs(notes.contactMillis() - saved.contactMillis()) >= (links.isEmpty() ? 1 : SAVE_MILLIS);
-        if (hasOtherMembers && hasChanged) {
+        // A node that is alone after a rejoin can rejoin again, and its log names only the last origin.
+        if (hasOtherMembers ? hasChanged : hasOtherOrigins && notes.origins().size() > 1) {
             save();
         }
     }

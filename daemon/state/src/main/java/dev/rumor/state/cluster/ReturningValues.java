@@ -53,10 +53,14 @@ public final class ReturningValues {
 
     /// A node that has left on purpose does not get its values back.
     public void start(Event.Started started) {
+        boolean hasMissedRejoin =
+                !origins.isEmpty() && started.origin().filter(origins::contains).isEmpty();
         started.origin().ifPresent(origins::add);
         for (Entry entry : started.entries()) {
             if (entry instanceof Branch branch) {
                 moved(branch.origin(), branch.target()); // a crash can precede the next save of the origins
+            } else if (hasMissedRejoin && entry instanceof Removal removal && isUnsaved(removal, started)) {
+                origins.add(removal.origin());
             }
         }
         boolean hasLeft = started.entries().stream()
@@ -66,6 +70,16 @@ public final class ReturningValues {
         if (hasLeft) {
             origins.clear();
         }
+    }
+
+    /// The node can rejoin several times while its commits fail, and the log names only the last origin. Those in
+    /// between have the same name, and are newer than the saved map.
+    private boolean isUnsaved(Removal removal, Event.Started started) {
+        return removal.reason() != Removal.Reason.LEFT
+                && started.origin()
+                        .filter(own -> own.name().equals(removal.origin().name()))
+                        .isPresent()
+                && context.map().applied(removal.origin()) == 0;
     }
 
     /// The directory can be a copy from a node with another name.
