@@ -7,7 +7,6 @@ import dev.rumor.state.entry.StateEvent;
 import dev.rumor.state.entry.SystemKeys;
 import dev.rumor.state.entry.WriteVersion;
 import dev.rumor.state.entry.Writes;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +37,7 @@ final class Conflicts {
     /// The log of an origin has no record with these timestamps, although a copy has contained some.
     private record Bypassed(long after, long upTo) {}
 
-    private final Map<Origin, Bypassed> bypassed = new HashMap<>();
+    private final Map<Origin, Bypassed> bypassed = new LinkedHashMap<>();
     private final LifetimeRules lifetimes;
     private final SequencedMap<String, Earlier> earlier = new LinkedHashMap<>();
     private long memory;

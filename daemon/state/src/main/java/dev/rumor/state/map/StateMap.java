@@ -185,8 +185,10 @@ public final class StateMap implements CopyTarget {
     /// The timestamps of an origin rise. If the applied number covers a write with a higher one, that number comes
     /// from another continuation of the log, even if no member has that continuation any more.
     private boolean isAfterProgress(KeyEntry written) {
-        long applied = timestamp(written.writer());
-        return applied > 0 && written.timestamp() > applied;
+        OriginProgress applied = progress.of(written.writer());
+        return written.id().number() <= applied.number()
+                && applied.timestamp() > 0
+                && written.timestamp() > applied.timestamp();
     }
 
     /// A comparison deletes a value under its own version. Such a tombstone does not show that a newer write is
