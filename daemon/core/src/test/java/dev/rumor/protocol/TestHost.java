@@ -279,7 +279,9 @@ final class TestHost {
 
     private void move(Effect.MoveRecords move) {
         TreeMap<Long, Run> moved = new TreeMap<>();
-        Map<Long, Run> tail = logs.get(move.from()).tailMap(move.after().number(), true);
+        // A log that has only a gap is missing here.
+        Map<Long, Run> tail = logs.getOrDefault(move.from(), new TreeMap<>())
+                .tailMap(move.after().number(), true);
         tail.forEach((previous, run) -> moved.put(previous, run.withOrigin(move.to())));
         tail.clear();
         logs.put(move.to(), moved);
