@@ -41,20 +41,21 @@ record DisputedRemovals(
             links.seek(member);
             relay.sendThrough(link, origin, Statements.of(new Removed(origin, removal.removedMillis())));
         } else if (direct.isTo(origin) && context.now() >= direct.connectedAt + RETURN_NANOS) {
-            if (direct == link) {
-                askForWitnesses(direct, member);
-            } else {
+            if (direct != link || !askForWitnesses(direct, member)) {
                 undo(origin);
             }
         }
     }
 
     /// The member can have no other link. A peer that has removed it too tells it so when it sees its entry.
-    private void askForWitnesses(Link direct, Member member) {
-        links.all().stream()
+    /// Returns false without a peer to ask. Nodes that have all removed each other would otherwise wait forever.
+    private boolean askForWitnesses(Link direct, Member member) {
+        List<Link> peers = links.all().stream()
                 .filter(each -> each != direct && membership.get(each.origin()) != null)
                 .limit(ASKED_PEERS)
-                .forEach(each -> context.send(each, new Entries(List.of(member), false)));
+                .toList();
+        peers.forEach(each -> context.send(each, new Entries(List.of(member), false)));
+        return !peers.isEmpty();
     }
 
     void received(Link link, Relayed message) {

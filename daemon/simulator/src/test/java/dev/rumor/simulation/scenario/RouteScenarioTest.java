@@ -404,6 +404,23 @@ class RouteScenarioTest {
         assertThat(cluster.sentWithin(60)).doesNotHaveAnyElementsOfTypes(Message.Attach.class);
     }
 
+    /// Only members count as witnesses of a removal.
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void securedNodesThatHaveAllRemovedEachOtherJoinAgain(int hosts) {
+        TestCluster cluster =
+                settled(options(hosts).withSettings(each -> each.withForgetAfter(true, Duration.ofSeconds(15))), true);
+        cluster.simulation.partition((_, _) -> false, "all isolated");
+        cluster.run(150);
+        assertThat(cluster.removed(Removal.Reason.ABSENT)).hasSize(hosts);
+
+        cluster.simulation.healPartition();
+        hosts(cluster, 1, hosts).forEach(each -> each.addSeed(cluster.host(0)));
+        cluster.run(120);
+
+        assertAllAreMembers(cluster);
+    }
+
     private static TestCluster securedWithEphemeralLastHost(int treeMembers) {
         return settled(
                 options(5)
