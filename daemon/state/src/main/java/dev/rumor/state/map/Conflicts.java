@@ -2,6 +2,7 @@ package dev.rumor.state.map;
 
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.entry.Attributes;
+import dev.rumor.state.entry.Entries;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.StateEvent;
 import dev.rumor.state.entry.SystemKeys;
@@ -80,10 +81,13 @@ final class Conflicts {
 
     /// A write counts as having seen all earlier ones of its origin. This is wrong for those of another continuation,
     /// and if no log has that continuation, no branch gives them another origin.
-    void replacing(@Nullable KeyEntry known, KeyEntry written, Writes seen, List<StateEvent> events) {
+    void replacing(Entries entries, KeyEntry written, Writes seen, List<StateEvent> events) {
         Bypassed range = bypassed.get(written.writer());
-        if (range != null
-                && known != null
+        if (range == null) {
+            return;
+        }
+        KeyEntry known = entries.get(written.key());
+        if (known != null
                 && known.writer().equals(written.writer())
                 && range.after() < known.timestamp()
                 && known.timestamp() <= range.upTo()

@@ -140,7 +140,7 @@ public final class StateMap implements CopyTarget {
         } else {
             for (Change change : record.changes()) {
                 KeyEntry written = entry(id, clock, record, change);
-                conflicts.replacing(find(change.key()), written, change.seen(), update.events);
+                conflicts.replacing(entries.get(), written, change.seen(), update.events);
                 update.write(written);
             }
         }
