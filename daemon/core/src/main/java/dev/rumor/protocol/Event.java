@@ -1,6 +1,7 @@
 package dev.rumor.protocol;
 
 import dev.rumor.protocol.cluster.Entry;
+import dev.rumor.protocol.health.HealthNotice;
 import dev.rumor.protocol.log.Gap;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
@@ -142,6 +143,9 @@ public sealed interface Event {
     /// @param name see [dev.rumor.protocol.cluster.Details]
     /// @param value empty to remove the name
     record DetailChanged(String name, String value) implements Event {}
+
+    /// Replaces the notice of this node. Other members receive it from the cluster version 0.4 on.
+    record HealthChanged(HealthNotice notice) implements Event {}
 
     /// The store cannot write any more.
     ///

@@ -5,6 +5,7 @@ import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.cluster.Entry;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.cluster.Report;
+import dev.rumor.protocol.health.HealthNotice;
 import dev.rumor.protocol.liveness.Connectivity;
 import dev.rumor.protocol.liveness.FailureDetector;
 import dev.rumor.protocol.liveness.Observations;
@@ -33,6 +34,7 @@ final class Liveness {
     private final DetectorNetwork network;
     private final AnnouncedAbsences announced;
     private final Set<Origin> saved = new LinkedHashSet<>();
+    private HealthNotice health = HealthNotice.NONE;
     private boolean hasStarted;
     private boolean usesDetector;
 
@@ -93,6 +95,7 @@ final class Liveness {
         if (self != null && (detector == null || !detector.self().equals(self))) {
             detector = new FailureDetector(self, context, settings.timing(), membership, network, verdicts, random);
             unreachableVersion = -1;
+            detector.announce(health);
             paths.use(detector);
         }
         if (detector != null) {
@@ -169,6 +172,13 @@ final class Liveness {
     void received(Link link, Message.Reports reports) {
         if (detector != null) {
             detector.received(link, reports);
+        }
+    }
+
+    void announce(HealthNotice notice) {
+        health = notice;
+        if (detector != null) {
+            detector.announce(notice);
         }
     }
 

@@ -188,6 +188,7 @@ public final class Node implements Links.Listener, Routing.Listener {
             }
             case Event.ErasureRequested erasure -> retention.erase(erasure.records());
             case Event.ChangesPending pending -> logs.pending(pending);
+            case Event.HealthChanged health -> liveness.announce(health.notice());
             case Event.DetailChanged detail -> presence.setDetail(detail.name(), detail.value());
             case Event.StoreFailed failed -> context.stop(failed.reason());
             case Event.BroadcastRequested request -> publisher.requested(request);
@@ -200,9 +201,9 @@ public final class Node implements Links.Listener, Routing.Listener {
         }
     }
 
-    /// Changes whenever the member list does, or a member becomes absent or present.
+    /// Changes whenever the member list does, a member becomes absent or present, or its notice changes.
     public long membersVersion() {
-        return membership.version();
+        return (long) membership.version() + membership.verdicts().notices().version();
     }
 
     // --- start
@@ -606,7 +607,8 @@ public final class Node implements Links.Listener, Routing.Listener {
                     reachability(member),
                     membership.verdicts().absentNanos(member.origin()),
                     membership.verdicts().silentNanos(member.origin()),
-                    liveness.isReached(member)));
+                    liveness.isReached(member),
+                    membership.verdicts().notices().of(member.origin())));
         }
         List<Status.LogStatus> states = logs.all().stream()
                 .filter(log -> log.received().number() > 0)

@@ -219,6 +219,11 @@ public record Settings(
         return new Timing(failureTimeout.toNanos());
     }
 
+    /// How long a member keeps its instances, and the status of its checks, after a clean stop.
+    public Duration restartGrace() {
+        return Duration.ofNanos(timing().restart());
+    }
+
     boolean hasConnections() {
         return fixedMembers.isEmpty();
     }

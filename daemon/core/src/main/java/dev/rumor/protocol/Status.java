@@ -1,6 +1,7 @@
 package dev.rumor.protocol;
 
 import dev.rumor.protocol.cluster.Member;
+import dev.rumor.protocol.health.HealthNotice;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
 import dev.rumor.protocol.version.ClusterVersion;
@@ -48,10 +49,15 @@ public record Status(
     /// @param silentNanos how long an absent member has been unreachable, or 0
     /// @param isReached whether a path is known to lead to the member. Always false below the cluster version 0.4
     public record MemberStatus(
-            Member member, Reachability reachability, long absentNanos, long silentNanos, boolean isReached) {
+            Member member,
+            Reachability reachability,
+            long absentNanos,
+            long silentNanos,
+            boolean isReached,
+            HealthNotice health) {
 
         public MemberStatus(Member member, Reachability reachability) {
-            this(member, reachability, 0, 0, false);
+            this(member, reachability, 0, 0, false, HealthNotice.NONE);
         }
     }
 

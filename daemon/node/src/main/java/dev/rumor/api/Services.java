@@ -12,6 +12,9 @@ import java.util.concurrent.CompletableFuture;
 ///
 /// A change applies to this member. It needs the right `register` for the service, or for all services if it
 /// affects the member itself. When its future completes, the change is stored and in the catalogue of this node.
+/// A report, a maintenance and the removal of an instance wait only briefly for the disk; the node then announces
+/// them, and stores them later.
+///
 /// An unknown id fails with [ErrorCode#NOT_KNOWN], except in a removal.
 public interface Services {
 

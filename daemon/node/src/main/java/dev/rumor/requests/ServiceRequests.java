@@ -36,7 +36,7 @@ record ServiceRequests(NodeRequests parts, Session session, Principal client) im
 
     @Override
     public CompletableFuture<Boolean> deregister(String id) {
-        return whenReady(() -> own().deregister(client.rights(), id));
+        return whenLoaded(() -> own().deregister(client.rights(), id));
     }
 
     @Override
@@ -51,12 +51,12 @@ record ServiceRequests(NodeRequests parts, Session session, Principal client) im
 
     @Override
     public CompletableFuture<Void> updateCheck(String id, CheckStatus status, String output) {
-        return whenReady(() -> own().updateCheck(client.rights(), id, status, output));
+        return whenLoaded(() -> own().updateCheck(client.rights(), id, status, output));
     }
 
     @Override
     public CompletableFuture<Void> maintenance(String id, boolean isEnabled, String reason) {
-        return whenReady(() ->
+        return whenLoaded(() ->
                 own().maintenance(client.rights(), id, isEnabled, Checks.parse(() -> ServiceLimits.notes(reason))));
     }
 
@@ -70,7 +70,7 @@ record ServiceRequests(NodeRequests parts, Session session, Principal client) im
 
     @Override
     public CompletableFuture<Local> local() {
-        return whenReady(() -> own().list(client.rights()));
+        return whenLoaded(() -> own().list(client.rights()));
     }
 
     @Override
@@ -101,6 +101,13 @@ record ServiceRequests(NodeRequests parts, Session session, Principal client) im
     @Override
     public CompletableFuture<Catalog> awaitChange(Catalog since, String service) {
         return published().awaitChange(client, since, service);
+    }
+
+    /// For requests that need only the registrations of this member, which a node that is too small still has.
+    private <T> CompletableFuture<T> whenLoaded(Supplier<CompletableFuture<T>> request) {
+        return own().isLoaded()
+                ? new Answer<T>(parts.node()).run(answer -> pass(request.get(), answer))
+                : whenReady(request);
     }
 
     private <T> CompletableFuture<T> whenReady(Supplier<CompletableFuture<T>> request) {

@@ -5,6 +5,7 @@ import dev.rumor.client.CatalogMember;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.security.Rights;
 import dev.rumor.protocol.Status;
+import dev.rumor.protocol.health.HealthNotice;
 import dev.rumor.services.ServiceBuilder.Instance;
 import dev.rumor.services.ServiceBuilder.Place;
 import dev.rumor.wire.Registration;
@@ -42,6 +43,10 @@ final class CatalogBuilder {
 
     void setMembers(List<Status.MemberStatus> list) {
         members.setList(list);
+    }
+
+    void setNotice(String member, HealthNotice notice) {
+        members.setNotice(member, notice);
     }
 
     void setEntry(String member, String path, Optional<Registration> entry, Instant time) {

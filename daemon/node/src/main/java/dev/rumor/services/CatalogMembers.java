@@ -5,11 +5,13 @@ import dev.rumor.client.CatalogMember;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.Status.MemberStatus;
 import dev.rumor.protocol.cluster.Member;
+import dev.rumor.protocol.health.HealthNotice;
 import dev.rumor.wire.Registration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -40,6 +42,12 @@ final class CatalogMembers {
 
     private Map<String, MemberStatus> listed = Map.of();
 
+    /// The notices that are not empty.
+    private final Map<String, HealthNotice> notices = new HashMap<>();
+
+    /// The members with another notice since the last [#refresh].
+    private final Set<String> announcing = new HashSet<>();
+
     /// @param ownTags shown even while the cluster version does not allow to publish them
     CatalogMembers(String self, Map<String, String> ownTags) {
         this.self = self;
@@ -53,16 +61,32 @@ final class CatalogMembers {
             if (name.equals(self)) {
                 next.putIfAbsent(self, before); // a node that leaves or rejoins still answers
             } else if (!next.containsKey(name)) {
+                notices.remove(name);
                 outdated.add(name);
             }
         });
         next.forEach((name, after) -> {
+            if (!name.equals(self)) {
+                setNotice(name, after.health());
+            }
             MemberStatus before = listed.get(name);
             if (before == null || before.member() != after.member() || isAbsent(before) != isAbsent(after)) {
                 outdated.add(name);
             }
         });
         listed = next;
+    }
+
+    void setNotice(String name, HealthNotice notice) {
+        if (!notice(name).equals(notice)) {
+            notices.compute(name, (_, _) -> notice.isEmpty() ? null : notice);
+            announcing.add(name);
+            outdated.add(name);
+        }
+    }
+
+    HealthNotice notice(String name) {
+        return notices.getOrDefault(name, HealthNotice.NONE);
     }
 
     void setEntry(String name, Optional<Registration> entry, Instant written) {
@@ -77,7 +101,7 @@ final class CatalogMembers {
             MemberStatus status = listed.get(name);
             CatalogMember after = status == null ? null : describe(status);
             CatalogMember before = members.get(name);
-            if (!Objects.equals(before, after)) {
+            if (announcing.remove(name) || !Objects.equals(before, after)) {
                 members = members.with(name, after);
                 surplus += presence(after) - presence(before);
                 changed.add(name);
@@ -118,7 +142,8 @@ final class CatalogMembers {
                 member.release(),
                 member.name().equals(self) ? ownTags : entry.registration().memberTags(),
                 isAbsent(status),
-                entry.registration().states(),
+                NoticeItems.apply(
+                        notice(member.name()), "", entry.registration().states()),
                 entry.written());
     }
 

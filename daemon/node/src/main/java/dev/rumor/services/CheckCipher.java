@@ -12,6 +12,7 @@ import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
@@ -31,6 +32,8 @@ final class CheckCipher {
     /// Null until the first check, so that a node without checks has no file.
     private byte @Nullable [] key;
 
+    private volatile boolean isSaved;
+
     /// @param directory empty if the node keeps nothing on disk
     /// @throws IOException with a sentence for the user
     CheckCipher(Optional<Path> directory) throws IOException {
@@ -42,12 +45,13 @@ final class CheckCipher {
                         file.get() + " is damaged: restore it, or delete it and register the health checks again");
             }
             key = HexFormat.of().parseHex(text);
+            isSaved = true;
         }
     }
 
     byte[] encrypt(byte[] plain) {
         if (key == null) {
-            key = createKey();
+            key = random(KEY_BYTES);
         }
         byte[] result = Arrays.copyOf(random(NONCE_BYTES), NONCE_BYTES + plain.length + TAG_BYTES);
         try {
@@ -71,13 +75,25 @@ final class CheckCipher {
         }
     }
 
-    private byte[] createKey() {
-        byte[] created = random(KEY_BYTES);
+    /// False if this directory has never had a check.
+    boolean hasKey() {
+        return key != null;
+    }
+
+    /// Completes when encrypted definitions may be stored. Another thread waits for the disk.
+    CompletableFuture<Void> saveKey() {
+        byte[] current = key;
+        return current == null || isSaved || file.isEmpty()
+                ? CompletableFuture.allOf()
+                : CompletableFuture.runAsync(
+                        () -> save(current),
+                        Thread.ofPlatform().name("rumor-check-key").daemon()::start);
+    }
+
+    private void save(byte[] created) {
         try {
-            if (file.isPresent()) {
-                PrivateFiles.write(file.get(), HexFormat.of().formatHex(created) + "\n");
-            }
-            return created;
+            PrivateFiles.write(file.orElseThrow(), HexFormat.of().formatHex(created) + "\n");
+            isSaved = true;
         } catch (IOException e) {
             throw new NodeException(ErrorCode.QUOTA, String.valueOf(e.getMessage()));
         }

@@ -4,6 +4,7 @@ import dev.rumor.client.CheckDefinition;
 import dev.rumor.client.CheckState;
 import dev.rumor.client.CheckStatus;
 import dev.rumor.net.CheckProbe.Result;
+import dev.rumor.protocol.health.HealthNotice;
 import dev.rumor.wire.Registration.Check;
 import java.time.Duration;
 import java.util.Collections;
@@ -27,6 +28,8 @@ final class CheckRunner {
         Runnable start(CheckDefinition check, Consumer<Result> receiver);
     }
 
+    static final String EXPIRED = "TTL expired";
+
     /// A restart of an application must not remove its instance.
     private static final Duration MIN_DEREGISTER_AFTER = Duration.ofMinutes(1);
 
@@ -35,6 +38,7 @@ final class CheckRunner {
 
     private final Attempts attempts;
     private final Timers timers;
+    private final OwnHealth health;
     private final Runnable requestWrite;
     private final Consumer<CheckState> listener;
     private final Map<String, Running> running = new HashMap<>();
@@ -42,10 +46,12 @@ final class CheckRunner {
     private final CheckResults results = new CheckResults();
 
     /// @param requestWrite asks for a later call of [#writeResults]
-    /// @param listener receives each change of a status
-    CheckRunner(Attempts attempts, Timers timers, Runnable requestWrite, Consumer<CheckState> listener) {
+    /// @param listener receives each change of a status, and the first reason of a failure
+    CheckRunner(
+            Attempts attempts, Timers timers, OwnHealth health, Runnable requestWrite, Consumer<CheckState> listener) {
         this.attempts = attempts;
         this.timers = timers;
+        this.health = health;
         this.requestWrite = requestWrite;
         this.listener = listener;
     }
@@ -58,23 +64,30 @@ final class CheckRunner {
     void stored(List<Check> before, List<Check> after) {
         for (Check old : before) {
             Running known = running.get(old.id());
-            if (known != null && known.runs(old) && after.stream().noneMatch(known::runs)) {
+            if (known != null
+                    && known.runs(old)
+                    && after.stream().noneMatch(each -> each.id().equals(old.id()))) {
                 known.stop();
+                results.remove(old.id());
+                health.checkRemoved(old.id());
             }
         }
         for (Check check : after) {
             Running known = running.get(check.id());
             if (known != null && known.runs(check)) {
-                known.storedStatus = check.state().status();
+                known.stored = check.state();
                 known.compare();
             } else if (!check.state().isMaintenance()) {
                 if (known != null) {
                     known.stop();
                 }
-                new Running(check).start();
+                // A new definition keeps the status, and the stored one can be outdated.
+                boolean continues = known != null
+                        && known.stored.serviceId().equals(check.state().serviceId());
+                new Running(check, known != null && continues ? known.shared : health.startCheck(check.state()))
+                        .start();
             }
         }
-        before.stream().map(Check::id).filter(id -> !running.containsKey(id)).forEach(results::remove);
     }
 
     /// A restarted application registers only once, so the failure of its predecessor must not remove its instance.
@@ -86,14 +99,19 @@ final class CheckRunner {
         }
     }
 
-    /// The application has reported the status of a TTL check.
-    void reported(String id, Result result) {
+    /// The application has reported the status of a TTL check. Returns whether other members have to learn it.
+    boolean reported(String id, Result result) {
         Running check = running.get(id);
         CheckDefinition definition = check == null ? null : check.latest.definition();
-        if (check != null && definition != null && definition.kind() == CheckDefinition.Kind.TTL) {
-            check.set(result);
-            check.awaitReport(definition.ttl());
+        if (check == null || definition == null || definition.kind() != CheckDefinition.Kind.TTL) {
+            return false;
         }
+        check.awaitReport(definition.ttl());
+        return check.set(result, System.nanoTime());
+    }
+
+    boolean isStored(String id) {
+        return !unstored.contains(running.get(id));
     }
 
     /// The state with the latest result.
@@ -104,14 +122,18 @@ final class CheckRunner {
 
     /// Stores the changed statuses, and removes the instances that have been critical for too long.
     void writeResults(Registrations registrations) {
-        for (Running check : unstored) {
-            CheckState state = check.latest.state();
-            boolean exists = registrations.check(state.id()).filter(check::runs).isPresent();
-            if (exists && check.isOverdue) {
-                registrations.remove(state.serviceId());
-            } else if (exists) {
-                registrations.setResult(state.id(), state.status(), state.output());
-            }
+        unstored.forEach(check -> writeResult(check.latest.id(), registrations));
+    }
+
+    void writeResult(String id, Registrations registrations) {
+        Running check = running.get(id);
+        if (check == null || registrations.check(id).filter(check::runs).isEmpty()) {
+            return;
+        }
+        if (check.isOverdue) {
+            registrations.remove(check.shared.serviceId());
+        } else {
+            registrations.setResult(id, check.shared.status(), check.shared.output());
         }
     }
 
@@ -123,7 +145,13 @@ final class CheckRunner {
 
         private final Damping damping = new Damping();
         private Check latest;
-        private CheckStatus storedStatus;
+
+        /// The state that all members should have. Another output alone does not change it, so steady checks cause no
+        /// traffic.
+        private CheckState shared;
+
+        private CheckState stored;
+        private boolean hasResult;
         private boolean isOverdue;
         private boolean isStopped;
         private Runnable cancelTimer = () -> {};
@@ -132,9 +160,10 @@ final class CheckRunner {
         /// Null between two attempts.
         private @Nullable Runnable abortAttempt;
 
-        Running(Check stored) {
-            latest = stored;
-            storedStatus = stored.state().status();
+        Running(Check check, CheckState first) {
+            stored = check.state();
+            latest = check.withResult(first.status(), first.output());
+            shared = latest.state();
         }
 
         boolean runs(Check check) {
@@ -144,12 +173,16 @@ final class CheckRunner {
         void start() {
             running.put(latest.id(), this);
             results.put(latest.state(), OptionalLong.empty());
-            scheduleRemoval();
+            // A check that only lacks a result has not failed, and its next report can be hours away.
+            if (!shared.output().equals(HealthNotice.NO_RESULT)) {
+                scheduleRemoval();
+            }
+            compare();
             CheckDefinition definition = latest.definition();
             if (definition == null) {
                 set(Result.critical("the file checks.key of the data directory was lost; register the check again"));
             } else if (definition.kind() == CheckDefinition.Kind.TTL) {
-                awaitReport(definition.ttl());
+                awaitReport(health.firstTtl(latest.id(), definition.ttl()));
             } else {
                 long nanos = START_DELAY_PER_CHECK.toNanos()
                         * running.size()
@@ -160,7 +193,11 @@ final class CheckRunner {
 
         void awaitReport(Duration ttl) {
             cancelTimer.run();
-            cancelTimer = timers.schedule(ttl, () -> set(Result.critical("TTL expired")));
+            health.setDeadline(latest.id(), ttl);
+            cancelTimer = timers.schedule(ttl, () -> {
+                health.removeDeadline(latest.id());
+                set(Result.critical(EXPIRED));
+            });
         }
 
         private void attempt(CheckDefinition definition) {
@@ -180,15 +217,25 @@ final class CheckRunner {
             set(result, System.nanoTime());
         }
 
-        private void set(Result result, long began) {
-            boolean hasChanged = result.status() != latest.state().status();
-            latest = latest.withResult(result.status(), result.output());
+        /// Returns whether the [#shared] state has changed.
+        private boolean set(Result result, long began) {
+            boolean hasOtherStatus = result.status() != shared.status()
+                    || !hasResult && shared.output().equals(HealthNotice.NO_RESULT);
+            boolean hasFirstReason = result.status() != CheckStatus.PASSING
+                    && (!hasResult || shared.output().isEmpty())
+                    && !result.output().equals(shared.output());
+            hasResult = true;
+            latest = latest.withResult(result.status(), NoticeItems.transmitted(result.output()));
             results.put(latest.state(), OptionalLong.of(began));
-            if (hasChanged) {
+            if (hasOtherStatus) {
                 scheduleRemoval();
-                compare();
-                listener.accept(latest.state());
             }
+            if (hasOtherStatus || hasFirstReason) {
+                shared = latest.state();
+                compare();
+                listener.accept(shared);
+            }
+            return hasOtherStatus || hasFirstReason;
         }
 
         private void scheduleRemoval() {
@@ -208,7 +255,10 @@ final class CheckRunner {
         }
 
         void compare() {
-            if (isOverdue || latest.state().status() != storedStatus) {
+            boolean isStored =
+                    shared.status() == stored.status() && shared.output().equals(stored.output());
+            health.set(NoticeItems.of(shared), isStored);
+            if (isOverdue || !isStored) {
                 unstored.add(this);
                 requestWrite.run();
             } else {
@@ -219,6 +269,7 @@ final class CheckRunner {
         void stop() {
             isStopped = true;
             running.remove(latest.id());
+            health.removeDeadline(latest.id());
             unstored.remove(this);
             cancelTimer.run();
             cancelRemoval.run();

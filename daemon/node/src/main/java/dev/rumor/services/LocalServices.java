@@ -8,10 +8,12 @@ import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.security.Rights;
 import dev.rumor.net.CheckProbe;
 import dev.rumor.protocol.Status;
+import dev.rumor.protocol.health.HealthNotice;
 import dev.rumor.wire.Registration;
 import dev.rumor.wire.Registration.Check;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -21,41 +23,58 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 
 /// The instances and checks of this member. Any thread can call the public methods, which [Services] describes. Except
-/// for the service files, the node must be ready.
+/// for the service files, the node must be ready or [know its registrations][#isLoaded].
 public final class LocalServices {
 
     private final RegistrationStore store;
     private final TargetPolicy policy;
     private final Executor executor;
+    private final OwnHealth health;
+    private final Withdrawals withdrawals;
+    private final HealthRequests requests;
     private final CheckRunner runner;
     private final ConfiguredEntries configured;
     private final List<Consumer<CheckState>> listeners = new CopyOnWriteArrayList<>();
     private boolean isClosed;
+    private volatile boolean isLoaded;
 
     LocalServices(
-            RegistrationStore store, ServiceEngine.Options options, CheckProbe probe, Executor executor, Logger log) {
+            RegistrationStore store,
+            OwnHealth health,
+            ServiceEngine.Options options,
+            CheckProbe probe,
+            Executor executor,
+            Logger log) {
+        this.health = health;
         this.store = store;
         this.executor = executor;
         this.policy = new TargetPolicy(options.checkNetworks());
         Timers timers = Timers.on(task -> executor.execute(() -> runUnlessClosed(task)));
         CheckAttempts attempts = new CheckAttempts(policy, probe, InetAddress::getAllByName);
         BackgroundWrite results = new BackgroundWrite(
-                this::writeResults, timers, problem -> log.warn("cannot publish the state of a check: {}", problem));
+                this::writeResults,
+                timers,
+                problem -> log.warn("cannot store the state of an instance yet: {}", problem));
         this.runner = new CheckRunner(
                 (check, receiver) -> attempts.start(check, result -> executor.execute(() -> receiver.accept(result))),
                 timers,
+                health,
                 results::request,
                 state -> listeners.forEach(listener -> listener.accept(state)));
+        this.withdrawals = new Withdrawals(store.stored(), health, results::request);
+        this.requests = new HealthRequests(store, policy, runner, withdrawals, health, timers);
         this.configured = new ConfiguredEntries(store, policy, options.tags(), timers, log);
     }
 
     private CompletableFuture<?> writeResults() {
-        return store.write(false, runner::writeResults);
+        return store.write(false, draft -> {
+            runner.writeResults(draft);
+            withdrawals.writeAll(draft);
+        });
     }
 
     private void runUnlessClosed(Runnable task) {
@@ -65,12 +84,46 @@ public final class LocalServices {
     }
 
     /// @param isInherited whether a former origin of this member has written the entry
-    void entryChanged(String path, Optional<Registration> entry, boolean isInherited) {
+    void entryChanged(String path, Optional<Registration> entry, Instant written, boolean isInherited) {
         // The entries of a lost data directory end with its origin. A write would keep them.
         Optional<Registration> own = entry.filter(each -> !isInherited || hasAllDefinitions(each));
-        List<Check> before = store.entryChanged(path, own, isInherited);
-        runUnlessClosed(
-                () -> runner.stored(before, own.map(Registration::checks).orElse(List.of())));
+        Optional<Registration> before = store.entryChanged(path, own, isInherited);
+        if (isClosed) {
+            return;
+        }
+        runner.stored(checks(before), checks(own));
+        if (before.isEmpty() && own.isPresent()) {
+            resumeRequest(own.get().id(), written);
+        }
+        own.or(() -> before).map(Registration::id).ifPresent(withdrawals::compare);
+    }
+
+    private static List<Check> checks(Optional<Registration> entry) {
+        return entry.map(Registration::checks).orElse(List.of());
+    }
+
+    private void resumeRequest(String id, Instant written) {
+        health.formerRequest(id, written).ifPresent(request -> withdrawals.put(id, request));
+        health.startSaving();
+    }
+
+    /// Call this after [#entryChanged] has received the stored registrations.
+    void loaded() {
+        if (!isLoaded
+                && store.stored().instanceCount() > 0
+                && store.stored().get("").orElseThrow().equals(Registration.PLAIN_MEMBER)) {
+            resumeRequest("", Instant.EPOCH); // a plain member has no entry
+        }
+        isLoaded = !isClosed;
+    }
+
+    /// Whether the checks run. They also do while the node is too small for the keys of its cluster.
+    public boolean isLoaded() {
+        return isLoaded;
+    }
+
+    void membersChanged(Status status) {
+        requests.update(status);
     }
 
     private static boolean hasAllDefinitions(Registration entry) {
@@ -85,6 +138,8 @@ public final class LocalServices {
 
     void close() {
         isClosed = true;
+        isLoaded = false;
+        health.close();
         runner.close();
     }
 
@@ -103,36 +158,46 @@ public final class LocalServices {
     }
 
     public CompletableFuture<Void> register(Rights rights, ServiceDefinition service, Services.OtherChecks others) {
-        return edit(rights, true, editor -> editor.register(service, others), () -> registered(service.id()));
+        return onExecutor(() -> edit(rights, true, editor -> editor.register(service, others))
+                .thenRun(withdrawals.cancellation(
+                        service.id(),
+                        state -> state == HealthNotice.State.REMOVED || others == Services.OtherChecks.REMOVE))
+                .thenRun(() -> registered(service.id())));
     }
 
     private void registered(String id) {
         store.stored().get(id).ifPresent(instance -> instance.checks().forEach(runner::registeredAgain));
+        health.publishIfOutdated();
     }
 
     public CompletableFuture<Boolean> deregister(Rights rights, String id) {
-        return remove(rights, editor -> editor.deregister(id));
+        return onExecutor(() -> requests.deregister(rights, id));
     }
 
     public CompletableFuture<Void> addCheck(Rights rights, CheckDefinition check) {
-        return edit(rights, true, editor -> editor.addCheck(check), () -> {});
+        return onExecutor(
+                () -> edit(rights, true, editor -> editor.addCheck(check)).thenRun(health::publishIfOutdated));
     }
 
     public CompletableFuture<Boolean> removeCheck(Rights rights, String id) {
-        return remove(rights, editor -> editor.removeCheck(id));
+        return onExecutor(() -> {
+            Optional<String> maintained = RegistrationEditor.maintainedBy(id)
+                    .filter(_ -> current().check(id).isPresent());
+            if (maintained.isPresent()) {
+                return requests.maintenance(rights, maintained.get(), false, "").thenApply(_ -> true);
+            }
+            AtomicBoolean existed = new AtomicBoolean();
+            return edit(rights, false, editor -> existed.set(editor.removeCheck(id)))
+                    .thenApply(_ -> existed.get());
+        });
     }
 
     public CompletableFuture<Void> updateCheck(Rights rights, String id, CheckStatus status, String output) {
-        String kept = RegistrationEditor.shorten(output);
-        return edit(
-                rights,
-                false,
-                editor -> editor.updateCheck(id, status, kept),
-                () -> runner.reported(id, new CheckProbe.Result(status, kept)));
+        return onExecutor(() -> requests.updateCheck(rights, id, status, output));
     }
 
     public CompletableFuture<Void> maintenance(Rights rights, String id, boolean isEnabled, String reason) {
-        return edit(rights, false, editor -> editor.maintenance(id, isEnabled, reason), () -> {});
+        return onExecutor(() -> requests.maintenance(rights, id, isEnabled, reason));
     }
 
     public CompletableFuture<Void> replaceFromFiles(List<ServiceDefinition> services, List<CheckDefinition> checks) {
@@ -146,7 +211,7 @@ public final class LocalServices {
     private Services.Local listNow(Rights rights) {
         List<ServiceDefinition> services = new ArrayList<>();
         List<CheckState> checks = new ArrayList<>();
-        for (Registration each : store.stored().all()) {
+        for (Registration each : current().all()) {
             ServiceDefinition service = each.service();
             if (service != null && rights.allows(Rights.Action.REGISTER, service.name())) {
                 services.add(service.withChecks(each.checks().stream()
@@ -164,20 +229,17 @@ public final class LocalServices {
         return new Services.Local(services, checks);
     }
 
-    private CompletableFuture<Boolean> remove(Rights rights, Predicate<RegistrationEditor> removal) {
-        AtomicBoolean existed = new AtomicBoolean();
-        return edit(rights, false, editor -> existed.set(removal.test(editor)), () -> {})
-                .thenApply(done -> existed.get());
+    private Registrations current() {
+        Registrations draft = store.stored().draft();
+        withdrawals.writeAll(draft);
+        return draft;
     }
 
-    /// @param stored runs before the next write begins
-    private CompletableFuture<Void> edit(
-            Rights rights, boolean isLimited, Consumer<RegistrationEditor> change, Runnable stored) {
-        Consumer<Registrations> apply = draft -> change.accept(new RegistrationEditor(draft, rights, policy));
-        return onExecutor(() -> store.write(isLimited, apply).thenRun(stored));
+    private CompletableFuture<Boolean> edit(Rights rights, boolean isLimited, Consumer<RegistrationEditor> change) {
+        return store.write(isLimited, draft -> change.accept(new RegistrationEditor(draft, rights, policy)));
     }
 
-    private CompletableFuture<Void> onExecutor(Supplier<CompletableFuture<Void>> request) {
+    private <T> CompletableFuture<T> onExecutor(Supplier<CompletableFuture<T>> request) {
         return CompletableFuture.supplyAsync(request, executor).thenCompose(result -> result);
     }
 }

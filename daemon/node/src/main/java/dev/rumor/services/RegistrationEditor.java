@@ -107,7 +107,8 @@ record RegistrationEditor(Registrations draft, Rights rights, TargetPolicy polic
         return owner.isPresent();
     }
 
-    void updateCheck(String id, CheckStatus status, String output) {
+    /// Refuses the report of a client for this check, or does nothing.
+    void verifyReport(String id) {
         Check check =
                 draft.ownerOf(id).flatMap(owner -> permitted(owner).check(id)).orElseThrow(() -> unknown("check", id));
         if (!check.state().kind().equals(CheckDefinition.Kind.TTL.label())) {
@@ -116,12 +117,26 @@ record RegistrationEditor(Registrations draft, Rights rights, TargetPolicy polic
         if (check.definition() == null) {
             throw unknown("definition of the check", id);
         }
-        draft.setResult(id, status, output);
     }
 
     void maintenance(String id, boolean isEnabled, String reason) {
-        Registration owner = existing(id).without(check -> check.state().isMaintenance());
-        CheckState state = new CheckState(
+        draft.put(withMaintenance(existing(id), isEnabled, reason));
+    }
+
+    static Registration withMaintenance(Registration owner, boolean isEnabled, String reason) {
+        Registration plain = owner.without(check -> check.state().isMaintenance());
+        return isEnabled ? plain.with(new Check(maintenanceState(owner.id(), reason), null, true, false)) : plain;
+    }
+
+    /// The id of the instance whose maintenance has this check id; the empty id for the member.
+    static Optional<String> maintainedBy(String checkId) {
+        return checkId.startsWith(SERVICE_MAINTENANCE)
+                ? Optional.of(checkId.substring(SERVICE_MAINTENANCE.length()))
+                : Optional.of("").filter(_ -> checkId.equals(MEMBER_MAINTENANCE));
+    }
+
+    static CheckState maintenanceState(String id, String reason) {
+        return new CheckState(
                 id.isEmpty() ? MEMBER_MAINTENANCE : SERVICE_MAINTENANCE + id,
                 id.isEmpty() ? "Node Maintenance Mode" : "Service Maintenance Mode",
                 CheckState.MAINTENANCE,
@@ -129,7 +144,6 @@ record RegistrationEditor(Registrations draft, Rights rights, TargetPolicy polic
                 reason,
                 "",
                 id);
-        draft.put(isEnabled ? owner.with(new Check(state, null, true, false)) : owner);
     }
 
     /// First removes the checks of the previous files, so that a check can move to another instance.

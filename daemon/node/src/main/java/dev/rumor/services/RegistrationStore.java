@@ -5,7 +5,6 @@ import dev.rumor.client.ErrorCode;
 import dev.rumor.client.ServiceLimits;
 import dev.rumor.host.keys.OwnedEntries;
 import dev.rumor.wire.Registration;
-import dev.rumor.wire.Registration.Check;
 import dev.rumor.wire.RegistrationCodec;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -62,9 +61,12 @@ final class RegistrationStore {
 
     /// An id can be longer than a key.
     static String path(String id) {
+        return id.isEmpty() ? PREFIX : PREFIX + Base64.getUrlEncoder().encodeToString(Arrays.copyOf(sha256(id), 24));
+    }
+
+    static byte[] sha256(String text) {
         try {
-            byte[] hash = MessageDigest.getInstance("SHA-256").digest(id.getBytes(StandardCharsets.UTF_8));
-            return id.isEmpty() ? PREFIX : PREFIX + Base64.getUrlEncoder().encodeToString(Arrays.copyOf(hash, 24));
+            return MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every Java runtime has SHA-256", e);
         }
@@ -74,12 +76,12 @@ final class RegistrationStore {
         return stored;
     }
 
-    /// Follows a change of the map, and returns the previous checks of the entry.
-    List<Check> entryChanged(String path, Optional<Registration> after, boolean isInherited) {
-        List<Check> before = List.of();
+    /// Follows a change of the map, and returns the previous entry.
+    Optional<Registration> entryChanged(String path, Optional<Registration> after, boolean isInherited) {
+        Optional<Registration> before = Optional.empty();
         String id = idsByPath.remove(path);
         if (id != null) {
-            before = stored.get(id).map(Registration::checks).orElse(List.of());
+            before = stored.get(id);
             stored.remove(id);
             inherited.remove(id);
         }
@@ -122,7 +124,7 @@ final class RegistrationStore {
         }
         CompletableFuture<?> written = batch.values.isEmpty()
                 ? CompletableFuture.completedFuture(true)
-                : entries.write(member, batch.values, batch.isLimited);
+                : cipher.saveKey().thenCompose(_ -> entries.write(member, batch.values, batch.isLimited));
         written.whenComplete((done, failure) -> executor.execute(() -> {
             for (Request request : batch.requests) {
                 if (failure == null) {

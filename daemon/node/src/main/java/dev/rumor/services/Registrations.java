@@ -92,10 +92,7 @@ final class Registrations {
         }
     }
 
-    /// Another output alone changes nothing, so steady checks cause no traffic.
     void setResult(String checkId, CheckStatus status, String output) {
-        check(checkId)
-                .filter(check -> check.state().status() != status)
-                .ifPresent(check -> put(ownerOf(checkId).orElseThrow().with(check.withResult(status, output))));
+        check(checkId).ifPresent(check -> put(ownerOf(checkId).orElseThrow().with(check.withResult(status, output))));
     }
 }

@@ -5,6 +5,7 @@ import dev.rumor.client.CheckState;
 import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceInstance;
+import dev.rumor.protocol.health.HealthNotice;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -38,12 +39,13 @@ final class ServiceBuilder {
             return CatalogView.key(definition.name());
         }
 
-        private ServiceInstance view(CatalogMember owner, boolean ignoresAbsence) {
-            CheckStatus status = worst(checks).worst(worst(owner.checks()));
+        private ServiceInstance view(CatalogMember owner, HealthNotice notice, boolean ignoresAbsence) {
+            List<CheckState> current = NoticeItems.apply(notice, place.id(), checks);
+            CheckStatus status = worst(current).worst(worst(owner.checks()));
             if (owner.isAbsent() && !(ignoresAbsence && status == CheckStatus.PASSING)) {
                 status = CheckStatus.CRITICAL;
             }
-            return new ServiceInstance(owner, definition, checks, status, written);
+            return new ServiceInstance(owner, definition, current, status, written);
         }
 
         private static CheckStatus worst(List<CheckState> states) {
@@ -112,7 +114,10 @@ final class ServiceBuilder {
     private @Nullable ServiceInstance view(Place place, boolean withoutAbsence) {
         Instance instance = stored.get(place);
         CatalogMember member = members.get(place.member());
-        return instance == null || member == null ? null : instance.view(member, withoutAbsence);
+        HealthNotice notice = members.notice(place.member());
+        return instance == null || member == null || NoticeItems.removes(notice, place.id())
+                ? null
+                : instance.view(member, notice, withoutAbsence);
     }
 
     /// Null if no member has an instance.

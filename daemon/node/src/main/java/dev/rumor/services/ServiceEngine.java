@@ -9,10 +9,13 @@ import dev.rumor.host.watch.SerialExecutor;
 import dev.rumor.net.CheckProbe;
 import dev.rumor.net.RateLimitedLog;
 import dev.rumor.protocol.Status;
+import dev.rumor.protocol.health.HealthNotice;
+import dev.rumor.wire.CheckEvidence;
 import dev.rumor.wire.Registration;
 import dev.rumor.wire.RegistrationCodec;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -42,6 +45,8 @@ public final class ServiceEngine {
     private final CatalogBuilder builder;
     private final CheckCipher cipher;
     private final LocalServices local;
+    private final EvidenceStore evidence;
+    private final OwnHealth health;
     private final RateLimitedLog warnings;
 
     /// Changes that arrive while the executor is busy share one new catalogue.
@@ -52,23 +57,58 @@ public final class ServiceEngine {
 
     private @Nullable Status status;
     private boolean hasEntries;
+    private volatile boolean isClosed;
     private boolean knowsAbsences;
 
     /// Create this object before the node starts.
     ///
+    /// @param grace the longest time without checks after which they keep their status
     /// @throws IOException with a sentence for the user if the data directory has an unusable key
-    public ServiceEngine(String name, Options options, OwnedEntries entries, CheckProbe probe, Logger log)
+    public ServiceEngine(
+            String name, Options options, Duration grace, OwnedEntries entries, CheckProbe probe, Logger log)
             throws IOException {
         this.name = name;
         builder = new CatalogBuilder(name, options.tags());
         cipher = new CheckCipher(options.dataDir());
         warnings = new RateLimitedLog(log::warn, System::nanoTime);
+        evidence = new EvidenceStore(options.dataDir());
+        health = startHealth(grace, entries);
         local = new LocalServices(
-                new RegistrationStore(name, entries, cipher, executor), options, probe, executor, log);
+                new RegistrationStore(name, entries, cipher, executor), health, options, probe, executor, log);
         RateLimitedLog results = new RateLimitedLog(log::info, System::nanoTime);
         local.onCheckChange(check -> results.log(TerminalText.escape("the check '" + check.id() + "' is "
                 + check.status().label() + (check.output().isEmpty() ? "" : ": " + check.output()))));
         entries.observe(RegistrationStore.PREFIX, new Changes());
+    }
+
+    private OwnHealth startHealth(Duration grace, OwnedEntries entries) {
+        CheckEvidence loaded = evidence.load(grace, entries.olderReleaseStopped(), System.currentTimeMillis());
+        // A member without checks saves all others the work for a notice.
+        CheckEvidence former = loaded.with(new HealthNotice(
+                loaded.notice().isUnchecked() && cipher.hasKey(),
+                loaded.notice().items()));
+        builder.setNotice(name, former.notice());
+        entries.startWith(former.notice());
+        Timers timers = Timers.on(task -> {
+            if (!isClosed) {
+                executor.execute(task);
+            }
+        });
+        if (cipher.hasKey()) {
+            timers.schedule(grace, this::expireEvidence);
+        }
+        return new OwnHealth(former, evidence, timers, notice -> {
+            entries.announce(notice);
+            builder.setNotice(name, notice);
+            publishCatalog();
+        });
+    }
+
+    /// A node that waits for its keys runs no checks.
+    private void expireEvidence() {
+        if (!local.isLoaded()) {
+            health.expireEvidence();
+        }
     }
 
     public PublishedCatalog catalog() {
@@ -82,7 +122,13 @@ public final class ServiceEngine {
     /// Stops the checks, and fails the requests that wait for a change.
     public void close(String reason) {
         catalog.close(new NodeException(ErrorCode.STOPPED, reason));
+        isClosed = true;
         executor.execute(local::close);
+    }
+
+    /// Waits for the disk after [#close], so do not call it on the event loop.
+    public void awaitEnd() {
+        evidence.awaitEnd();
     }
 
     private final class Changes implements OwnedEntries.Observer {
@@ -93,6 +139,7 @@ public final class ServiceEngine {
                 status = current;
                 knowsAbsences = isCurrent;
                 builder.setMembers(current.members());
+                local.membersChanged(current);
             });
         }
 
@@ -100,10 +147,25 @@ public final class ServiceEngine {
         public void entriesChanged(List<Value> entries, boolean isComplete) {
             post(() -> {
                 if (isComplete) {
-                    hasEntries = true;
                     removeAllExcept(entries);
                 }
                 entries.forEach(ServiceEngine.this::apply);
+                if (isComplete && !hasEntries) {
+                    local.loaded();
+                    health.allChecksRun();
+                    hasEntries = true;
+                }
+            });
+        }
+
+        @Override
+        public void ownEntriesFound(List<Value> entries) {
+            post(() -> {
+                if (cipher.hasKey()) {
+                    health.mayLackChecks();
+                }
+                entries.forEach(ServiceEngine.this::apply);
+                local.loaded();
             });
         }
     }
@@ -119,11 +181,17 @@ public final class ServiceEngine {
         }
         Status current = status;
         if (hasEntries && current != null) {
-            builder.build().ifPresent(catalog::publish);
+            publishCatalog();
             if (knowsAbsences) {
                 catalog.open();
             }
             local.update(current);
+        }
+    }
+
+    private void publishCatalog() {
+        if (hasEntries) {
+            builder.build().ifPresent(catalog::publish);
         }
     }
 
@@ -132,7 +200,7 @@ public final class ServiceEngine {
         paths.forEach((member, removed) -> removed.forEach(path -> {
             builder.setEntry(member, path, Optional.empty(), Instant.EPOCH);
             if (member.equals(name)) {
-                local.entryChanged(path, Optional.empty(), false);
+                local.entryChanged(path, Optional.empty(), Instant.EPOCH, false);
             }
         }));
         paths.clear();
@@ -159,6 +227,7 @@ public final class ServiceEngine {
             local.entryChanged(
                     entry.path(),
                     registration,
+                    entry.written(),
                     status == null || !entry.writer().equals(status.origin()));
         }
     }

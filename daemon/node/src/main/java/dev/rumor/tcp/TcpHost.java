@@ -220,7 +220,13 @@ public final class TcpHost implements NodeLoop {
                     host.requests,
                     host.subscriptions,
                     host.keys,
-                    new ServiceEngine(options.name(), services, host.keys.owned(), probe, host.log),
+                    new ServiceEngine(
+                            options.name(),
+                            services,
+                            host.node.settings().restartGrace(),
+                            host.keys.owned(),
+                            probe,
+                            host.log),
                     host.rollouts,
                     options.security(),
                     options.maxPayload(),
@@ -784,6 +790,7 @@ public final class TcpHost implements NodeLoop {
             closeRequests(reason);
             // Closing the store waits for the disk, which must not block the event loop.
             Thread.ofVirtual().name("rumor-close").start(() -> {
+                api.services().awaitEnd();
                 keys.awaitEnd(); // the store unlocks the directory
                 store.close();
                 EventLoops.release();

@@ -8,9 +8,11 @@ import static dev.rumor.wire.PeerDecoder.unknown;
 import dev.rumor.proto.peer.v2.Contact;
 import dev.rumor.proto.peer.v2.Countdown;
 import dev.rumor.proto.peer.v2.Heartbeat;
+import dev.rumor.proto.peer.v2.Notice;
 import dev.rumor.proto.peer.v2.Reports;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.cluster.Report;
+import dev.rumor.protocol.health.HealthNotice;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
 import java.util.List;
@@ -45,6 +47,9 @@ final class LivenessCodec {
                     .setVersion(report.version())
                     .setPhaseValue(report.phase().ordinal())
                     .setSignature(report.signature());
+            if (!report.health().isEmpty()) {
+                encoded.setHealth(encode(report.health()));
+            }
             for (Report.Contact contact : report.contacts()) {
                 encoded.addContacts(Contact.newBuilder()
                         .setMember(index.applyAsInt(contact.member()))
@@ -61,6 +66,31 @@ final class LivenessCodec {
         }
         message.suspects().forEach(each -> reports.addSuspects(index.applyAsInt(each)));
         return reports.setRecent(RouteCodec.encodeHashes(message.recent()));
+    }
+
+    static Notice.Builder encode(HealthNotice notice) {
+        Notice.Builder encoded = Notice.newBuilder().setUnchecked(notice.isUnchecked());
+        notice.items()
+                .forEach(item -> encoded.addItemsBuilder()
+                        .setKey(item.key())
+                        .setStateValue(item.state().ordinal())
+                        .setText(item.text()));
+        return encoded;
+    }
+
+    static HealthNotice decode(Notice message) throws MalformedException {
+        try {
+            return new HealthNotice(
+                    message.getUnchecked(),
+                    decodeAll(
+                            message.getItemsList(),
+                            item -> new HealthNotice.Item(
+                                    item.getKey(),
+                                    constant("state", HealthNotice.State.values(), item.getStateValue()),
+                                    item.getText())));
+        } catch (IllegalArgumentException tooLarge) {
+            throw new MalformedException(String.valueOf(tooLarge.getMessage()));
+        }
     }
 
     static Message decode(Heartbeat message) throws MalformedException {
@@ -93,6 +123,7 @@ final class LivenessCodec {
                 checkRange("a version", message.getVersion(), 1, Member.MAX_VERSION),
                 constant("phase", Report.Phase.values(), message.getPhaseValue()),
                 decodeAll(message.getContactsList(), each -> contact(each, frame)),
+                message.hasHealth() ? decode(message.getHealth()) : HealthNotice.NONE,
                 checkBase64("a signature", message.getSignature(), PeerDecoder.MAX_SIGNATURE_CHARACTERS));
     }
 

@@ -8,6 +8,7 @@ import dev.rumor.proto.peer.v2.Entry;
 import dev.rumor.proto.peer.v2.Fetch;
 import dev.rumor.proto.peer.v2.History;
 import dev.rumor.proto.peer.v2.Member;
+import dev.rumor.proto.peer.v2.Notice;
 import dev.rumor.proto.peer.v2.PeerFrame;
 import dev.rumor.proto.peer.v2.Receipts;
 import dev.rumor.proto.peer.v2.Relayed;
@@ -18,6 +19,7 @@ import dev.rumor.proto.peer.v2.StatusAnswer;
 import dev.rumor.proto.peer.v2.Subscribe;
 import dev.rumor.proto.peer.v2.Vector;
 import dev.rumor.protocol.cluster.Details;
+import dev.rumor.protocol.health.HealthNotice;
 import dev.rumor.protocol.message.Message;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -48,6 +50,8 @@ public final class PeerCodec {
             .with(Reports.getDescriptor(), Reports.REPORTS_FIELD_NUMBER, MAX_ENTRIES)
             .with(Reports.getDescriptor(), Reports.COUNTDOWNS_FIELD_NUMBER, MAX_ENTRIES)
             .with(Reports.getDescriptor(), Reports.SUSPECTS_FIELD_NUMBER, MAX_ENTRIES)
+            .with(Report.getDescriptor(), Report.HEALTH_FIELD_NUMBER, 1)
+            .with(Notice.getDescriptor(), Notice.ITEMS_FIELD_NUMBER, HealthNotice.MAX_ITEMS)
             .with(Report.getDescriptor(), Report.CONTACTS_FIELD_NUMBER, dev.rumor.protocol.cluster.Report.MAX_CONTACTS)
             .with(Subscribe.getDescriptor(), Subscribe.LOGS_FIELD_NUMBER, MAX_SUBSCRIBED)
             .with(Relayed.getDescriptor(), Relayed.QUERIED_FIELD_NUMBER, MAX_ENTRIES)

@@ -11,12 +11,15 @@ import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.security.Rights;
 import dev.rumor.net.CheckProbe.Result;
+import dev.rumor.protocol.health.HealthNotice;
+import dev.rumor.wire.CheckEvidence;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -32,8 +35,14 @@ class CheckRunnerTest {
     private final Queue<Consumer<Result>> attempts = new ArrayDeque<>();
     private final Registrations stored = new Registrations();
     private final List<CheckState> changes = new ArrayList<>();
-    private final CheckRunner runner = new CheckRunner(this::attempt, this::schedule, () -> {}, changes::add);
+    private CheckRunner runner = startWith(HealthNotice.NONE);
     private long now;
+
+    private CheckRunner startWith(HealthNotice former) {
+        OwnHealth health = new OwnHealth(
+                CheckEvidence.NONE.with(former), new EvidenceStore(Optional.empty()), (_, _) -> () -> {}, _ -> {});
+        return new CheckRunner(this::attempt, this::schedule, health, () -> {}, changes::add);
+    }
 
     private Runnable attempt(CheckDefinition check, Consumer<Result> receiver) {
         attempts.add(receiver);
@@ -91,6 +100,33 @@ class CheckRunnerTest {
         assertThat(draft.changes()).isEmpty();
         runner.close();
         assertThat(dueSeconds).isEmpty();
+    }
+
+    @Test
+    void aCheckThatHasNeverPassedStoresItsFirstReason() {
+        register(TCP);
+        for (String reason : List.of("refused", "timed out")) {
+            advance(1);
+            attempts.remove().accept(Result.critical(reason));
+            runner.writeResults(stored);
+        }
+        assertThat(stored.check("c").orElseThrow().state().output()).isEqualTo("refused");
+        assertThat(changes).map(CheckState::output).containsExactly("refused");
+    }
+
+    @Test
+    void aRebootRemovesNoInstanceBeforeItsTtlHasExpired() {
+        runner = startWith(HealthNotice.UNCHECKED);
+        register(CheckDefinition.ttl(Duration.ofSeconds(500))
+                .withInitialStatus(PASSING)
+                .withDeregisterAfter(Duration.ofMinutes(1)));
+        advance(499);
+        runner.writeResults(stored);
+        assertThat(stored.check("c").orElseThrow().state().status()).isEqualTo(CRITICAL);
+        advance(1);
+        advance(60);
+        runner.writeResults(stored);
+        assertThat(stored.get("web")).isEmpty();
     }
 
     @Test

@@ -6,6 +6,7 @@ import dev.rumor.protocol.cluster.Branch;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.cluster.Removal;
 import dev.rumor.protocol.cluster.Report;
+import dev.rumor.protocol.health.HealthNotice;
 import dev.rumor.protocol.log.Gap;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
@@ -72,6 +73,9 @@ public final class SampleMessages {
                             7,
                             Report.Phase.RESTARTING,
                             List.of(new Report.Contact(new Origin("db", 3), Report.State.BROKEN, 6, 1_000, 250)),
+                            new HealthNotice(
+                                    true,
+                                    List.of(new HealthNotice.Item(-9, HealthNotice.State.CRITICAL, "status 503"))),
                             "c2lnbmF0dXJl")),
                     true,
                     List.of(new Message.Countdown(new Origin("db", 3), 1_750)),

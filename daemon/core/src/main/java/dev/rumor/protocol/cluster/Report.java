@@ -1,5 +1,6 @@
 package dev.rumor.protocol.cluster;
 
+import dev.rumor.protocol.health.HealthNotice;
 import dev.rumor.protocol.log.Hash;
 import dev.rumor.protocol.log.Origin;
 import java.util.List;
@@ -12,7 +13,8 @@ import org.jspecify.annotations.NullMarked;
 /// @param contacts at most [#MAX_CONTACTS]
 /// @param signature of [#statement], in Base64; empty without security
 @NullMarked
-public record Report(Origin origin, long version, Phase phase, List<Contact> contacts, String signature) {
+public record Report(
+        Origin origin, long version, Phase phase, List<Contact> contacts, HealthNotice health, String signature) {
 
     public static final int MAX_CONTACTS = 1_024;
 
@@ -50,6 +52,10 @@ public record Report(Origin origin, long version, Phase phase, List<Contact> con
         contacts = List.copyOf(contacts);
     }
 
+    public Report(Origin origin, long version, Phase phase, List<Contact> contacts, String signature) {
+        this(origin, version, phase, contacts, HealthNotice.NONE, signature);
+    }
+
     public boolean hears(Origin member) {
         for (Contact each : contacts) {
             if (each.state == State.HEARD && each.member.equals(member)) {
@@ -60,7 +66,7 @@ public record Report(Origin origin, long version, Phase phase, List<Contact> con
     }
 
     public Report withSignature(String newSignature) {
-        return new Report(origin, version, phase, contacts, newSignature);
+        return new Report(origin, version, phase, contacts, health, newSignature);
     }
 
     /// The text that the member signs. Two different reports never have the same text.
@@ -70,7 +76,7 @@ public record Report(Origin origin, long version, Phase phase, List<Contact> con
             text.append(" " + each.member + " " + each.state + " " + each.version + " " + each.heardMillis + " "
                     + each.roundTripMicros);
         }
-        return text.toString();
+        return text.append(health.statement()).toString();
     }
 
     public long versionHash() {

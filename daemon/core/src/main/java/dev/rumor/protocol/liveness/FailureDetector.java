@@ -3,6 +3,7 @@ package dev.rumor.protocol.liveness;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.cluster.Report;
 import dev.rumor.protocol.cluster.Report.Contact;
+import dev.rumor.protocol.health.HealthNotice;
 import dev.rumor.protocol.liveness.ReportSchedule.Need;
 import dev.rumor.protocol.liveness.Verdicts.Cause;
 import dev.rumor.protocol.log.Origin;
@@ -51,6 +52,7 @@ public final class FailureDetector {
     private final List<Peer> newNeighbours = new ArrayList<>();
 
     private Report.Phase phase = Report.Phase.RUNNING;
+    private HealthNotice health = HealthNotice.NONE;
     private boolean hasViewOfPeer;
     private List<List<Origin>> candidates = List.of();
     private int listVersion = -1;
@@ -169,9 +171,26 @@ public final class FailureDetector {
             grownAt = clock.now();
         }
         watches.linked(peer);
+        awaitNotice(peer.origin());
         verdicts.linked(peer.origin());
         probes.start();
         wake();
+    }
+
+    /// A link makes an absent member present before its report arrives. Its host may have rebooted meanwhile.
+    private void awaitNotice(Origin member) {
+        if (verdicts.isAbsent(member) && !graph.hasCurrentReport(member)) {
+            verdicts.notices().put(member, verdicts.notices().of(member).withoutEvidence());
+        }
+    }
+
+    /// The next reports of this node contain this notice.
+    public void announce(HealthNotice notice) {
+        if (graph.newest(self) != null && !notice.equals(health)) {
+            schedule.request(timing.step(), notice.addsFailureTo(health) ? Need.CORRECTION : Need.NEW_PATH);
+            wake();
+        }
+        health = notice;
     }
 
     public void unlinked(Peer peer) {
@@ -315,6 +334,7 @@ public final class FailureDetector {
             schedule.request(timing.spareLink(), Need.CORRECTION);
         }
         graph.expire(clock.now() - timing.timeout(), roster);
+        verdicts.notices().retain(each -> roster.isMember(each) || graph.newest(each) != null);
         if (sweptVersion != roster.listVersion() && clock.now() >= nextSweep) {
             sweep();
         }
@@ -371,7 +391,7 @@ public final class FailureDetector {
             }
         }
         contacts.addAll(failures.contacts());
-        reports.publish(phase, contacts);
+        reports.publish(phase, contacts, health);
         schedule.published();
         updateGraph();
     }
@@ -386,6 +406,8 @@ public final class FailureDetector {
         nextUpdate = clock.now() + Math.max(batchNanos, isOverloaded() ? timing.overdue() : 0);
         Graph.Changes changes = graph.update();
         reports.forward(changes.news(), watches.all());
+        changes.news().forEach(report -> verdicts.notices().put(report.origin(), report.health()));
+        changes.reached().forEach(this::awaitNotice);
         changes.reached().forEach(verdicts::reached);
         changes.lost().forEach(this::suspect);
         if (!changes.lost().isEmpty() || !changes.reached().isEmpty()) {
@@ -447,7 +469,9 @@ public final class FailureDetector {
     public boolean isInformed() {
         return hasViewOfPeer
                 || roster.others().stream()
-                        .allMatch(each -> graph.isReachable(each.origin()) || verdicts.isAbsent(each.origin()));
+                        .map(Member::origin)
+                        .allMatch(each ->
+                                graph.isReachable(each) && graph.hasCurrentReport(each) || verdicts.isAbsent(each));
     }
 
     /// Changes when [#isReachable] does.

@@ -405,6 +405,12 @@ final class Graph {
         return vertices.size();
     }
 
+    /// Whether a report describes the running process of this member.
+    boolean hasCurrentReport(Origin origin) {
+        Vertex vertex = vertices.get(origin);
+        return vertex != null && vertex.current() != null && !vertex.hasEnded();
+    }
+
     /// The newest report of this origin, even if it does not count.
     @Nullable
     Report newest(Origin origin) {

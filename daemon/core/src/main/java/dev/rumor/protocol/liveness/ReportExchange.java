@@ -3,6 +3,7 @@ package dev.rumor.protocol.liveness;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.cluster.Report;
 import dev.rumor.protocol.cluster.Report.Contact;
+import dev.rumor.protocol.health.HealthNotice;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message.Countdown;
 import dev.rumor.protocol.message.Message.Reports;
@@ -27,6 +28,9 @@ final class ReportExchange {
 
     /// Keeps a message below the limit of a frame, even with the longest names.
     private static final int MAX_CONTACTS_PER_MESSAGE = 40_000;
+
+    /// A health notice counts as the number of contacts that have its size.
+    private static final int BYTES_PER_CONTACT = 32;
 
     /// See `Presence`: a process that has lost the last version must not use it for another report.
     private static final int MAX_VERSION_STEP = 10_000;
@@ -57,10 +61,10 @@ final class ReportExchange {
         this.random = random;
     }
 
-    void publish(Report.Phase phase, List<Contact> contacts) {
+    void publish(Report.Phase phase, List<Contact> contacts, HealthNotice health) {
         version = Math.min(Member.MAX_VERSION, Math.max(version + 1, clock.wallMillis()));
         List<Contact> limited = contacts.subList(0, Math.min(contacts.size(), Report.MAX_CONTACTS));
-        graph.put(network.sign(new Report(self, version, phase, limited, "")));
+        graph.put(network.sign(new Report(self, version, phase, limited, health, "")));
     }
 
     // --- sending
@@ -130,7 +134,9 @@ final class ReportExchange {
         int first = 0;
         int contacts = 0;
         for (int k = 0; k < reports.size(); k++) {
-            contacts += 2 + reports.get(k).contacts().size();
+            contacts += 2
+                    + reports.get(k).contacts().size()
+                    + reports.get(k).health().maxBytes() / BYTES_PER_CONTACT;
             if (contacts > MAX_CONTACTS_PER_MESSAGE) {
                 network.send(peers, new Reports(reports.subList(first, k), false, List.of()));
                 first = k;

@@ -54,7 +54,7 @@ public record Timing(long timeout) {
     }
 
     /// The same, if the member has stopped cleanly or this process has never reached it: 15 s.
-    long restart() {
+    public long restart() {
         return Math.max(MIN_RESTART, timeout * 15 / 4);
     }
 

@@ -1,5 +1,6 @@
 package dev.rumor.protocol.liveness;
 
+import dev.rumor.protocol.health.ReceivedNotices;
 import dev.rumor.protocol.liveness.Observations.Change;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message.Countdown;
@@ -90,6 +91,7 @@ public final class Verdicts {
 
     private final Map<Origin, History> histories = new LinkedHashMap<>();
     private final Set<Origin> changed = new LinkedHashSet<>();
+    private final ReceivedNotices notices = new ReceivedNotices();
 
     /// The result of [#missing()], or null after a change.
     private @Nullable List<Origin> missingList;
@@ -293,6 +295,10 @@ public final class Verdicts {
     }
 
     // --- queries
+
+    public ReceivedNotices notices() {
+        return notices;
+    }
 
     public boolean isAbsent(Origin member) {
         Missing known = missing.isEmpty() ? null : missing.get(member);

@@ -140,7 +140,7 @@ public final class KeyValues {
                 map::retiredOrigins,
                 () -> replica.isReady() && replica.contact().outOfContactSince() == 0);
         watchers.oldSnapshots().start(map.entries().memory(), options.limits().maxMemory());
-        this.owned = new OwnedEntries(this, replica, node, loop);
+        this.owned = new OwnedEntries(this, replica, started, node, loop);
         this.rollouts = new RolloutAccess(writer, host);
         this.startDelay = new StartDelay(this::mayShowEndedRollout, loop, this::update);
     }
@@ -279,6 +279,9 @@ public final class KeyValues {
         eraser.update();
         if (replica.phase().isTooSmall() != watchers.isSuspended()) {
             watchers.setSuspended(replica.phase().isTooSmall(), map().snapshot());
+        }
+        if (replica.phase().isTooSmall() && !ownName.isEmpty()) {
+            owned.becameTooSmall(ownName, host.takeUnloadedEntries());
         }
         boolean isReadable = servesReads();
         if (isReadable != readiness.isReadable()) {

@@ -4,10 +4,14 @@ import dev.rumor.api.NodeException;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.host.Callback;
+import dev.rumor.net.Loops;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Status;
+import dev.rumor.protocol.cluster.Member;
+import dev.rumor.protocol.health.HealthNotice;
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.Replica;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Draft;
@@ -20,10 +24,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +41,7 @@ public final class OwnedEntries {
     /// @param value null if the entry was deleted. Do not change the array
     public record Value(Origin writer, String path, byte @Nullable [] value, Instant written) {}
 
-    /// The calls run on the event loop, and begin when the map has the values of the cluster.
+    /// The calls run on the event loop, and begin when the map has the values of the cluster or is too small.
     public interface Observer {
 
         /// Precedes the first entries, and follows changes of the members, their absence, or the cluster version.
@@ -45,9 +51,22 @@ public final class OwnedEntries {
 
         /// @param isComplete whether these entries replace all earlier ones
         void entriesChanged(List<Value> entries, boolean isComplete);
+
+        /// The node is too small, and has not been ready since its start. It has only entries of its own member, and
+        /// can
+        /// lack the newest ones. Their changes follow.
+        void ownEntriesFound(List<Value> entries);
     }
 
-    private record Subscriber(String prefix, Observer observer) {}
+    private record Subscriber(String prefix, Observer observer) {
+
+        List<Value> select(List<KeyEntry> entries) {
+            return entries.stream()
+                    .map(OwnedEntries::value)
+                    .filter(each -> each.path().startsWith(prefix))
+                    .toList();
+        }
+    }
 
     /// A write of up to this size is one record, so it succeeds or fails as a whole.
     public static final int ATOMIC_BYTES = 1 << 20;
@@ -62,17 +81,41 @@ public final class OwnedEntries {
     private final List<Subscriber> subscribers = new ArrayList<>();
     private final StartDelay startDelay;
 
+    private final OptionalLong olderReleaseStopped;
+    private HealthNotice firstNotice = HealthNotice.NONE;
+
+    /// The observers receive the entries with this prefix.
+    private String observed = SystemKeys.of(SystemKeys.OWNED);
+
     private boolean hasStarted;
     private boolean isReportScheduled;
     private long membersVersion;
     private int memberCount;
 
-    OwnedEntries(KeyValues keys, Replica replica, KeyValues.Node node, ScheduledExecutorService loop) {
+    OwnedEntries(
+            KeyValues keys,
+            Replica replica,
+            Event.Started started,
+            KeyValues.Node node,
+            ScheduledExecutorService loop) {
         this.keys = keys;
         this.replica = replica;
         this.node = node;
         this.loop = loop;
         this.startDelay = new StartDelay(() -> !node.isLivenessKnown(), loop, this::reportMembers);
+        this.olderReleaseStopped = started.entries().stream()
+                .filter(entry -> started.origin().equals(Optional.of(entry.origin())))
+                .flatMap(entry -> entry instanceof Member own ? Stream.of(own) : Stream.empty())
+                .filter(own -> ClusterVersion.supportedBy(own.software()).isBefore(ClusterVersion.V0_4))
+                .mapToLong(Member::version)
+                .findAny();
+    }
+
+    /// When the previous process last changed its member entry, which a clean stop does. Empty unless that process had
+    /// a
+    /// release before 0.4.
+    public OptionalLong olderReleaseStopped() {
+        return olderReleaseStopped;
     }
 
     // --- observers
@@ -86,15 +129,29 @@ public final class OwnedEntries {
     void readinessChanged() {
         if (replica.isReady()) {
             hasStarted = true;
+            observed = SystemKeys.of(SystemKeys.OWNED);
             reportMembers();
             report(replica.map().listSystem(SystemKeys.OWNED), true);
+        }
+    }
+
+    /// @param unloaded the entries of this member in a saved map that the node could not load
+    void becameTooSmall(String member, List<KeyEntry> unloaded) {
+        if (!hasStarted) {
+            hasStarted = true;
+            observed = SystemKeys.ownedBy(member, "");
+            reportMembers();
+            List<KeyEntry> own =
+                    replica.phase().isUnloaded() ? unloaded : replica.map().listSystem(SystemKeys.OWNED + member + "/");
+            subscribers.forEach(each -> each.observer().ownEntriesFound(each.select(own)));
         }
     }
 
     void changed(List<StateEvent> events) {
         List<KeyEntry> changed = new ArrayList<>();
         for (StateEvent event : events) {
-            if (event instanceof StateEvent.Changed(KeyEntry _, KeyEntry after) && SystemKeys.isOwned(after.key())) {
+            if (event instanceof StateEvent.Changed(KeyEntry _, KeyEntry after)
+                    && after.key().startsWith(observed)) {
                 changed.add(after);
             }
         }
@@ -104,13 +161,7 @@ public final class OwnedEntries {
     }
 
     private void report(List<KeyEntry> entries, boolean isComplete) {
-        for (Subscriber subscriber : subscribers) {
-            List<Value> values = entries.stream()
-                    .map(OwnedEntries::value)
-                    .filter(each -> each.path().startsWith(subscriber.prefix()))
-                    .toList();
-            subscriber.observer().entriesChanged(values, isComplete);
-        }
+        subscribers.forEach(each -> each.observer().entriesChanged(each.select(entries), isComplete));
     }
 
     private static Value value(KeyEntry entry) {
@@ -125,6 +176,9 @@ public final class OwnedEntries {
     ///
     /// @param version see [ProtocolNode#membersVersion]
     public void eventHandled(Event event, List<Effect> effects, long version) {
+        if (event instanceof Event.Started && !firstNotice.isEmpty()) {
+            announce(firstNotice);
+        }
         boolean hasChanged = version != membersVersion || event instanceof Event.Disconnected;
         for (Effect effect : effects) {
             hasChanged |= effect instanceof Effect.Accept || effect instanceof Effect.SaveClusterVersion;
@@ -144,6 +198,16 @@ public final class OwnedEntries {
     }
 
     // --- writes
+
+    /// Sets the notice for the first report of the node. Call it before the node starts.
+    public void startWith(HealthNotice notice) {
+        firstNotice = notice;
+    }
+
+    /// Overrides the health in the entries of this member, without the disk. Any thread can call this method.
+    public void announce(HealthNotice notice) {
+        Loops.post(loop, () -> node.handle(new Event.HealthChanged(notice)));
+    }
 
     /// Changes entries of this member, and raises the cluster version if necessary. Any thread can call this
     /// method. The observers receive the changes before the future completes.

@@ -18,9 +18,11 @@ import dev.rumor.state.apply.Commit;
 import dev.rumor.state.apply.ReplicaEffect;
 import dev.rumor.state.apply.ReplicaInputs;
 import dev.rumor.state.apply.ReplicaOptions;
+import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.LoggedRecord;
 import dev.rumor.state.entry.StateEvent;
 import dev.rumor.state.entry.StateRecord;
+import dev.rumor.state.entry.SystemKeys;
 import dev.rumor.storage.keys.KeyStorage;
 import dev.rumor.storage.log.Store;
 import dev.rumor.wire.RecordCodec;
@@ -72,6 +74,7 @@ final class ReplicaHost implements ReplicaInputs {
     /// The requests for the result of the next commit.
     private List<CompletableFuture<Commit.Result>> commitRequests = new ArrayList<>();
 
+    private List<KeyEntry> unloadedEntries = List.of();
     private boolean isHandling;
     private boolean isClosed;
     private @Nullable Event preceding;
@@ -108,7 +111,19 @@ final class ReplicaHost implements ReplicaInputs {
                 new KeyStorage(history.directory(), settings.history(), options.mustJoin(), store, history.log());
         this.replica = new Replica(
                 settings, this, node.rollouts(), storage.load(options.limits().maxOwnMemory(), started));
+        if (replica.phase().isUnloaded() && started.origin().isPresent()) {
+            unloadedEntries = storage.loadPart(
+                    SystemKeys.ownedBy(started.origin().get().name(), ""),
+                    options.limits().maxMemory() / 2);
+        }
         lines.start(started);
+    }
+
+    /// The entries that this member owns, if its saved map is too large. It needs them to run its checks.
+    List<KeyEntry> takeUnloadedEntries() {
+        List<KeyEntry> taken = unloadedEntries;
+        unloadedEntries = List.of();
+        return taken;
     }
 
     Replica replica() {

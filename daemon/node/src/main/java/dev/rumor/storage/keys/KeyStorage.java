@@ -5,9 +5,11 @@ import dev.rumor.protocol.Event;
 import dev.rumor.state.apply.Commit;
 import dev.rumor.state.apply.StoredKeys;
 import dev.rumor.state.cluster.ClusterNotes;
+import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.history.HistoryState;
 import dev.rumor.state.history.HistoryView;
 import dev.rumor.state.history.StoredHistory;
+import dev.rumor.state.map.StoredMap;
 import dev.rumor.state.store.MemoryRowStore;
 import dev.rumor.state.store.RowStore;
 import dev.rumor.state.store.StoreException;
@@ -16,6 +18,7 @@ import dev.rumor.storage.log.Store;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -73,6 +76,11 @@ public final class KeyStorage {
             rows.close();
             throw new IOException("the keys cannot be loaded: " + e.getMessage(), e);
         }
+    }
+
+    /// See [StoredMap#loadPart]. Call it directly after [#load].
+    public List<KeyEntry> loadPart(String prefix, long maxMemory) {
+        return new StoredMap(rows).loadPart(prefix, maxMemory);
     }
 
     /// @param done runs on the thread of the store

@@ -193,6 +193,7 @@ public final class DetectorChecker implements SimulationObserver {
     private static boolean isRequest(Event event) {
         return event instanceof Event.BroadcastRequested
                 || event instanceof Event.StatusRequested
+                || event instanceof Event.HealthChanged
                 || event instanceof Event.DetailChanged;
     }
 

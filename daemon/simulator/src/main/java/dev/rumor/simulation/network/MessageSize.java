@@ -167,6 +167,7 @@ public final class MessageSize {
             sum += NESTED
                     + origin(report.origin())
                     + NUMBER
+                    + report.health().maxBytes()
                     + report.signature().length();
             for (Report.Contact each : report.contacts()) {
                 sum += NESTED + origin(each.member()) + 3 + (each.state() == Report.State.HEARD ? 0 : 2 * NUMBER);

@@ -153,6 +153,21 @@ public final class StoredMap {
                 head.isPresent());
     }
 
+    /// The first values with this prefix that fit into the memory.
+    public List<KeyEntry> loadPart(String prefix, long maxMemory) {
+        List<KeyEntry> entries = new ArrayList<>();
+        Map<Origin, Origin> shared = new TreeMap<>();
+        rows.scan(Table.ENTRIES, prefix, (key, row) -> {
+            KeyEntry entry = decode(() -> Decoder.begin(row, shared).entry(key));
+            if (!key.startsWith(prefix) || entry.isTombstone()) {
+                return key.startsWith(prefix);
+            }
+            count(entry);
+            return memory <= maxMemory && entries.add(entry);
+        });
+        return entries;
+    }
+
     private static Snapshot snapshot(Head head, Entries entries) {
         MapProgress progress = head.progress();
         UnloggedChanges unlogged = decode(() -> UnloggedChanges.decode(head.unlogged(), progress));

@@ -1,0 +1,91 @@
+package dev.rumor.services;
+
+import dev.rumor.client.CheckState;
+import dev.rumor.protocol.health.HealthNotice.Item;
+import dev.rumor.protocol.health.HealthNotice.State;
+import dev.rumor.wire.Registration;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/// The last request for the maintenance or the removal of each instance. It applies even if the map lacks it.
+///
+/// A request remains after it was stored, because an earlier write with an unknown outcome can still arrive.
+final class Withdrawals {
+
+    private final Registrations stored;
+    private final OwnHealth health;
+    private final Runnable requestWrite;
+
+    /// By the id of the instance, which is empty for the member itself.
+    private final Map<String, Item> requests = new HashMap<>();
+
+    private final Set<String> unstored = new LinkedHashSet<>();
+
+    /// @param requestWrite asks for a later call of [#writeAll]
+    Withdrawals(Registrations stored, OwnHealth health, Runnable requestWrite) {
+        this.stored = stored;
+        this.health = health;
+        this.requestWrite = requestWrite;
+    }
+
+    void put(String id, Item request) {
+        requests.put(id, request);
+        compare(id);
+    }
+
+    /// Returns a task that ends the current request, if it matches and no later one has replaced it by then.
+    Runnable cancellation(String id, Predicate<State> isCancelled) {
+        Item request = requests.get(id);
+        return () -> {
+            if (request != null && requests.get(id) == request && isCancelled.test(request.state())) {
+                requests.remove(id);
+                compare(id);
+            }
+        };
+    }
+
+    /// Call this when the stored registration has changed.
+    void compare(String id) {
+        Item inMap = storedItem(id);
+        if (inMap.state() == State.REMOVED) {
+            requests.remove(id);
+        }
+        Item wanted = requests.getOrDefault(id, inMap);
+        if (requests.containsKey(id) || health.tracksInstance(id)) {
+            health.set(wanted, wanted.equals(inMap));
+        }
+        if (wanted.equals(inMap)) {
+            unstored.remove(id);
+        } else {
+            unstored.add(id);
+            requestWrite.run();
+        }
+    }
+
+    private Item storedItem(String id) {
+        Optional<Registration> instance = stored.get(id);
+        return instance.flatMap(each ->
+                        each.states().stream().filter(CheckState::isMaintenance).findAny())
+                .map(check -> NoticeItems.ofInstance(id, State.MAINTENANCE, check.notes()))
+                .orElseGet(() -> NoticeItems.ofInstance(id, instance.isEmpty() ? State.REMOVED : State.IN_SERVICE, ""));
+    }
+
+    void writeAll(Registrations draft) {
+        unstored.forEach(id -> write(id, draft));
+    }
+
+    void write(String id, Registrations draft) {
+        Item request = requests.get(id);
+        if (request != null && request.state() == State.REMOVED) {
+            draft.remove(id);
+        } else if (request != null) {
+            draft.get(id)
+                    .ifPresent(instance -> draft.put(RegistrationEditor.withMaintenance(
+                            instance, request.state() == State.MAINTENANCE, request.text())));
+        }
+    }
+}
