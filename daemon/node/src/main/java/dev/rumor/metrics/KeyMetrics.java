@@ -19,7 +19,7 @@ final class KeyMetrics {
         add("keys.size", "bytes", "Size of all keys and values, including remembered deletions.", Keys::bytes);
         add("keys.size.limit", "bytes", "Maximum size of all keys and values (--max-keys-bytes).", Keys::maxBytes);
         add("keys.memory", "bytes", "Heap that the keys occupy.", Keys::memory);
-        add("keys.memory.limit", "bytes", "Smallest capacity of the members that hold the keys.", Keys::capacity);
+        add("keys.memory.limit", "bytes", "Capacity that limits the writes of this node.", Keys::capacity);
         add(
                 "keys.too.small",
                 "",

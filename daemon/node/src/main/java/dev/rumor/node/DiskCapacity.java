@@ -37,12 +37,8 @@ final class DiskCapacity implements LongSupplier {
         return capacity;
     }
 
-    /// Each change goes to all members, so small ones are ignored.
     private void refresh() {
-        long measured = measure();
-        if (Math.abs(measured - capacity) > capacity / 8) {
-            capacity = measured;
-        }
+        capacity = measure();
     }
 
     /// Some network file systems always report a total size of 0.

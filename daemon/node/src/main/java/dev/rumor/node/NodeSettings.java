@@ -197,7 +197,7 @@ public final class NodeSettings {
                     "key-capacity",
                     "1KiB",
                     "1TiB",
-                    "Memory that the keys may use on this node. All members refuse writes that exceed it.")
+                    "Memory that the keys may use on this node. It limits other members in the same way as a heap.")
             .withComputedDefault("about a third of the heap, or less if the disk is small"));
 
     public static final Setting<List<String>> IGNORE_CAPACITY_OF = KEYS.add(Setting.<List<String>>of(

@@ -13,10 +13,11 @@ import dev.rumor.state.map.StateMap;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 
-/// Refuses local writes that exceed a limit of this node, or the capacity of a member.
+/// Refuses local writes that exceed a limit of this node, or the [heaps of the other members][MemberHeaps].
 @NullMarked
 public final class WriteLimits {
 
@@ -39,11 +40,7 @@ public final class WriteLimits {
     private long unfinishedValueMemory;
     private long ownCapacity;
 
-    /// The names of the other members, by capacity.
-    private TreeMap<Long, String> capacities = new TreeMap<>();
-
-    /// The names of the other members that cannot hold twice their capacity, by [Limits#maxMemory].
-    private TreeMap<Long, String> maxMemories = new TreeMap<>();
+    private MemberHeaps others = MemberHeaps.NONE;
 
     WriteLimits(StateMap map, Limits limits) {
         this.map = map;
@@ -51,17 +48,18 @@ public final class WriteLimits {
         this.ownCapacity = limits.capacity();
     }
 
-    public void setCapacities(long own, TreeMap<Long, String> byCapacity, TreeMap<Long, String> byMaxMemory) {
+    public void setCapacities(long own, MemberHeaps heaps) {
         ownCapacity = own;
-        capacities = byCapacity;
-        maxMemories = byMaxMemory;
+        others = heaps;
     }
 
-    /// The smallest capacity, and the name of its member; an empty name for this node. A member cannot hold a map
-    /// of more than twice its capacity, even if it has not noticed that yet.
+    /// The smallest capacity that limits writes, and the name of its member; an empty name for this node.
     public Map.Entry<Long, String> smallest() {
-        Map.Entry<Long, String> other = capacities.ceilingEntry(map.entries().memory() / 2);
-        return other != null && other.getKey() < ownCapacity ? other : Map.entry(ownCapacity, "");
+        return lower(ownCapacity, others.capacity(map.entries().memory()));
+    }
+
+    private static Map.Entry<Long, String> lower(long own, Optional<Map.Entry<Long, String>> other) {
+        return other.filter(each -> each.getKey() < own).orElse(Map.entry(own, ""));
     }
 
     /// Returns an empty string if the changes are allowed. Changes that do not enlarge the map are always allowed,
@@ -113,7 +111,7 @@ public final class WriteLimits {
                             + memory + "; " + SOLUTION + ", or give this node a larger heap (-Xmx) or disk"
                     : "the member " + member + " has a capacity of " + capacity + " bytes for keys and values, and "
                             + "they would need " + memory + "; " + SOLUTION + ", give " + member + " a larger heap "
-                            + "(-Xmx) or disk, or start this node with --ignore-capacity-of " + member;
+                            + "(-Xmx) or --key-capacity, or start this node with --ignore-capacity-of " + member;
         }
         return ofUnknownKeys > 0 && growth + ofUnknownKeys > 0
                 ? findProblemOfTombstones(ofUnknownKeys, memory + ofUnknownKeys)
@@ -124,9 +122,8 @@ public final class WriteLimits {
     /// leave each member room for the writes that always pass. If values have taken that memory, the tombstones
     /// still have [Limits#tombstoneReserve].
     private String findProblemOfTombstones(long added, long memory) {
-        Map.Entry<Long, String> other = maxMemories.firstEntry();
         Map.Entry<Long, String> tightest =
-                other != null && other.getKey() < limits.maxMemory() ? other : Map.entry(limits.maxMemory(), "");
+                lower(limits.maxMemory(), others.maxMemory(map.entries().memory()));
         Map.Entry<Long, String> smallest = smallest();
         long ofMaxMemory = tightest.getKey() - tightest.getKey() / 16;
         long limit = Math.min(ofMaxMemory, smallest.getKey() + smallest.getKey() / 2);

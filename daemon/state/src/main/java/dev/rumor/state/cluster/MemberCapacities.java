@@ -4,15 +4,16 @@ import dev.rumor.protocol.Status;
 import dev.rumor.protocol.Status.MemberStatus;
 import dev.rumor.protocol.Status.Reachability;
 import dev.rumor.protocol.cluster.Details;
+import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.version.ClusterVersion;
+import dev.rumor.state.apply.MemberHeaps;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 
 /// What the other members state about their memory.
 ///
-/// @param byCapacity the names of the members that limit the writes of this node
-/// @param byMaxMemory those of them that state [#MAX_MEMORY]
+/// @param heaps those that can limit the writes of this node
 /// @param hasTooSmall whether a present member cannot hold the keys
 /// @param hasUnloaded whether a member can have keys on its disk that it cannot send
 /// @param heldMemory the memory of the keys at a present member that has all of them; 0 if no member states it, and
@@ -20,12 +21,7 @@ import org.jspecify.annotations.NullMarked;
 /// @param mustStateMemory whether this node is one of the few members that state the memory of their keys
 @NullMarked
 record MemberCapacities(
-        TreeMap<Long, String> byCapacity,
-        TreeMap<Long, String> byMaxMemory,
-        boolean hasTooSmall,
-        boolean hasUnloaded,
-        long heldMemory,
-        boolean mustStateMemory) {
+        MemberHeaps heaps, boolean hasTooSmall, boolean hasUnloaded, long heldMemory, boolean mustStateMemory) {
 
     /// The detail with [Limits#capacity], in bytes.
     static final String CAPACITY = "key-capacity";
@@ -44,14 +40,13 @@ record MemberCapacities(
 
     static final long UNKNOWN = -1;
 
-    static final MemberCapacities NONE = new MemberCapacities(new TreeMap<>(), new TreeMap<>(), false, false, 0, false);
+    static final MemberCapacities NONE = new MemberCapacities(MemberHeaps.NONE, false, false, 0, false);
 
     /// Each statement goes to all members, so only some of them state their memory.
     private static final int STATING_MEMBERS = 3;
 
     static MemberCapacities of(Status status, List<String> ignored) {
-        TreeMap<Long, String> byCapacity = new TreeMap<>();
-        TreeMap<Long, String> byMaxMemory = new TreeMap<>();
+
         boolean hasTooSmall = false;
         boolean hasUnloaded = false;
         boolean hasOlderHolder = false;
@@ -65,20 +60,14 @@ record MemberCapacities(
                 continue;
             }
             hasUnloaded |= details.get(Details.TOO_SMALL).equals(UNLOADED);
-            if (each.reachability() == Reachability.ABSENT || details.has(Details.STOPPED)) {
+            if (!isPresent(each)) {
                 continue;
             }
             if (details.has(Details.TOO_SMALL)) {
                 hasTooSmall = true;
                 continue;
             }
-            String name = each.member().name();
-            if (number(details, CAPACITY) > 0 && !ignored.contains(name)) {
-                byCapacity.putIfAbsent(number(details, CAPACITY), name);
-            }
-            if (number(details, MAX_MEMORY) > 0 && !ignored.contains(name)) {
-                byMaxMemory.putIfAbsent(number(details, MAX_MEMORY), name);
-            }
+
             heldMemory = Math.max(heldMemory, number(details, MEMORY));
             holders += each.member().isActive() ? 1 : 0;
             // Release 0.2 applies every change. A later one can be too small, and cannot state it in this cluster.
@@ -86,12 +75,52 @@ record MemberCapacities(
                     && ClusterVersion.supportedBy(each.member().software()).equals(ClusterVersion.V0_2);
         }
         return new MemberCapacities(
-                byCapacity,
-                byMaxMemory,
+                heaps(status, ignored),
                 hasTooSmall,
                 hasUnloaded,
                 hasOlderHolder ? UNKNOWN : heldMemory,
                 hasTooSmall && ownRank < STATING_MEMBERS);
+    }
+
+    /// Release 0.3 states the lower one of the capacities of its heap and its free disk space. A full disk must not
+    /// limit a writer, so such a member only causes a warning.
+    private static MemberHeaps heaps(Status status, List<String> ignored) {
+        List<MemberHeaps.Heap> heaps = new ArrayList<>();
+        int tooSmall = 0;
+        for (Member member : considered(status, ignored)) {
+            long capacity = number(member.details(), CAPACITY);
+            long maxMemory = number(member.details(), MAX_MEMORY);
+            if (member.details().has(Details.TOO_SMALL)) {
+                tooSmall++;
+            } else if (capacity > 0
+                    && !ClusterVersion.supportedBy(member.software()).isBefore(ClusterVersion.V0_4)) {
+                heaps.add(new MemberHeaps.Heap(member.name(), capacity, maxMemory > 0 ? maxMemory : 2 * capacity));
+            }
+        }
+        long present =
+                status.members().stream().filter(MemberCapacities::isPresent).count();
+        return MemberHeaps.of(heaps, (int) present, tooSmall);
+    }
+
+    /// The names of the other present members whose capacity is below this memory.
+    static List<String> exceededBy(long memory, Status status, List<String> ignored) {
+        return considered(status, ignored).stream()
+                .filter(each -> number(each.details(), CAPACITY) > 0 && number(each.details(), CAPACITY) < memory)
+                .map(Member::name)
+                .toList();
+    }
+
+    private static List<Member> considered(Status status, List<String> ignored) {
+        return status.members().stream()
+                .filter(MemberCapacities::isPresent)
+                .map(MemberStatus::member)
+                .filter(each -> !each.origin().equals(status.origin()) && !ignored.contains(each.name()))
+                .toList();
+    }
+
+    private static boolean isPresent(MemberStatus status) {
+        return status.reachability() != Reachability.ABSENT
+                && !status.member().details().has(Details.STOPPED);
     }
 
     /// Returns 0 if the member states no valid number.

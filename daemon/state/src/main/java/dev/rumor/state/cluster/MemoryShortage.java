@@ -14,7 +14,10 @@ import dev.rumor.state.entry.KeyUsage;
 import dev.rumor.state.entry.Limits;
 import dev.rumor.state.entry.StateRecord;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.NullMarked;
 
 /// Decides whether this node is too small for the keys of its cluster, and when it tries again. It also states the
@@ -36,6 +39,7 @@ public final class MemoryShortage {
     private static final long BLIND_PAUSE_NANOS = Duration.ofMinutes(1).toNanos();
 
     private static final long NOT_REQUESTED = Long.MAX_VALUE;
+    private static final int MAX_NAMED = 20;
 
     private final ReplicaContext context;
     private final Limits limits;
@@ -45,6 +49,9 @@ public final class MemoryShortage {
 
     private MemberCapacities others = MemberCapacities.NONE;
     private Details stated = Details.NONE;
+
+    /// The members about whose capacity this node has warned.
+    private Set<String> exceeded = new TreeSet<>();
 
     /// The number of the commit that ends the shortage on the disk too; [#NOT_REQUESTED] until the map has all keys.
     private long recoveryCommit;
@@ -98,7 +105,7 @@ public final class MemoryShortage {
         return context.phase().isUnloaded() || others.hasUnloaded();
     }
 
-    /// Whether all members have this multiple of the memory that the map needs.
+    /// Whether the members that limit writes have this multiple of the memory that the map needs.
     boolean hasRoomFor(int factor) {
         return !isTooSmall()
                 && !others.hasTooSmall()
@@ -168,8 +175,10 @@ public final class MemoryShortage {
     /// @param isComplete whether the map has all keys that this node knows of
     public void update(Status status, boolean isComplete) {
         others = MemberCapacities.of(status, limits.ignoredMembers());
-        long capacity = Math.min(limits.capacity(), context.diskCapacity());
-        writeLimits.setCapacities(capacity, others.byCapacity(), others.byMaxMemory());
+        long capacity = limits.capacity();
+        // The disk limits only the writes of this node, so the other members do not learn its size.
+        writeLimits.setCapacities(Math.min(capacity, context.diskCapacity()), others.heaps());
+        warnOfExceededMembers(status);
         state(MemberCapacities.CAPACITY, capacity == Limits.UNLIMITED ? "" : Long.toString(capacity));
         boolean hasLittleRoom = capacity < Limits.UNLIMITED && limits.maxMemory() < 2 * capacity;
         state(MemberCapacities.MAX_MEMORY, hasLittleRoom ? Long.toString(limits.maxMemory()) : "");
@@ -178,6 +187,22 @@ public final class MemoryShortage {
                 MemberCapacities.MEMORY,
                 statesMemory ? Long.toString(roundUp(context.map().entries().memory())) : "");
         stateShortage();
+    }
+
+    private void warnOfExceededMembers(Status status) {
+        long memory = context.map().entries().memory();
+        List<String> names = MemberCapacities.exceededBy(memory, status, limits.ignoredMembers());
+        List<String> added =
+                names.stream().filter(name -> !exceeded.contains(name)).toList();
+        exceeded = new TreeSet<>(names);
+        if (!added.isEmpty()) {
+            int named = Math.min(added.size(), MAX_NAMED);
+            context.warn("the keys need " + memory + " bytes, which exceeds the capacity of "
+                    + String.join(", ", added.subList(0, named))
+                    + (named < added.size() ? " and " + (added.size() - named) + " more members" : "")
+                    + "; a member that cannot hold the keys stops serving them; delete keys, or give these members a"
+                    + " larger heap (-Xmx) or --key-capacity");
+        }
     }
 
     /// Keeps five binary digits, so that most writes need no new statement.

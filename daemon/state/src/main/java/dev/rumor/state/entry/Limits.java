@@ -8,7 +8,7 @@ import java.util.List;
 /// @param maxKeys number of keys, without deleted ones
 /// @param maxBytes size of all keys and values, with about 400 bytes for each key and 330 for each tombstone
 /// @param maxValueBytes size of a value
-/// @param capacity no member may raise the [memory][KeyEntry#memory] of the map above this value
+/// @param capacity writers keep the [memory][KeyEntry#memory] of the map below this value, see `MemberHeaps`
 /// @param maxMemory this node applies no change that raises the memory above this value, see [MemoryShortage]
 /// @param ignoredMembers the names of the members whose capacity does not limit local writes
 public record Limits(

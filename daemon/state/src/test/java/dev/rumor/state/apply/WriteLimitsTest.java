@@ -3,6 +3,7 @@ package dev.rumor.state.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.state.apply.MemberHeaps.Heap;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.Limits;
@@ -12,8 +13,6 @@ import dev.rumor.state.entry.StateRecordId;
 import dev.rumor.state.entry.SystemKeys;
 import dev.rumor.state.map.StateMap;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -126,8 +125,13 @@ class WriteLimitsTest {
         writes.limits()
                 .setCapacities(
                         1 << 20,
-                        new TreeMap<>(Map.of(2_000L, "tiny", 10_000L, "small", 11_000L, "mid")),
-                        new TreeMap<>());
+                        MemberHeaps.of(
+                                List.of(
+                                        new Heap("mid", 11_000, 22_000),
+                                        new Heap("tiny", 2_000, 4_000),
+                                        new Heap("small", 10_000, 20_000)),
+                                4,
+                                0));
         assertThat(write(put("b", 1_000))).isEmpty();
         assertThat(write(put("c", 6_000)))
                 .contains("the member small has a capacity of 10000 bytes", "--ignore-capacity-of small");

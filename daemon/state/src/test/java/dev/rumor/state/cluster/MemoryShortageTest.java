@@ -60,7 +60,8 @@ class MemoryShortageTest {
         final List<String> warnings = new ArrayList<>();
         Details details = Details.NONE;
         boolean isAbsent;
-        String software = "0.3.0";
+        String software = "0.4.0";
+        long diskCapacity = Limits.UNLIMITED;
 
         long maxMemory;
 
@@ -190,6 +191,11 @@ class MemoryShortageTest {
         }
 
         @Override
+        public long diskCapacity() {
+            return diskCapacity;
+        }
+
+        @Override
         public boolean verifiesCopies() {
             return isSecure;
         }
@@ -234,6 +240,67 @@ class MemoryShortageTest {
         small.isAbsent = true;
         run(6);
         large.put("later", 1, 1_000);
+    }
+
+    @Test
+    void a_full_disk_limits_only_its_own_node() {
+        Node writer = new Node("writer", LARGE);
+        Node full = new Node("full", LARGE);
+        full.diskCapacity = SMALL;
+        run(12);
+
+        writer.put("k", 20, 1_000);
+
+        assertThat(full.write(Draft.put("more", new byte[1]))).contains("this node has a capacity of " + SMALL);
+    }
+
+    @Test
+    void a_member_whose_capacity_can_be_that_of_its_disk_causes_only_a_warning() {
+        Node writer = new Node("writer", LARGE);
+        new Node("old", SMALL).software = "0.3.0";
+        run(6);
+
+        writer.put("k", 20, 1_000);
+        run(20);
+
+        assertThat(writer.warnings).singleElement().asString().contains("exceeds the capacity of old;");
+    }
+
+    private Node startLargeMembers(int count) {
+        for (int k = 0; k < count; k++) {
+            new Node("large" + k, LARGE);
+        }
+        return nodes.getLast();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 8, true", "1, 9, false", "2, 17, true", "2, 18, false"})
+    void heaps_limit_a_writer_only_if_more_than_a_tenth_cannot_hold_the_write(int small, int large, boolean refuses) {
+        List<String> names = List.of("a", "b").subList(0, small);
+        names.forEach(name -> new Node(name, SMALL));
+        new Node("absent", LARGE).isAbsent = true;
+        Node writer = startLargeMembers(large);
+        writer.put("k", 14, 1_000);
+
+        String refusal = writer.write(Draft.put("more", new byte[1_000]));
+        run(20);
+
+        assertThat(refusal.contains("has a capacity")).isEqualTo(refuses);
+        assertThat(writer.warnings)
+                .hasSize(refuses ? 0 : 1)
+                .allMatch(each -> each.contains("capacity of " + String.join(", ", names) + ";"));
+    }
+
+    @Test
+    void growing_keys_do_not_stop_one_tenth_of_the_members_after_the_other() {
+        Node small = new Node("small", SMALL);
+        new Node("medium", 3 * SMALL);
+        Node writer = startLargeMembers(9);
+        writer.put("k", 42, 1_000);
+        run(12);
+
+        assertThat(small.replica.phase().isTooSmall()).isTrue();
+        assertThat(writer.write(Draft.put("more", new byte[1_000]))).contains("the member medium");
     }
 
     @ParameterizedTest
