@@ -47,6 +47,7 @@ class ArchitectureTest {
             "requests",
             "services",
             "rollouts",
+            "doctor",
             "net",
             "security",
             "tcp",
@@ -84,15 +85,16 @@ class ArchitectureTest {
         wire       | wire api state protocol proto client
         storage    | storage net wire state protocol client.text
         security   | security api client
-        tcp        | tcp history rollouts services requests api net security host wire storage protocol client
+        tcp        | tcp doctor history rollouts services requests api net security host wire storage protocol client
         history    | history api net storage state protocol client
         host       | host history api net wire storage state protocol client
         api        | api protocol.log client
         backup     | backup history api host storage state protocol client
-        requests   | requests backup history rollouts services api security host wire state protocol client
+        requests   | requests doctor backup history rollouts services api security host wire state protocol client
         services   | services api net security host wire protocol client
         rollouts   | rollouts services api net security host wire state protocol client
-        net        | net client
+        doctor     | doctor api security host wire state protocol client
+            net        | net client
         maelstrom  | maelstrom host wire storage state protocol client
         metrics    | metrics api host wire protocol client compat.node
         settings   | settings client compat.node

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.rumor.client.protocol.CatalogBatch;
 import dev.rumor.client.protocol.DiagnosisMapper;
+import dev.rumor.client.protocol.DoctorMapper;
 import dev.rumor.client.protocol.HealthMapper;
 import dev.rumor.client.protocol.HistoryMapper;
 import dev.rumor.client.protocol.ProtobufMapper;
@@ -19,6 +20,7 @@ import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientReply.AnsweredCase;
 import dev.rumor.proto.client.v2.ClientRequest;
 import dev.rumor.proto.client.v2.DiagnosisRequest;
+import dev.rumor.proto.client.v2.DoctorRequest;
 import dev.rumor.proto.client.v2.EvictReply;
 import dev.rumor.proto.client.v2.EvictRequest;
 import dev.rumor.proto.client.v2.GetReply;
@@ -709,6 +711,16 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
         ClientReply reply = VersionExchange.requiring(
                 "details of members", address, () -> request(request, Duration.ZERO, AnsweredCase.DIAGNOSIS));
         return DiagnosisMapper.fromProtobuf(reply.getDiagnosis());
+    }
+
+    /// Asks all members for their problems. This takes up to five seconds if a member does not answer.
+    ///
+    /// @throws RumorException with [ErrorCode#NEEDS_UPGRADE] if the daemon runs a release before 0.4
+    public DoctorReport doctor() {
+        ClientRequest.Builder request = ClientRequest.newBuilder().setDoctor(DoctorRequest.getDefaultInstance());
+        ClientReply reply = VersionExchange.requiring(
+                "'rumor doctor'", address, () -> request(request, DoctorMapper.MAX_WAIT, AnsweredCase.DOCTOR));
+        return DoctorMapper.fromProtobuf(reply.getDoctor());
     }
 
     public Status status() {

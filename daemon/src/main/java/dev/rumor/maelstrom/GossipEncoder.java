@@ -92,6 +92,8 @@ final class GossipEncoder {
             case Message.Attach _,
                     Message.Subscribe _,
                     Message.InTransit _,
+                    Message.DoctorQuery _,
+                    Message.DoctorAnswer _,
                     Message.Relayed _,
                     Message.Checkpoint _,
                     Message.CheckpointReceipts _,

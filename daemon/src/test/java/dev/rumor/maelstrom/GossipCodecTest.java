@@ -61,6 +61,8 @@ class GossipCodecTest {
             Message.Attach.class,
             Message.Subscribe.class,
             Message.InTransit.class,
+            Message.DoctorQuery.class,
+            Message.DoctorAnswer.class,
             Message.Relayed.class,
             Message.Checkpoint.class,
             Message.CheckpointReceipts.class,

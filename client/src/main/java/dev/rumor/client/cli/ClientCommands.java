@@ -27,6 +27,7 @@ public final class ClientCommands {
         commands.put("service", () -> ServiceCommand.spec(stdio));
         commands.put("members", () -> new MembersCommand(stdio).spec());
         commands.put("status", () -> new StatusCommand(stdio).spec());
+        commands.put("doctor", () -> new DoctorCommand(stdio).spec());
         commands.put("leave", () -> new LeaveCommand(stdio).spec());
         commands.put("evict", () -> new EvictCommand(stdio).spec());
         commands.put("init", () -> new InitCommand(stdio).spec());

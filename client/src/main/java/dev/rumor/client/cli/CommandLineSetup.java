@@ -35,10 +35,10 @@ public final class CommandLineSetup {
 
     private static void addHelp(CommandLine command) {
         CommandSpec spec = command.getCommandSpec();
-        spec.usageMessage()
-                .abbreviateSynopsis(true)
-                .exitCodeListHeading("%nExit codes:%n")
-                .exitCodeList(ExitCode.meanings());
+        spec.usageMessage().abbreviateSynopsis(true).exitCodeListHeading("%nExit codes:%n");
+        if (spec.usageMessage().exitCodeList().isEmpty()) {
+            spec.usageMessage().exitCodeList(ExitCode.meanings());
+        }
         // The `help` command of picocli already has this option.
         if (spec.findOption("--help") == null) {
             spec.addOption(OptionSpec.builder("-h", "--help")

@@ -2,6 +2,8 @@ package dev.rumor.protocol;
 
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.version.ClusterVersion;
+import java.util.List;
 import java.util.Optional;
 
 /// Lets a host read the current member list. Unlike [Status], it copies nothing.
@@ -9,8 +11,10 @@ public final class KnownMembers {
 
     private final Directory directory;
     private final Membership membership;
+    private final Links links;
 
-    KnownMembers(Directory directory, Membership membership) {
+    KnownMembers(Directory directory, Membership membership, Links links) {
+        this.links = links;
         this.directory = directory;
         this.membership = membership;
     }
@@ -28,6 +32,20 @@ public final class KnownMembers {
     /// Whether the origin is this node, a member, or a removed member.
     public boolean contains(Origin origin) {
         return directory.isOwn(origin) || membership.get(origin) != null || membership.removal(origin) != null;
+    }
+
+    /// Whether the peer of this link has completed its handshake.
+    public boolean isAccepted(long link) {
+        return links.get(link) != null;
+    }
+
+    /// The accepted links whose peers run this release or a later one.
+    public List<Long> linksSince(ClusterVersion release) {
+        return links.all().stream()
+                .filter(link ->
+                        !ClusterVersion.supportedBy(link.hello.software()).isBefore(release))
+                .map(link -> link.id)
+                .toList();
     }
 
     /// Whether the list has no member with another name than this node.

@@ -2,6 +2,7 @@ package dev.rumor.api;
 
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.AttributedValue;
+import dev.rumor.client.DoctorReport;
 import dev.rumor.client.Health;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
@@ -147,6 +148,10 @@ public interface Session {
 
     /// Needs no right. Fails with [dev.rumor.client.ErrorCode#NOT_KNOWN] if no member has this name.
     CompletableFuture<MemberDiagnosis> diagnose(String member);
+
+    /// Asks all members for their problems, even if this node is not ready. Needs no right, but only an admin learns
+    /// which secret files are exposed.
+    CompletableFuture<DoctorReport> doctor();
 
     /// Needs no right, and is cheaper than [#overview].
     CompletableFuture<Versions> versions();

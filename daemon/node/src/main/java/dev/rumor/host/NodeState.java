@@ -34,6 +34,31 @@ public record NodeState(
         return status.origin() != null;
     }
 
+    /// Describes the absences if at least half of the active members are absent.
+    public Optional<String> missingMajority() {
+        List<Status.MemberStatus> active = status.members().stream()
+                .filter(each -> each.member().isActive())
+                .toList();
+        long absent = active.stream()
+                .filter(each -> each.reachability() == Status.Reachability.ABSENT)
+                .count();
+        return absent > 0 && 2 * absent >= active.size()
+                ? Optional.of(absent + " of " + active.size()
+                        + " active members are absent, so no majority stores new records")
+                : Optional.empty();
+    }
+
+    /// The size of the log, relative to `--retain-hard`.
+    public long logPercent() {
+        return 100 * status.bytes() / Math.max(1, settings.retention().maxBytes());
+    }
+
+    /// A log of up to `--retain-bytes` is normal. This is true if half of the further space is used.
+    public boolean isLogNearlyFull() {
+        Settings.Retention limits = settings.retention();
+        return status.bytes() > limits.bytes() + (limits.maxBytes() - limits.bytes()) / 2;
+    }
+
     /// The records of this node; empty if it has none.
     Optional<Status.LogStatus> ownLog() {
         return status.logs().stream()

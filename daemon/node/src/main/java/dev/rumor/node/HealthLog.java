@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -91,21 +92,14 @@ final class HealthLog implements AutoCloseable {
 
     /// The log can take days to fill, so this warning comes long before the first refused write.
     private void checkMajority(NodeState state) {
-        List<Status.MemberStatus> active = state.status().members().stream()
-                .filter(each -> each.member().isActive())
-                .toList();
-        long absent = active.stream()
-                .filter(each -> each.reachability() == Status.Reachability.ABSENT)
-                .count();
+        Optional<String> problem = state.missingMajority();
         boolean lackedMajority = lacksMajority;
-        lacksMajority = absent > 0 && 2 * absent >= active.size();
+        lacksMajority = problem.isPresent();
         if (lacksMajority && !lackedMajority && state.settings().retention().whenFull() != Settings.WhenFull.TRIM) {
             log.warn(
-                    "{} of {} active members are absent, so no majority stores new records, and this node refuses"
-                            + " writes when its log is full; start these members, or remove them with 'rumor evict"
-                            + " --absent-for DURATION'",
-                    absent,
-                    active.size());
+                    "{}, and this node refuses writes when its log is full; start these members, or remove them with"
+                            + " 'rumor evict --absent-for DURATION'",
+                    problem.get());
         } else if (lackedMajority && !lacksMajority) {
             log.info("a majority of the members is present again");
         }
@@ -124,9 +118,9 @@ final class HealthLog implements AutoCloseable {
     private void checkRecords(NodeState state) {
         Settings.Retention limits = state.settings().retention();
         long bytes = state.status().bytes();
-        long percent = 100 * bytes / Math.max(1, limits.maxBytes());
+        long percent = state.logPercent();
         long reserve = limits.maxBytes() - limits.bytes();
-        if (!nearlyFull && bytes > limits.bytes() + reserve / 2) {
+        if (!nearlyFull && state.isLogNearlyFull()) {
             nearlyFull = true;
             log.warn("the record log is {} % full: {}", percent, explain(state));
         } else if (nearlyFull && bytes < limits.bytes() + reserve / 4) {

@@ -1,7 +1,7 @@
 package dev.rumor.node;
 
 import dev.rumor.client.Health.Keys;
-import dev.rumor.client.text.Quantity;
+import dev.rumor.host.KeyLimit;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 
@@ -9,7 +9,6 @@ import org.slf4j.Logger;
 @NullMarked
 final class KeyLimitLog {
 
-    private static final int WARN_PERCENT = 80;
     private static final int RECOVERED_PERCENT = 70;
 
     private final Logger log;
@@ -29,18 +28,11 @@ final class KeyLimitLog {
                 log.info("this node holds the keys of its cluster again");
             }
         }
-        long ofCount = 100 * keys.count() / keys.maxCount();
-        long ofBytes = 100 * keys.bytes() / keys.maxBytes();
-        long ofMemory = 100 * keys.memory() / keys.capacity();
-        long percent = Math.max(ofCount, Math.max(ofBytes, ofMemory));
-        if (!isNearLimit && !isTooSmall && percent >= WARN_PERCENT) {
+        KeyLimit limit = KeyLimit.of(keys);
+        long percent = limit.percent();
+        if (!isNearLimit && !isTooSmall && limit.isNear()) {
             isNearLimit = true;
-            String limit = percent == ofCount
-                    ? "--max-keys (" + Quantity.number(keys.maxCount()) + ")"
-                    : percent == ofBytes
-                            ? "--max-keys-bytes (" + Quantity.bytes(keys.maxBytes()) + ")"
-                            : "the capacity of " + keys.limitedBy() + " (" + Quantity.bytes(keys.capacity()) + ")";
-            log.warn("the keys use {} % of {}; at this limit, new keys are refused", percent, limit);
+            log.warn("{}; at this limit, new keys are refused", limit.describe());
         } else if (isNearLimit && !isTooSmall && percent < RECOVERED_PERCENT) {
             isNearLimit = false;
             log.info("the keys use only {} % of their limits again", percent);

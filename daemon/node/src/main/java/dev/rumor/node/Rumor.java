@@ -12,6 +12,7 @@ import dev.rumor.client.Address;
 import dev.rumor.client.CatalogMember;
 import dev.rumor.client.CheckDefinition;
 import dev.rumor.client.CheckStatus;
+import dev.rumor.client.DoctorReport;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Health;
 import dev.rumor.client.HistoryPage;
@@ -466,6 +467,13 @@ public final class Rumor implements AutoCloseable {
     /// @throws RumorException if the node has stopped
     public List<Member> members() {
         return await(session.overview()).members();
+    }
+
+    /// Asks all members for their problems. This takes up to five seconds if a member does not answer.
+    ///
+    /// @throws RumorException if the node has stopped
+    public DoctorReport doctor() {
+        return await(session.doctor());
     }
 
     /// Explains why this node considers a member present or absent.

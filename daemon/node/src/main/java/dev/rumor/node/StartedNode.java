@@ -63,7 +63,7 @@ final class StartedNode {
         this.session = host.api().openEmbedded();
         this.log = LoggerFactory.getLogger("rumor." + config.name());
         HealthLog health = new HealthLog(log, InstantSource.system());
-        health.start(host.loop(), host::state);
+        health.start(host.loop(), host::sampleState);
         this.ended = host.ended().whenComplete((done, failure) -> health.close());
         if (!config.isSecured()) {
             Config.warnIfReachable(address(), log);

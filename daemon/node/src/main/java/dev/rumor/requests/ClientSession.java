@@ -12,6 +12,7 @@ import dev.rumor.api.Session;
 import dev.rumor.api.WriteNote;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.AttributedValue;
+import dev.rumor.client.DoctorReport;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
@@ -22,6 +23,7 @@ import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.Versions;
 import dev.rumor.client.Wait;
+import dev.rumor.client.protocol.DoctorMapper;
 import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.client.protocol.RecordBatch;
 import dev.rumor.host.ApiMapper;
@@ -215,6 +217,11 @@ sealed class ClientSession implements Session permits ApplicationSession {
     public CompletableFuture<MemberDiagnosis> diagnose(String member) {
         return query(
                 answer -> answer.runOnLoop(() -> answer.succeeded(parts.node().diagnoseNow(member))), maxWait);
+    }
+
+    @Override
+    public CompletableFuture<DoctorReport> doctor() {
+        return query(members::examine, maxWait.plus(DoctorMapper.MAX_WAIT));
     }
 
     @Override

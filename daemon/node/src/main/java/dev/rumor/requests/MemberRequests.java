@@ -3,6 +3,7 @@ package dev.rumor.requests;
 import dev.rumor.api.NodeException;
 import dev.rumor.api.Principal;
 import dev.rumor.api.Session.Evicted;
+import dev.rumor.client.DoctorReport;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.security.Approval;
 import dev.rumor.client.security.Rights;
@@ -14,12 +15,17 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.function.LongFunction;
 
-/// The requests of one client that remove a member.
+/// The requests of one client that examine or remove members.
 record MemberRequests(NodeRequests parts, Principal client) {
 
     private static final String REMOTE_CHANGE =
             "this node does not use encryption, so only programs on its host can remove"
                     + " members; run the command there, or start the nodes with --secret-file";
+
+    void examine(Answer<DoctorReport> answer) {
+        boolean isAdmin = client.rights().isAdmin();
+        answer.runOnLoop(() -> answer.onCancel(parts.node().doctor().examine(isAdmin, answer)));
+    }
 
     void leave(Duration within, Answer<String> answer) {
         Checks.allow(client.rights().denial(Rights.Action.ADMIN, ""));

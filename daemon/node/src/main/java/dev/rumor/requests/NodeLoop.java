@@ -2,6 +2,7 @@ package dev.rumor.requests;
 
 import dev.rumor.client.MemberDiagnosis;
 import dev.rumor.client.Versions;
+import dev.rumor.doctor.Doctor;
 import dev.rumor.host.NodeState;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
@@ -28,6 +29,9 @@ public interface NodeLoop {
 
     /// Call this method on the event loop. Throws a `NodeException` if no member has this name.
     MemberDiagnosis diagnoseNow(String member);
+
+    /// Use the result on the event loop.
+    Doctor doctor();
 
     /// Any thread can call this method.
     CompletableFuture<Versions> versions();

@@ -107,6 +107,14 @@ public final class NodeSecurity implements Authenticator {
         return key;
     }
 
+    /// The file of the secret, or of the key of the certificate.
+    public Path secretFile() {
+        return switch (options.mode()) {
+            case Secret secret -> secret.file();
+            case Authority files -> files.key();
+        };
+    }
+
     public boolean hasAuthority() {
         return options.mode() instanceof Authority;
     }
@@ -321,7 +329,7 @@ public final class NodeSecurity implements Authenticator {
     }
 
     /// Tools renew a certificate when a third of its lifetime is left, so the warning starts in the last quarter.
-    private boolean expiresSoon(Instant now) {
+    public boolean expiresSoon(Instant now) {
         Instant begin = httpsCertificate().getNotBefore().toInstant();
         return expiry().filter(end -> now.isAfter(end.minus(EXPIRY_WARNING))
                         && now.isAfter(end.minus(Duration.between(begin, end).dividedBy(4))))

@@ -222,6 +222,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
             }
             case Request.Gate report -> rollouts.report(report);
             case Request.Members _ -> overview(id, result -> new Reply.Members(id, result.members()));
+            case Request.Doctor _ -> answerLarge(id, session.doctor(), result -> new Reply.Doctor(id, result));
             case Request.Diagnosis diagnosis ->
                 answerLarge(id, session.diagnose(diagnosis.member()), result -> new Reply.Diagnosis(id, result));
             case Request.Status _ ->

@@ -5,6 +5,7 @@ import dev.rumor.client.ErrorCode;
 import dev.rumor.client.MemberDiagnosis;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.Versions;
+import dev.rumor.doctor.Doctor;
 import dev.rumor.host.ApiMapper;
 import dev.rumor.host.Callback;
 import dev.rumor.host.CommitLag;
@@ -44,6 +45,7 @@ import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.AbstractEventExecutor;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -130,6 +132,7 @@ public final class TcpHost implements NodeLoop {
     private LocalRollouts rollouts;
     private KeyValues keys;
     private NodeRequests api;
+    private Doctor doctor;
     private InetSocketAddress address;
 
     /// Each connection of a client begins with a request for this value, which must not wait for the event loop.
@@ -232,6 +235,7 @@ public final class TcpHost implements NodeLoop {
                     options.maxPayload(),
                     new CommitLag(System::nanoTime),
                     host.log);
+            host.doctor = host.newDoctor(services.dataDir());
             host.rollouts.connect(host.keys, host.api.services());
             host.api.services().local().declareOwnPort(host.address);
             options.observer().ownPorts().forEach(host.api.services().local()::declareOwnPort);
@@ -246,6 +250,15 @@ public final class TcpHost implements NodeLoop {
             EventLoops.release();
             throw failed;
         }
+    }
+
+    private Doctor newDoctor(Optional<Path> dataDir) {
+        NodeSignatures signatures = security()
+                .map(each -> new NodeSignatures(each, options.cluster()))
+                .orElse(null);
+        Doctor.Host parts = new Doctor.Host(
+                node, () -> stateNow().with(node.connectivity()), peerConnections::send, loop, signatures);
+        return new Doctor(parts, keys, security(), dataDir);
     }
 
     private void acceptPeer(Channel channel) {
@@ -373,6 +386,11 @@ public final class TcpHost implements NodeLoop {
         return onLoop(() -> stateNow().with(node.connectivity()));
     }
 
+    /// Like [#state], for the one periodic check whose samples show the doctor how old the records are.
+    public CompletableFuture<NodeState> sampleState() {
+        return onLoop(doctor::observe);
+    }
+
     public CompletableFuture<List<QueueLevel>> queues() {
         return clients.usage().thenCompose(usage -> onLoop(() -> queuesNow(usage)));
     }
@@ -450,6 +468,9 @@ public final class TcpHost implements NodeLoop {
                 keys.effectPerformed(effect instanceof Effect.Trim trim ? subscriptions.limit(trim, node) : effect);
             }
             keys.owned().eventHandled(event, effects, node.membersVersion());
+            if (event instanceof Event.Received(long link, Message message)) {
+                doctor.received(link, message);
+            }
             if (versionsMayHaveChanged) {
                 versionsMayHaveChanged = false;
                 versions = ApiMapper.versions(stateNow());
@@ -708,6 +729,11 @@ public final class TcpHost implements NodeLoop {
     }
 
     @Override
+    public Doctor doctor() {
+        return doctor;
+    }
+
+    @Override
     public MemberDiagnosis diagnoseNow(String member) {
         return MemberDiagnoses.of(node, member);
     }
@@ -775,6 +801,7 @@ public final class TcpHost implements NodeLoop {
     private void closeRequests(RumorException reason) {
         requests.close(reason.getMessage());
         keys.close(reason.getMessage(), !hasInternalError);
+        doctor.close(reason.getMessage());
         rollouts.close(reason.getMessage());
         api.services().close(reason.getMessage());
         subscriptions.close();

@@ -13,6 +13,7 @@ import dev.rumor.client.Wait;
 import dev.rumor.client.protocol.BackupMapper;
 import dev.rumor.client.protocol.CatalogMapper;
 import dev.rumor.client.protocol.DiagnosisMapper;
+import dev.rumor.client.protocol.DoctorMapper;
 import dev.rumor.client.protocol.HealthMapper;
 import dev.rumor.client.protocol.HistoryMapper;
 import dev.rumor.client.protocol.ProtobufMapper;
@@ -86,6 +87,7 @@ public final class ClientCodec {
                         request.getVersions().getUser());
             case MEMBERS -> new Request.Members(id);
             case DIAGNOSIS -> new Request.Diagnosis(id, request.getDiagnosis().getName());
+            case DOCTOR -> new Request.Doctor(id);
             case BACKUP -> new Request.Backup(id);
             case STATUS -> new Request.Status(id);
             case RECEIPTS -> receipts(id, request.getReceipts());
@@ -113,7 +115,7 @@ public final class ClientCodec {
                         Reply.Failed.Code.UNSUPPORTED,
                         "unknown request: this node supports broadcast, read, members, status, receipts, leave, evict,"
                                 + " write, get, watch, history, revert, purge, rollout, gate, versions, service,"
-                                + " catalog, diagnosis and backup",
+                                + " catalog, diagnosis, doctor and backup",
                         0));
         };
     }
@@ -310,6 +312,7 @@ public final class ClientCodec {
             case Reply.Versions versions -> message.setVersions(ProtobufMapper.toProtobuf(versions.versions()));
             case Reply.Members members -> message.setMembers(ProtobufMapper.membersToProtobuf(members.members()));
             case Reply.Diagnosis result -> message.setDiagnosis(DiagnosisMapper.toProtobuf(result.diagnosis()));
+            case Reply.Doctor result -> message.setDoctor(DoctorMapper.toProtobuf(result.report()));
             case Reply.Backup backup -> message.setBackup(BackupMapper.toProtobuf(backup.part()));
             case Reply.Status status -> {
                 StatusReply.Builder content = ProtobufMapper.toProtobuf(status.status()).toBuilder();

@@ -40,7 +40,12 @@ public final class MalformedException extends Exception {
 
     /// Shortens the text, and replaces characters that are not printable.
     public static String quote(String text) {
-        String start = text.length() <= MAX_QUOTED_CHARACTERS ? text : text.substring(0, MAX_QUOTED_CHARACTERS) + "…";
-        return "'" + CONTROL.matcher(start).replaceAll("�") + "'";
+        return "'" + printable(text, MAX_QUOTED_CHARACTERS) + "'";
+    }
+
+    /// Like [#quote], without the quotes. An ellipsis can follow the kept characters.
+    public static String printable(String text, int maxKept) {
+        String start = text.length() <= maxKept ? text : text.substring(0, maxKept) + "…";
+        return CONTROL.matcher(start).replaceAll("�");
     }
 }

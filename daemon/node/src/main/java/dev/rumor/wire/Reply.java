@@ -2,6 +2,7 @@ package dev.rumor.wire;
 
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.AttributedValue;
+import dev.rumor.client.DoctorReport;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Health;
 import dev.rumor.client.KeyValue;
@@ -128,6 +129,8 @@ public sealed interface Reply {
     record Versions(long id, dev.rumor.client.Versions versions) implements Reply {}
 
     record Members(long id, List<Member> members) implements Reply {}
+
+    record Doctor(long id, DoctorReport report) implements Reply {}
 
     record Diagnosis(long id, MemberDiagnosis diagnosis) implements Reply {}
 

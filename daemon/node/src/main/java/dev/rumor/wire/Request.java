@@ -131,6 +131,8 @@ public sealed interface Request {
 
     record Diagnosis(long id, String member) implements Request {}
 
+    record Doctor(long id) implements Request {}
+
     record Backup(long id) implements Request {}
 
     record Status(long id) implements Request {}

@@ -223,7 +223,7 @@ class ClientCodecTest {
                         Reply.Failed.Code.UNSUPPORTED,
                         "unknown request: this node supports broadcast, read, members, status, receipts, leave, evict,"
                                 + " write, get, watch, history, revert, purge, rollout, gate, versions, service,"
-                                + " catalog, diagnosis and backup",
+                                + " catalog, diagnosis, doctor and backup",
                         0)));
     }
 

@@ -9,6 +9,8 @@ import dev.rumor.client.BackupSummary;
 import dev.rumor.client.CatalogMember;
 import dev.rumor.client.CheckState;
 import dev.rumor.client.CheckStatus;
+import dev.rumor.client.DoctorReport;
+import dev.rumor.client.Finding;
 import dev.rumor.client.HistoryEntry;
 import dev.rumor.client.HistoryPage;
 import dev.rumor.client.KeyAttributes;
@@ -110,6 +112,12 @@ class ReplyTest {
                 new Reply.Service(13, true),
                 new Reply.Catalog(14, catalog()),
                 new Reply.Diagnosis(17, diagnosis(member)),
+                new Reply.Doctor(
+                        70,
+                        new DoctorReport(
+                                List.of(new Finding(Finding.Severity.CRITICAL, "disk", "db", "full", "free space")),
+                                3,
+                                2)),
                 new Reply.Backup(60, backupPart()),
                 new Reply.Purged(
                         61,

@@ -120,6 +120,7 @@ public final class RoundTrip {
                         .setMembers(catalog.listsMembers())
                         .setFollow(catalog.follows()));
             case Request.Members members -> request.setMembers(MembersRequest.getDefaultInstance());
+            case Request.Doctor doctor -> request.getDoctorBuilder();
             case Request.Backup backup -> request.getBackupBuilder();
             case Request.Diagnosis diagnosis -> request.getDiagnosisBuilder().setName(diagnosis.member());
             case Request.Status status -> request.setStatus(StatusRequest.getDefaultInstance());

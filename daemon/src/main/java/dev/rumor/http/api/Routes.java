@@ -100,6 +100,7 @@ public final class Routes {
                 Route.get("/v1/status/*/*/*", status::receipts), // an id of release 0.1
                 Route.get("/v1/members", status::members),
                 Route.get("/v1/members/*", status::diagnosis),
+                Route.get("/v1/doctor", status::doctor),
                 Route.get("/v1/watch", dashboard::watch),
                 Route.get("/v1/folders", folders::list, "prefix", "from", "limit", "preview", "stable"),
                 Route.get("/v1/access", new AccessEndpoint(node, options.isReadOnly())::describe),

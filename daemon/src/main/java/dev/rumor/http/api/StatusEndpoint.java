@@ -5,6 +5,7 @@ import dev.rumor.api.Session;
 import dev.rumor.client.CatalogMember;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.text.DiagnosisJson;
+import dev.rumor.client.text.DoctorJson;
 import dev.rumor.client.text.JsonFormat;
 import dev.rumor.http.ApiRequest;
 import dev.rumor.http.ApiResponse;
@@ -54,6 +55,14 @@ final class StatusEndpoint {
                     return ApiResponse.encoding(
                             rows * BatchStream.EVENT_BYTES, () -> ApiResponse.json(DiagnosisJson.format(diagnosis)));
                 });
+    }
+
+    ApiResponse doctor(ApiRequest request) {
+        return ApiResponse.after(
+                sessions.of(request).doctor(),
+                report -> ApiResponse.encoding(
+                        (long) report.findings().size() * BatchStream.EVENT_BYTES,
+                        () -> ApiResponse.json(DoctorJson.format(report))));
     }
 
     ApiResponse receipts(ApiRequest request) {

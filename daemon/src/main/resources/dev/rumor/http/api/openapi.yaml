@@ -709,6 +709,22 @@ paths:
         "404": { $ref: "#/components/responses/Problem" }
         "421": { $ref: "#/components/responses/Problem" }
         "503": { $ref: "#/components/responses/Problem" }
+  /v1/doctor:
+    get:
+      operationId: doctor
+      tags: [cluster]
+      summary: Check all members, and list each problem with its remedy.
+      description: Takes up to five seconds if a member does not answer. Also works while the node is not ready.
+      responses:
+        "200":
+          description: The report, whether or not the cluster is well.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/DoctorReport" }
+        "401": { $ref: "#/components/responses/Problem" }
+        "403": { $ref: "#/components/responses/Problem" }
+        "421": { $ref: "#/components/responses/Problem" }
+        "503": { $ref: "#/components/responses/Problem" }
   /v1/services:
     get:
       operationId: services
@@ -1820,6 +1836,29 @@ components:
           description: Whether this member keeps the cluster version from rising.
           type: boolean
       additionalProperties: false
+    DoctorReport:
+      type: object
+      required: [status, members, answered, findings]
+      properties:
+        status: { type: string, enum: [ok, warning, unknown, critical], description: The highest severity. }
+        members: { type: integer }
+        answered: { type: integer, description: "The members that have answered, including this node." }
+        findings:
+          type: array
+          description: The most severe ones first.
+          items:
+            type: object
+            required: [severity, kind, member, message, remedy]
+            properties:
+              severity: { type: string, enum: [warning, unknown, critical] }
+              kind:
+                type: string
+                description: >-
+                  absent, flapping, lagging, broken_link, disk, clock, capacity, version, duplicate, certificate,
+                  secret_file or unknown. Later releases can add kinds.
+              member: { $ref: "#/components/schemas/Name" }
+              message: { type: string }
+              remedy: { type: string }
     MemberDiagnosis:
       type: object
       required: [name, state, reachability, ephemeral, joined, addresses, version, suspected, flapping, recent_absences,

@@ -113,8 +113,8 @@ class HttpSecurityIT {
             String request = operation.replace("{file}", "access.js").replaceAll("[{}]", "");
             expect(open.contains(operation) ? 200 : 401, null, request);
         }
-        expect(401, Token.generate("billing", billing.trust()), "GET /v1/status");
-        expect(200, billing, "GET /v1/status", "GET /v1/members");
+        expect(401, Token.generate("billing", billing.trust()), "GET /v1/status", "GET /v1/doctor");
+        expect(200, billing, "GET /v1/status", "GET /v1/members", "GET /v1/doctor");
         expect(404, billing, "GET /v1/members/unknown");
         expect(403, billing, "GET /v1/records", "GET /v1/stream", "GET /v1/keys");
         assertThat(send(billing, "GET /metrics").body())

@@ -199,7 +199,8 @@ class OpenApiIT {
     }
 
     private void checkStatus(Rumor node, String id) {
-        for (String each : List.of("/v1/status", "/v1/members", "/live", "/ready", "/metrics", "/openapi.yaml", "/")) {
+        for (String each : List.of(
+                "/v1/status", "/v1/members", "/v1/doctor", "/live", "/ready", "/metrics", "/openapi.yaml", "/")) {
             get(node, each, each, 200);
         }
         get(node, "/v1/members/{name}", "/v1/members/n1", 200);

@@ -78,6 +78,8 @@ final class StabilityCheck {
             case Message.DirectoryQuery _,
                     Message.Subscribe _,
                     Message.InTransit _,
+                    Message.DoctorQuery _,
+                    Message.DoctorAnswer _,
                     Message.Checkpoint _,
                     Message.CheckpointReceipts _,
                     Message.DirectoryStatus _,

@@ -20,8 +20,13 @@ public enum TrafficKind {
         return switch (message) {
             case Message.Runs _ -> wasRequested ? REPAIR : PUSH;
             case Message.Fetch _, Message.Unavailable _, Message.StateSync _ -> REPAIR;
-            case Message.Digest _, Message.Vector _, Message.History _, Message.Summary _, Message.InTransit _ ->
-                GOSSIP;
+            case Message.Digest _,
+                    Message.Vector _,
+                    Message.History _,
+                    Message.Summary _,
+                    Message.InTransit _,
+                    Message.DoctorQuery _,
+                    Message.DoctorAnswer _ -> GOSSIP;
             case Message.Receipts _,
                     Message.Commits _,
                     Message.StatusQuery _,

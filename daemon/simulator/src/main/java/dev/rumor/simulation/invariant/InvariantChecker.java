@@ -162,6 +162,8 @@ public final class InvariantChecker implements SimulationObserver {
                     Message.Heartbeat _,
                     Message.Subscribe _,
                     Message.InTransit _,
+                    Message.DoctorQuery _,
+                    Message.DoctorAnswer _,
                     Message.Checkpoint _,
                     Message.Summary _,
                     Message.Reports _,

@@ -54,6 +54,8 @@ final class MessageLimits {
             case Message.Summary it -> it.hashes().size();
             case Message.Attach _,
                     Message.InTransit _,
+                    Message.DoctorQuery _,
+                    Message.DoctorAnswer _,
                     Message.DirectoryQuery _,
                     Message.DirectoryStatus _,
                     Message.Hello _,

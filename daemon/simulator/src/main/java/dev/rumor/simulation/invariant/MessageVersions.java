@@ -24,6 +24,8 @@ final class MessageVersions {
                     Message.Reports _,
                     Message.Subscribe _,
                     Message.InTransit _,
+                    Message.DoctorQuery _,
+                    Message.DoctorAnswer _,
                     Message.Relayed _,
                     Message.Checkpoint _,
                     Message.CheckpointReceipts _,

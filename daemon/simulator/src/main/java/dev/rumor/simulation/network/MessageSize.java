@@ -101,6 +101,8 @@ public final class MessageSize {
                 }
                 yield sum;
             }
+            case Message.DoctorQuery _, Message.DoctorAnswer _ ->
+                throw new IllegalArgumentException("only the host for TCP sends " + message);
             case Message.StateSync it -> NESTED + it.content().length;
         };
     }

@@ -30,7 +30,8 @@ public final class ClusterClock {
     /// Smaller differences are ignored, because the delay of the messages can cause them.
     private static final long TOLERANCE_MILLIS = 1_000;
 
-    private static final long WARN_MILLIS = 5_000;
+    /// From this difference on, a clock counts as wrong.
+    public static final long WARN_MILLIS = 5_000;
 
     /// Clocks drift slowly, and a node reports a step of its own clock at once.
     private static final long REFRESH_MILLIS = Duration.ofSeconds(30).toMillis();

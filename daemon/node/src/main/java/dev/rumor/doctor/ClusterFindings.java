@@ -1,0 +1,211 @@
+package dev.rumor.doctor;
+
+import static dev.rumor.client.Finding.Severity.CRITICAL;
+import static dev.rumor.client.Finding.Severity.UNKNOWN;
+import static dev.rumor.client.Finding.Severity.WARNING;
+
+import dev.rumor.client.DoctorReport;
+import dev.rumor.client.Finding;
+import dev.rumor.client.Finding.Severity;
+import dev.rumor.client.Health;
+import dev.rumor.client.protocol.DoctorMapper;
+import dev.rumor.client.text.Quantity;
+import dev.rumor.host.NodeState;
+import dev.rumor.protocol.Status.MemberStatus;
+import dev.rumor.protocol.Status.Reachability;
+import dev.rumor.protocol.cluster.Details;
+import dev.rumor.protocol.cluster.Member;
+import dev.rumor.protocol.liveness.Connectivity;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.version.ClusterVersion;
+import java.lang.module.ModuleDescriptor.Version;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Combines the answers of the members with the member list and the failure detector of this node.
+final class ClusterFindings {
+
+    private static final int MAX_NAMED = 5;
+
+    /// The reply must fit into a frame. The least severe findings are left out.
+    private static final int MAX_FINDINGS = 4_096;
+
+    /// A member cannot notice these problems itself, so other members may state them.
+    private static final Set<String> OBSERVED_KINDS = Set.of("flapping", "duplicate");
+
+    private static final Pattern RELEASE = Pattern.compile("(\\d{1,4})\\.(\\d{1,4})\\.(\\d{1,4})");
+
+    private final NodeState state;
+    private final Map<String, List<Finding>> answers;
+    private final Map<String, MemberStatus> members = new TreeMap<>();
+    private final List<Finding> findings = new ArrayList<>();
+
+    /// @param answers by the name of the member that has answered
+    ClusterFindings(NodeState state, Map<String, List<Finding>> answers) {
+        this.state = state;
+        this.answers = answers;
+        // A member that has just rejoined is listed with two origins.
+        for (MemberStatus each : state.status().members()) {
+            members.merge(each.member().name(), each, (one, other) -> canAnswer(one) ? one : other);
+        }
+    }
+
+    static boolean canAnswer(MemberStatus status) {
+        return status.reachability() != Reachability.ABSENT
+                && !hasStopped(status.member())
+                && !isTooOld(status.member());
+    }
+
+    private static boolean hasStopped(Member member) {
+        return member.details().has(Details.STOPPED) || member.software().endsWith(Member.STOPPED_SUFFIX);
+    }
+
+    private static boolean isTooOld(Member member) {
+        return ClusterVersion.supportedBy(member.software()).isBefore(ClusterVersion.V0_4);
+    }
+
+    DoctorReport report(ClockComparison clocks) {
+        String self = state.settings().name();
+        addAnswers();
+        members.values().forEach(this::addPresence);
+        if (!members.containsKey(self) && !answers.containsKey(self)) {
+            addSilence(self);
+        }
+        state.missingMajority()
+                .ifPresent(problem -> add(
+                        CRITICAL,
+                        "absent",
+                        self,
+                        "as this member sees it, " + problem,
+                        "check the network of this host, or start the others"));
+        state.connectivity().ifPresent(this::addBrokenLinks);
+        addVersions();
+        // The map also measures the clocks of peers that are too old to answer.
+        state.health().map(Health::clockOffsets).orElse(Map.of()).forEach((name, offset) -> {
+            MemberStatus peer = members.get(name);
+            if (peer != null && isTooOld(peer.member())) {
+                clocks.add(name, offset.toMillis(), 0);
+            }
+        });
+        findings.addAll(clocks.findings());
+        findings.sort(Comparator.comparing(Finding::severity).reversed().thenComparing(Finding::member));
+        Set<String> names = new TreeSet<>(members.keySet());
+        names.add(self);
+        return new DoctorReport(findings.stream().limit(MAX_FINDINGS).toList(), names.size(), (int)
+                names.stream().filter(answers::containsKey).count());
+    }
+
+    private void addAnswers() {
+        Map<List<String>, Finding> observed = new LinkedHashMap<>();
+        answers.forEach((name, stated) -> {
+            for (Finding each : stated) {
+                if (each.member().equals(name) && !OBSERVED_KINDS.contains(each.kind())) {
+                    findings.add(each);
+                } else if (each.member().equals(name)) {
+                    observed.put(List.of(each.kind(), name), each);
+                } else if (OBSERVED_KINDS.contains(each.kind()) && members.containsKey(each.member())) {
+                    observed.putIfAbsent(List.of(each.kind(), each.member()), each);
+                }
+            }
+        });
+        findings.addAll(observed.values());
+    }
+
+    private void addPresence(MemberStatus status) {
+        Member member = status.member();
+        String name = member.name();
+        boolean isSilent = !answers.containsKey(name);
+        if (status.reachability() == Reachability.ABSENT) {
+            boolean isReplaceable = member.isEphemeral() || member.details().has(Details.TRANSIENT);
+            String time = Quantity.number(Math.max(1, status.absentNanos() / 1_000_000_000)) + " s";
+            add(
+                    isReplaceable ? WARNING : CRITICAL,
+                    "absent",
+                    name,
+                    (hasStopped(member) ? "it was stopped, and " : "it ") + "has been absent for " + time,
+                    "start its daemon or repair its network, or remove it with 'rumor evict " + name + "'");
+        } else if (isSilent && hasStopped(member)) {
+            add(UNKNOWN, "unknown", name, "its daemon has just stopped", "start it again");
+        } else if (isSilent && isTooOld(member)) {
+            add(UNKNOWN, "unknown", name, "its release cannot report problems", "upgrade it to 0.4 or later");
+        } else if (isSilent) {
+            addSilence(name);
+        }
+    }
+
+    private void addSilence(String name) {
+        add(
+                UNKNOWN,
+                "unknown",
+                name,
+                "it has not answered within " + DoctorMapper.MAX_WAIT.toSeconds() + " s",
+                "check the load and the network of this host, and run 'rumor doctor' there");
+    }
+
+    /// One firewall breaks many links, so each link counts for the end that has more broken ones.
+    private void addBrokenLinks(Connectivity connectivity) {
+        Map<Origin, Long> counts = connectivity.brokenLinks().stream()
+                .flatMap(link -> Stream.of(link.one(), link.other()))
+                .collect(Collectors.groupingBy(end -> end, Collectors.counting()));
+        Map<String, List<String>> unreached = new TreeMap<>();
+        for (Connectivity.BrokenLink link : connectivity.brokenLinks()) {
+            boolean isFirst = counts.getOrDefault(link.one(), 0L) >= counts.getOrDefault(link.other(), 0L);
+            unreached
+                    .computeIfAbsent((isFirst ? link.one() : link.other()).name(), any -> new ArrayList<>())
+                    .add((isFirst ? link.other() : link.one()).name());
+        }
+        unreached.forEach((name, others) -> add(
+                WARNING,
+                "broken_link",
+                name,
+                "it has no link to " + names(others) + ", so records take a detour",
+                "check the firewalls and --advertise of these hosts"));
+    }
+
+    private void addVersions() {
+        String newest = members.values().stream()
+                .map(each -> release(each.member()))
+                .max(Comparator.comparing(Version::parse))
+                .orElse("");
+        members.forEach((name, status) -> {
+            String release = release(status.member());
+            boolean holdsBack = state.status().heldBackBy().contains(name);
+            String effect = "keeps the cluster version at " + state.status().clusterVersion();
+            if (!release.equals(newest)) {
+                add(
+                        WARNING,
+                        "version",
+                        name,
+                        "it runs Rumor " + release + (holdsBack ? ", and " + effect : ""),
+                        "upgrade it to " + newest);
+            } else if (holdsBack) {
+                add(WARNING, "version", name, "it " + effect, "remove --max-cluster-version when the upgrade is final");
+            }
+        });
+    }
+
+    /// Release 0.2 calls itself 0.1.0.
+    private static String release(Member member) {
+        Matcher numbers = RELEASE.matcher(member.software());
+        return numbers.lookingAt() && !numbers.group().equals("0.1.0") ? numbers.group() : "0.2.0";
+    }
+
+    static String names(List<String> all) {
+        return all.stream().sorted().limit(MAX_NAMED).collect(Collectors.joining(", "))
+                + (all.size() > MAX_NAMED ? " and " + (all.size() - MAX_NAMED) + " more" : "");
+    }
+
+    private void add(Severity severity, String kind, String member, String message, String remedy) {
+        findings.add(new Finding(severity, kind, member, message, remedy));
+    }
+}

@@ -1,0 +1,161 @@
+package dev.rumor.doctor;
+
+import static dev.rumor.client.Finding.Severity.CRITICAL;
+import static dev.rumor.client.Finding.Severity.WARNING;
+
+import dev.rumor.client.Finding;
+import dev.rumor.client.Finding.Severity;
+import dev.rumor.client.Health;
+import dev.rumor.host.KeyLimit;
+import dev.rumor.host.NodeState;
+import dev.rumor.host.ProtocolNode;
+import dev.rumor.host.keys.KeyValues;
+import dev.rumor.protocol.Status.LogStatus;
+import dev.rumor.protocol.liveness.Connectivity;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.message.Message.Overdue;
+import dev.rumor.security.NodeSecurity;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The findings that this node contributes to a report. They need only its memory.
+record OwnFindings(ProtocolNode node, KeyValues keys, Optional<NodeSecurity> security) {
+
+    /// Returns the findings about this node first, because an answer has a limited size.
+    List<Finding> find(NodeState state, List<Overdue> overdue, List<Finding> ofFiles) {
+        List<Finding> findings = new ArrayList<>();
+        Optional<Finding> disk = disk(state);
+        Stream.of(
+                        disk,
+                        capacity(state),
+                        recordLog(state),
+                        readiness(state).or(() -> lag(state, overdue)),
+                        undecodable(),
+                        security.flatMap(this::certificate))
+                .flatMap(Optional::stream)
+                .forEach(findings::add);
+        ofFiles.stream()
+                .filter(each -> disk.isEmpty() || !each.kind().equals("disk"))
+                .forEach(findings::add);
+        for (Origin each : state.connectivity().map(Connectivity::flapping).orElse(List.of())) {
+            findings.add(new Finding(
+                    WARNING,
+                    "flapping",
+                    each.name(),
+                    name() + " has lost it several times in the last minutes",
+                    "check the load and the network of this host, or raise --failure-timeout"));
+        }
+        return findings;
+    }
+
+    private Optional<Finding> disk(NodeState state) {
+        String fault = node.knownMembers()
+                .flatMap(all -> all.named(name()))
+                .map(own -> own.details().get("disk"))
+                .orElse("");
+        String remedy = switch (fault) {
+            case "full" -> "free space on the disk of its data directory";
+            case "read-only" -> "repair the file system of its data directory, and mount it for writing";
+            default -> "check the device of its data directory, and the log of the kernel";
+        };
+        return fault.isEmpty()
+                ? Optional.empty()
+                : found(CRITICAL, "disk", "its disk is " + fault + ", so it stores no writes", remedy);
+    }
+
+    private Optional<Finding> capacity(NodeState state) {
+        Health.Keys usage = state.keys().orElseThrow();
+        if (!usage.problem().isEmpty()) {
+            return critical("capacity", usage.problem());
+        }
+        KeyLimit limit = KeyLimit.of(usage);
+        return limit.isNear()
+                ? found(
+                        limit.percent() >= 100 ? CRITICAL : WARNING,
+                        "capacity",
+                        limit.describe(),
+                        "delete keys, or raise this limit; a capacity grows with the heap (-Xmx) and the disk")
+                : Optional.empty();
+    }
+
+    private Optional<Finding> recordLog(NodeState state) {
+        return state.isLogNearlyFull()
+                ? found(
+                        WARNING,
+                        "capacity",
+                        "its record log is " + state.logPercent() + " % full, because other members lack records",
+                        "repair or evict the absent and lagging members, or raise --retain-hard")
+                : Optional.empty();
+    }
+
+    private Optional<Finding> readiness(NodeState state) {
+        if (keys.isReadable(Map.of()) || !state.keys().orElseThrow().problem().isEmpty()) {
+            return Optional.empty();
+        }
+        return keys.whyNotReady()
+                .flatMap(reason -> critical("lagging", String.valueOf(reason.getMessage())))
+                .or(() ->
+                        found(WARNING, "lagging", "it is still loading or copying the keys", "wait, or read its log"));
+    }
+
+    private Optional<Finding> lag(NodeState state, List<Overdue> overdue) {
+        Map<Origin, Long> stored = state.status().logs().stream()
+                .collect(Collectors.toMap(LogStatus::origin, log -> log.stored().number()));
+        List<String> writers = overdue.stream()
+                .filter(each -> stored.getOrDefault(each.origin(), 0L) < each.upTo())
+                .map(each -> each.origin().name())
+                .distinct()
+                .toList();
+        return writers.isEmpty()
+                ? Optional.empty()
+                : found(
+                        WARNING,
+                        "lagging",
+                        "it lacks records of " + ClusterFindings.names(writers) + " that are more than "
+                                + OverdueRecords.MIN_AGE.toSeconds() + " s old",
+                        "check the disk, the load and the network of this host");
+    }
+
+    private Optional<Finding> undecodable() {
+        List<String> writers = keys.stalledOrigins().stream().map(Origin::name).toList();
+        return writers.isEmpty()
+                ? Optional.empty()
+                : found(
+                        CRITICAL,
+                        "version",
+                        "it cannot decode the writes of " + ClusterFindings.names(writers),
+                        "upgrade it");
+    }
+
+    private Optional<Finding> certificate(NodeSecurity credentials) {
+        Instant now = Instant.now();
+        return credentials
+                .expiry()
+                .filter(end -> credentials.expiresSoon(now))
+                .flatMap(end -> found(
+                        end.isBefore(now) ? CRITICAL : WARNING,
+                        "certificate",
+                        "its certificate or that of its authority " + (end.isBefore(now) ? "expired" : "expires")
+                                + " at " + end,
+                        "replace the files of --tls-cert, --tls-key or --tls-ca, without a restart"));
+    }
+
+    /// @param error the text that clients get, in which the solution follows the first semicolon
+    private Optional<Finding> critical(String kind, String error) {
+        String[] parts = error.split("; ", 2);
+        return found(CRITICAL, kind, parts[0], parts.length > 1 ? parts[1] : "read its log");
+    }
+
+    private Optional<Finding> found(Severity severity, String kind, String message, String remedy) {
+        return Optional.of(new Finding(severity, kind, name(), message, remedy));
+    }
+
+    private String name() {
+        return node.settings().name();
+    }
+}

@@ -1,0 +1,78 @@
+package dev.rumor.doctor;
+
+import dev.rumor.client.protocol.DoctorMapper;
+import dev.rumor.protocol.message.Message;
+import dev.rumor.protocol.message.Message.DoctorAnswer;
+import dev.rumor.protocol.message.Message.DoctorQuery;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/// Floods a query over the existing links, and returns each answer on the link from which its query came first (Chang,
+/// "Echo Algorithms", 1982). This needs no new connection, and works in every topology.
+final class QueryRoutes {
+
+    /// Further queries get no answer, so their senders report this member as unknown.
+    static final int MAX_QUERIES = 1_024;
+
+    private static final long OWN = -1;
+
+    private record Source(long link, long nanos) {}
+
+    private final Supplier<List<Long>> links;
+    private final BiConsumer<List<Long>, Message> send;
+    private final LongSupplier clock;
+    private final SequencedMap<Long, Source> sources = new LinkedHashMap<>();
+
+    /// @param links those whose peers know these messages
+    /// @param clock monotonic nanoseconds
+    QueryRoutes(Supplier<List<Long>> links, BiConsumer<List<Long>, Message> send, LongSupplier clock) {
+        this.links = links;
+        this.send = send;
+        this.clock = clock;
+    }
+
+    void start(DoctorQuery query) {
+        expire();
+        sources.put(query.id(), new Source(OWN, clock.getAsLong()));
+        send.accept(links.get(), query);
+    }
+
+    /// Forwards a new query, and returns whether this node has to answer it.
+    boolean accept(long link, DoctorQuery query) {
+        expire();
+        if (sources.size() >= MAX_QUERIES || sources.containsKey(query.id())) {
+            return false;
+        }
+        sources.put(query.id(), new Source(link, clock.getAsLong()));
+        if (query.hopsLeft() > 0) {
+            send.accept(
+                    links.get().stream().filter(each -> each != link).toList(),
+                    new DoctorQuery(query.id(), query.hopsLeft() - 1, query.overdue()));
+        }
+        return true;
+    }
+
+    /// Returns whether the answer belongs to the query of another member.
+    boolean forward(DoctorAnswer answer) {
+        Source source = sources.get(answer.id());
+        if (source == null || source.link == OWN) {
+            return false;
+        }
+        // After a pause, a member repeats a query that the others have forgotten, and the routes can form a cycle.
+        if (answer.hopsLeft() > 0) {
+            send.accept(List.of(source.link), answer.afterHop());
+        }
+        return true;
+    }
+
+    private void expire() {
+        long oldest = clock.getAsLong() - DoctorMapper.MAX_WAIT.toNanos();
+        while (!sources.isEmpty() && sources.firstEntry().getValue().nanos - oldest < 0) {
+            sources.pollFirstEntry();
+        }
+    }
+}
