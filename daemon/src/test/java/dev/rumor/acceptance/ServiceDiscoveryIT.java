@@ -89,8 +89,17 @@ class ServiceDiscoveryIT {
 
         Path file = home.resolve("web/instances");
         String remaining = "server 127.0.0.1:" + second.getAddress().getPort() + ";\n";
+        // nginx rejects both addresses without a query to a name server.
+        String add = "rumor service add web --port 80 ";
+        assertThat(start(web, add + "--id a --address no..name && " + add + "--id b --address ::1%lo")
+                        .exitCode())
+                .isZero();
+        await("warning").until(() -> watch.errorLines().toString().contains("'a' of web at no..name:80, 'b' of web"));
         first.stop(0);
         await("removal").until(() -> Files.readString(file).equals(remaining));
+        assertThat(start(web, "rumor service remove a && rumor service remove b")
+                        .exitCode())
+                .isZero();
 
         long earlierFailures = failures(watch);
         second.stop(0);

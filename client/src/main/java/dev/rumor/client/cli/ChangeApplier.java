@@ -22,6 +22,7 @@ final class ChangeApplier {
     private final Optional<ChangeCommand> command;
     private final Optional<HostResults> results;
     private final Stdio stdio;
+    private final InstanceFallback fallback;
 
     /// The published result of the current change; empty before the first attempt.
     private String published = "";
@@ -41,6 +42,7 @@ final class ChangeApplier {
         this.command = command;
         this.results = results;
         this.stdio = stdio;
+        this.fallback = new InstanceFallback(this::applyPart, HostLookups::unresolved, stdio::printError);
     }
 
     /// Applies the newest state again and again, until the watch ends.
@@ -69,13 +71,39 @@ final class ChangeApplier {
             }
             last = next;
             String result = change(next);
+            InstanceFallback.Result part = result.startsWith(HostResults.FAILED)
+                    ? fallBack(next.instances(), reader)
+                    : InstanceFallback.Result.NONE;
+            if (part.isApplied()) {
+                result = success() + without(part.omitted(), "rejected instance", "rejected instances");
+            }
             boolean isComplete = result.startsWith(HostResults.OK) && target.blockedFiles() == 0;
-            pause = retries && !isComplete
+            pause = (retries && !isComplete) || part.needsRetry()
                     ? Optional.of(pause.map(ChangeApplier::longer).orElse(FIRST_PAUSE))
                     : Optional.empty();
             gate.accept(next, isComplete ? Optional.empty() : Optional.of(reason(result)));
             report(next.id(), result, pause);
         }
+    }
+
+    private InstanceFallback.Result fallBack(InstanceList list, KeyStateReader reader) throws IOException {
+        Optional<String> file =
+                list.lines().isEmpty() || failedKeys.isEmpty() ? Optional.empty() : target.goodText(list.key());
+        return file.isEmpty() ? InstanceFallback.Result.NONE : fallback.apply(list, file.get(), reader::hasNewer);
+    }
+
+    /// Runs the command even for an unchanged file, which shows whether the other instances have caused its failure.
+    private boolean applyPart(InstanceList part) throws IOException {
+        try {
+            target.prepare(KeyState.of(part));
+            target.write();
+            command.orElseThrow().run(failedKeys, stdio::printError);
+        } catch (IOException | RumorException e) {
+            target.restore();
+            return false;
+        }
+        target.commit();
+        return true;
     }
 
     private static String reason(String result) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -27,6 +28,11 @@ interface ChangeTarget {
 
     /// Returns to the last good version. A staged value that the node no longer shows is not a part of it.
     void restore() throws IOException;
+
+    /// The last good content of the file of a key, which is an empty text at first. Empty if there are no files.
+    default Optional<String> goodText(String key) {
+        return Optional.empty();
+    }
 
     /// Undoes the changes that other programs have made to the last good version.
     default void repair() throws IOException {}

@@ -4,6 +4,7 @@ import dev.rumor.client.KeyValue;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.StagedFiles.Version;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -120,6 +121,12 @@ final class KeyFiles implements ChangeTarget, AutoCloseable {
     @Override
     public boolean isUncertain() {
         return wasInterrupted;
+    }
+
+    @Override
+    public Optional<String> goodText(String key) {
+        byte[] good = journal.good.getOrDefault(key.substring(prefix.length()), new byte[0]);
+        return Optional.of(new String(good, StandardCharsets.UTF_8));
     }
 
     @Override

@@ -16,6 +16,7 @@ import java.util.TreeMap;
 /// @param hadKeys whether the watch has received any value; otherwise, the node may have lost its data
 /// @param liveCursor describes these values, also if the watch had no keys
 /// @param withdrawals how often a rollout has withdrawn its values since the watch began
+/// @param instances the lines of the only value, in a watch of a service
 record KeyState(
         String id,
         SortedMap<String, byte[]> values,
@@ -23,7 +24,8 @@ record KeyState(
         String cursor,
         String liveCursor,
         int withdrawals,
-        KeyWrites writes) {
+        KeyWrites writes,
+        InstanceList instances) {
 
     private static final int ID_BYTES = 6;
 
@@ -34,7 +36,7 @@ record KeyState(
             String cursor,
             String liveCursor,
             int withdrawals) {
-        this(id, values, hadKeys, cursor, liveCursor, withdrawals, KeyWrites.NONE);
+        this(id, values, hadKeys, cursor, liveCursor, withdrawals, KeyWrites.NONE, InstanceList.NONE);
     }
 
     static KeyState of(SortedMap<String, KeyValue> keys, boolean hadKeys, String cursor) {
@@ -49,17 +51,20 @@ record KeyState(
     }
 
     KeyState at(String newLiveCursor, int newWithdrawals) {
-        return new KeyState(id, values, hadKeys, cursor, newLiveCursor, newWithdrawals, writes);
+        return new KeyState(id, values, hadKeys, cursor, newLiveCursor, newWithdrawals, writes, instances);
     }
 
     KeyState with(KeyWrites newWrites) {
-        return new KeyState(id, values, hadKeys, cursor, liveCursor, withdrawals, newWrites);
+        return new KeyState(id, values, hadKeys, cursor, liveCursor, withdrawals, newWrites, instances);
     }
 
     /// A state with one value that is not the result of a write.
-    static KeyState ofContent(String key, byte[] value) {
+    static KeyState of(InstanceList instances) {
+        byte[] value = instances.content().getBytes(StandardCharsets.UTF_8);
         String id = HexFormat.of().formatHex(sha256().digest(value), 0, ID_BYTES);
-        return new KeyState(id, Collections.unmodifiableSortedMap(new TreeMap<>(Map.of(key, value))), true, "", "", 0);
+        SortedMap<String, byte[]> values =
+                Collections.unmodifiableSortedMap(new TreeMap<>(Map.of(instances.key(), value)));
+        return new KeyState(id, values, true, "", "", 0, KeyWrites.NONE, instances);
     }
 
     /// After a lost connection, the watch can repeat a state.

@@ -101,6 +101,11 @@ final class KeyStateReader {
         return newest();
     }
 
+    /// Whether the state has changed since it was returned. Call [#next] first.
+    synchronized boolean hasNewer() {
+        return !newest.repeats(returned);
+    }
+
     /// Returns the newest state without waiting. Call [#next] first.
     synchronized KeyState newest() {
         mustRepeat = false;

@@ -8,7 +8,6 @@ import dev.rumor.client.ServiceLimits;
 import dev.rumor.client.ServiceWatch;
 import dev.rumor.client.text.ServiceJson;
 import dev.rumor.client.text.TerminalText;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -79,8 +78,9 @@ final class ServiceWatchOptions {
     }
 
     private String text(List<ServiceInstance> healthy) {
-        String all =
-                healthy.isEmpty() ? "(no healthy instance)" : lines(healthy).collect(Collectors.joining(" "));
+        String all = healthy.isEmpty()
+                ? "(no healthy instance)"
+                : lines(healthy).map(InstanceList.Line::text).collect(Collectors.joining(" "));
         return name + "  " + TerminalText.escape(all);
     }
 
@@ -89,8 +89,7 @@ final class ServiceWatchOptions {
     }
 
     private KeyState state(List<ServiceInstance> all) {
-        String content = lines(select(all)).map(each -> each + "\n").collect(Collectors.joining());
-        return KeyState.ofContent(prefix() + FILE, content.getBytes(StandardCharsets.UTF_8));
+        return KeyState.of(new InstanceList(prefix() + FILE, lines(select(all)).toList()));
     }
 
     private List<ServiceInstance> select(List<ServiceInstance> all) {
@@ -99,8 +98,8 @@ final class ServiceWatchOptions {
                 .toList();
     }
 
-    private Stream<String> lines(List<ServiceInstance> instances) {
+    private Stream<InstanceList.Line> lines(List<ServiceInstance> instances) {
         InstanceLine template = line == null ? new InstanceLine("{endpoint}") : line;
-        return instances.stream().map(template::format);
+        return instances.stream().map(each -> InstanceList.Line.of(each, template));
     }
 }
