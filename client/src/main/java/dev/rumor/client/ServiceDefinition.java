@@ -65,9 +65,10 @@ public final class ServiceDefinition {
         return fields.address;
     }
 
+    /// `0.0.0.0` and `::` become the empty address, because a program that listens on them is reached at its host.
     public ServiceDefinition withAddress(String address) {
         String host = address.isEmpty() ? "" : ServiceLimits.host("the address of a service", address);
-        return with(copy -> copy.address = host);
+        return with(copy -> copy.address = ServiceLimits.isWildcard(host) ? "" : host);
     }
 
     public List<String> tags() {

@@ -45,6 +45,13 @@ public final class ServiceLimits {
     private static final Pattern HOST = Pattern.compile("[\\w.-]{1,253}");
     private static final Pattern HEADER = Pattern.compile("[\\w!#$%&'*+.^`|~-]{1," + MAX_NAME + "}");
 
+    /// Resolvers accept one to four decimal, octal or hexadecimal numbers as an IPv4 address.
+    private static final Pattern IPV4_WILDCARD = Pattern.compile("(0[xX])?0+(\\.(0[xX])?0+){0,3}\\.?");
+
+    /// Of the valid IPv6 addresses, matches `::` and the mapped form of `0.0.0.0`, with any scope.
+    private static final Pattern IPV6_WILDCARD =
+            Pattern.compile("(?i)([0:.]+|[0:]+:ffff:(0+:0+|0+\\.[0.]+)|(0+:){5}ffff:[0:]+)(%.*)?");
+
     private ServiceLimits() {}
 
     public static String serviceName(String name) {
@@ -96,6 +103,13 @@ public final class ServiceLimits {
         require(bare.matches("[\\w:.%]{2,64}"), problem);
         uri("//[" + bare + "]", problem);
         return bare;
+    }
+
+    /// @param host a result of [#host]
+    static boolean isWildcard(String host) {
+        return (host.contains(":") ? IPV6_WILDCARD : IPV4_WILDCARD)
+                .matcher(host)
+                .matches();
     }
 
     /// The messages do not repeat the URL, which can contain a secret.

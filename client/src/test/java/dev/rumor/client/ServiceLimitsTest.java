@@ -24,6 +24,15 @@ class ServiceLimitsTest {
     }
 
     @Test
+    void eachSpellingOfAWildcardMeansTheAddressOfTheMember() {
+        String wildcards = "0.0.0.0 0 0.0 000.000.000.000 0x0 0.0.0.0. :: [::] ::0 0:0:0:0:0:0:0:0000 ::%eth0"
+                + " ::0.0.0.0 ::FFFF:0.0.0.0 ::ffff:0:0 0:0:0:0:0:ffff::";
+        assertThat(wildcards.split(" ")).allMatch(each -> WEB.withAddress(each).equals(WEB));
+        assertThat("10.0.0.0 0.0.0.1 0.example 0.0.0.0.0 ::1 ffff:: ::ffff ::ffff:0 ::ffff:0:0:0 0:ffff::".split(" "))
+                .allMatch(each -> WEB.withAddress(each).address().equals(each));
+    }
+
+    @Test
     void anInvalidValueNamesItsLimit() {
         assertRefused(() -> ServiceDefinition.of("a b", 1), "1 to 128 of");
         assertRefused(() -> ServiceDefinition.of("a", 65_536), "between 0 and 65535");

@@ -1,11 +1,12 @@
 package dev.rumor.dns;
 
 import dev.rumor.api.Catalog;
+import dev.rumor.api.ServiceNames;
+import dev.rumor.api.ServiceNames.Reading;
 import dev.rumor.client.CatalogMember;
 import dev.rumor.client.ServiceInstance;
 import io.netty.handler.codec.dns.DnsRecordType;
 import io.netty.handler.codec.dns.DnsResponseCode;
-import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -112,38 +113,24 @@ final class Zone {
         return ZoneAnswer.nothing(hasChildren, lookup.domain());
     }
 
-    private record Reading(String service, String tag) {}
-
-    /// Names of services and tags can contain dots. The longest name of an existing service counts.
-    private static List<Reading> readings(String subject) {
-        List<Reading> readings = new ArrayList<>();
-        int separator = subject.startsWith("_") ? subject.indexOf("._") : -1;
-        if (separator > 0) {
-            String tag = subject.substring(separator + 2);
-            readings.add(new Reading(subject.substring(1, separator), tag.equals("tcp") ? "" : tag));
-        }
-        readings.add(new Reading(subject, ""));
-        for (int dot = subject.indexOf('.'); dot > 0; dot = subject.indexOf('.', dot + 1)) {
-            readings.add(new Reading(subject.substring(dot + 1), subject.substring(0, dot)));
-        }
-        return readings;
+    private ServiceRecords records(Reading reading) {
+        return reading.service().cached(this, each -> new ServiceRecords(each, datacenter, isPreferred));
     }
 
     private ZoneAnswer service(Lookup lookup, String subject) {
+        List<Reading> readings = ServiceNames.readings(lookup.catalog(), subject);
+        Optional<Reading> chosen = ServiceNames.choose(readings);
+        if (chosen.isPresent()) {
+            ServiceRecords records = records(chosen.get());
+            if (records.tags().contains(chosen.get().tag())) {
+                return ZoneAnswer.of(
+                        records.select(chosen.get().tag(), lookup.type(), lookup.domain()), lookup.domain());
+            }
+        }
         // _TAG is the parent of _NAME._TAG.
         boolean hasChildren = subject.startsWith("_") && !subject.contains("._");
-        for (Reading reading : readings(subject)) {
-            Optional<Catalog.Service> service = lookup.catalog().service(reading.service());
-            if (service.isPresent()) {
-                ServiceRecords records =
-                        service.get().cached(this, each -> new ServiceRecords(each, datacenter, isPreferred));
-                if (records.tags().contains(reading.tag())) {
-                    return ZoneAnswer.of(
-                            records.select(reading.tag(), lookup.type(), lookup.domain()), lookup.domain());
-                }
-                hasChildren |= records.tags().stream().anyMatch(each -> isBelow(each, reading.tag()));
-                break;
-            }
+        for (Reading reading : readings) {
+            hasChildren |= records(reading).tags().stream().anyMatch(each -> isBelow(each, reading.tag()));
         }
         int tag = subject.indexOf("._");
         String parent = tag < 0 ? subject : subject.substring(0, tag);

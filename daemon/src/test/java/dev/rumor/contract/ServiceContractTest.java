@@ -152,6 +152,28 @@ class ServiceContractTest {
     }
 
     @Test
+    void aClientCannotTakeADnsNameOfAnotherService() {
+        client.register(ServiceDefinition.of("app1.db", 80));
+        rumor.register(ServiceDefinition.of("db", 80).withTags(List.of("App", "app1", "v1.app2")))
+                .join();
+        rumor.register(ServiceDefinition.of("my.app", 80)).join();
+        rumor.register(ServiceDefinition.of("_app._x", 80)).join();
+        assertThatThrownBy(() -> client.register(ServiceDefinition.of("app.DB", 80)))
+                .hasMessageContaining("lacks the right 'register' for 'db', which has the DNS name 'app.db.service'");
+        Map.of("v1", "app2.db", "my", "app", "x", "app")
+                .forEach((tag, name) -> assertFails(
+                        ErrorCode.DENIED,
+                        () -> client.register(ServiceDefinition.of(name, 80).withTags(List.of(tag)))));
+
+        for (String ownOrFree : List.of("app1.db", "app2.db")) {
+            client.register(ServiceDefinition.of(ownOrFree, 81));
+            assertThat(client.instances(ownOrFree))
+                    .extracting(ServiceInstance::port)
+                    .containsExactly(81);
+        }
+    }
+
+    @Test
     void aWatchFollowsInstancesAndSeparateChecks() {
         try (ServiceWatch watch = client.watchService("APP-watch")) {
             assertThat(watch.next()).isEmpty();

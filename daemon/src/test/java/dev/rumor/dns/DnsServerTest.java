@@ -59,6 +59,11 @@ class DnsServerTest {
         wEb.SerVice.DC1.Consul     | ANY  | A 192.0.2.1, A 192.0.2.2
         blue.web.service.consul    | A    | A 192.0.2.1
         v1.2.web.service.consul    | A    | A 192.0.2.1
+        v1.3.web.service.consul    | A    | A 192.0.2.1
+        3.web.service.consul       | A    | A 192.0.2.66
+        _blue.web._tcp.consul      | A    | A 192.0.2.66
+        any.service.rumor          | ANY  | A 192.0.2.1
+        any.service.rumor          | SRV  | SRV 1 1 80 n1.node.dc1.rumor.
         _web._tcp.service.consul   | SRV  | SRV 1 5 80 n1.node.dc1.consul., SRV 1 2 80 c0000202.addr.dc1.consul.
         _web._blue.service.rumor   | SRV  | SRV 1 5 80 n1.node.dc1.rumor.
         _web._blue.consul          | SRV  | SRV 1 5 80 n1.node.dc1.consul.

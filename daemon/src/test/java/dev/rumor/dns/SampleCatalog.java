@@ -48,10 +48,18 @@ record SampleCatalog(
         CatalogMember named = member("named", "host.example.org");
         CatalogMember tooLong = member("x".repeat(64), "192.0.2.64");
         List<ServiceInstance> all = new ArrayList<>(List.of(
-                passing(n1, at("web", "").withTags(List.of("Blue", "v1.2")).withWeight(5)),
+                passing(
+                        n1,
+                        at("web", "").withTags(List.of("Blue", "v1.2", "v1.3")).withWeight(5)),
                 instance(n1, at("web", "192.0.2.2").withWeight(5).withWarningWeight(2), CheckStatus.WARNING),
                 instance(n1, at("web", "192.0.2.3").withTags(List.of("red")), CheckStatus.CRITICAL),
                 instance(n1, at("down", ""), CheckStatus.CRITICAL),
+                passing(n1, at("blue.web", "192.0.2.66")),
+                passing(n1, at("red.web", "192.0.2.66")),
+                passing(n1, at("_web._tcp", "192.0.2.66")),
+                passing(n1, at("3.web", "192.0.2.66").withTags(List.of("v1"))),
+                passing(n1, at("any", "0.0.0.0")),
+                passing(n1, at("any", "::")),
                 passing(n1, at("six", "2001:db8::2")),
                 passing(dotted, at("api.shop", "")),
                 passing(named, at("hosted", "")),

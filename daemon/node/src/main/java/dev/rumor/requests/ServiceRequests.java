@@ -3,6 +3,7 @@ package dev.rumor.requests;
 import dev.rumor.api.Catalog;
 import dev.rumor.api.NodeException;
 import dev.rumor.api.Principal;
+import dev.rumor.api.ServiceNames;
 import dev.rumor.api.Services;
 import dev.rumor.api.Session;
 import dev.rumor.client.CheckDefinition;
@@ -31,7 +32,18 @@ record ServiceRequests(NodeRequests parts, Session session, Principal client) im
 
     @Override
     public CompletableFuture<Void> register(ServiceDefinition service, OtherChecks others) {
-        return whenReady(() -> own().register(client.rights(), service, others));
+        return whenReady(() -> checkNames(service).thenCompose(_ -> own().register(client.rights(), service, others)));
+    }
+
+    private CompletableFuture<Void> checkNames(ServiceDefinition service) {
+        if (client.rights().allows(Rights.Action.REGISTER, "")) {
+            return CompletableFuture.allOf();
+        }
+        CompletableFuture<?> known = published().newest().isPresent()
+                ? CompletableFuture.allOf()
+                : published().awaitFirst(client);
+        return known.thenRun(
+                () -> Checks.allow(ServiceNames.denial(published().newest().orElseThrow(), client.rights(), service)));
     }
 
     @Override

@@ -1,0 +1,82 @@
+package dev.rumor.api;
+
+import dev.rumor.client.ServiceDefinition;
+import dev.rumor.client.security.Rights;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Decides to which service a DNS name belongs. Services and tags can contain dots, so `a.b` is both the service
+/// `a.b` and the tag `a` of the service `b`. Names in this class are in lower case, and end before `.service`.
+public final class ServiceNames {
+
+    private static final int MAX_DNS_NAME = 253;
+
+    /// @param tag empty for all instances
+    public record Reading(Catalog.Service service, String tag) {
+
+        /// Critical instances count, because their failure must not send their clients to another service.
+        private boolean isRegistered() {
+            return tag.isEmpty() || service.tags().stream().anyMatch(tag::equalsIgnoreCase);
+        }
+    }
+
+    private ServiceNames() {}
+
+    /// The readings whose service exists, by priority: `_NAME._TAG`, and then the shortest service. A right for a
+    /// prefix allows names with any ending, so a longer name must not hide the tag of a shorter one.
+    public static List<Reading> readings(Catalog catalog, String name) {
+        List<Reading> readings = new ArrayList<>();
+        int separator = name.startsWith("_") ? name.indexOf("._") : -1;
+        if (separator > 0) {
+            String tag = name.substring(separator + 2);
+            add(readings, catalog.service(name.substring(1, separator)), tag.equals("tcp") ? "" : tag);
+        }
+        for (int dot = name.lastIndexOf('.'); dot > 0; dot = name.lastIndexOf('.', dot - 1)) {
+            add(readings, catalog.service(name.substring(dot + 1)), name.substring(0, dot));
+        }
+        add(readings, catalog.service(name), "");
+        return readings;
+    }
+
+    private static void add(List<Reading> readings, Optional<Catalog.Service> service, String tag) {
+        service.ifPresent(each -> readings.add(new Reading(each, tag)));
+    }
+
+    /// The only reading that may answer a query. Its service can lack the tag.
+    public static Optional<Reading> choose(List<Reading> readings) {
+        return readings.stream()
+                .filter(each -> readings.size() == 1 || each.isRegistered())
+                .findFirst();
+    }
+
+    /// Returns a sentence for the user if the instance would give its service a new name that belongs to a service
+    /// which the client may not register.
+    ///
+    /// @param catalog with all services
+    public static Optional<String> denial(Catalog catalog, Rights rights, ServiceDefinition instance) {
+        String own = instance.name();
+        return Stream.concat(
+                        Stream.of(own, "_" + own + "._tcp"),
+                        instance.tags().stream().flatMap(tag -> Stream.of(tag + "." + own, "_" + own + "._" + tag)))
+                .filter(name -> name.length() <= MAX_DNS_NAME)
+                .flatMap(name -> denial(catalog, rights, own, name.toLowerCase(Locale.ROOT)).stream())
+                .findFirst();
+    }
+
+    private static Optional<String> denial(Catalog catalog, Rights rights, String own, String name) {
+        List<Reading> readings = readings(catalog, name);
+        return readings.stream()
+                .flatMap(
+                        each -> rights
+                                .denial(Rights.Action.REGISTER, each.service().name())
+                                .filter(denial -> each.isRegistered())
+                                .stream())
+                .findFirst()
+                .filter(denial -> readings.stream()
+                        .noneMatch(each -> each.service().name().equalsIgnoreCase(own) && each.isRegistered()))
+                .map(denial -> denial + ", which has the DNS name '" + name + ".service'; use another name or tag");
+    }
+}
