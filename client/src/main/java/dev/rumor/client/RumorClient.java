@@ -736,6 +736,14 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
                 request(request, Duration.ZERO, AnsweredCase.STATUS).getStatus());
     }
 
+    /// Returns the present members that have a disk fault or are too small, including the daemon. Daemons report
+    /// them since release 0.4.
+    public List<MemberFault> faults() {
+        ClientRequest.Builder request = ClientRequest.newBuilder().setStatus(StatusRequest.getDefaultInstance());
+        return HealthMapper.faults(
+                request(request, Duration.ZERO, AnsweredCase.STATUS).getStatus());
+    }
+
     /// Returns the versions of the daemon and of its cluster.
     public Versions versions() {
         return VersionExchange.versions(await(requests.call(VersionExchange.request(), Duration.ZERO)), this::members);

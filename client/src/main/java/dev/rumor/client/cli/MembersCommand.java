@@ -6,6 +6,7 @@ import dev.rumor.client.CatalogMember;
 import dev.rumor.client.Health;
 import dev.rumor.client.Member;
 import dev.rumor.client.MemberDiagnosis;
+import dev.rumor.client.MemberFault;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.Versions;
@@ -30,7 +31,8 @@ public final class MembersCommand implements Callable<Integer> {
                 + "rising, because the member runs an older release than another one or has --max-cluster-version.",
         "",
         "With --json, prints an array of objects with the keys name, state, reachability, ephemeral, joined, "
-                + "addresses, version, cluster_version and holds_back, and tags if the member has any.",
+                + "addresses, version, cluster_version and holds_back, and tags if the member has any. A member with "
+                + "a disk fault, or one that is too small, also has the key fault; the table shows it under STATE.",
         "",
         "With NAME, explains why that member is present or absent: which members last heard it and when, the "
                 + "round-trip times, its recent changes, and the pairs of members that cannot connect. With --json, "
@@ -80,15 +82,17 @@ public final class MembersCommand implements Callable<Integer> {
         List<Member> members;
         Versions versions;
         List<CatalogMember> catalog;
+        List<MemberFault> faults;
         try (RumorClient client = node.connect()) {
             members = client.members();
             versions = client.versions();
             catalog = catalog(client);
+            faults = client.faults();
         }
         if (json) {
-            stdio.out().println(JsonFormat.members(members, versions, catalog));
+            stdio.out().println(JsonFormat.members(members, versions, catalog, faults));
         } else {
-            table(members, versions, catalog).print(stdio.out());
+            table(members, versions, catalog, faults).print(stdio.out());
         }
     }
 
@@ -102,7 +106,10 @@ public final class MembersCommand implements Callable<Integer> {
         }
     }
 
-    private static Table table(List<Member> members, Versions versions, List<CatalogMember> catalog) {
+    private static Table table(
+            List<Member> members, Versions versions, List<CatalogMember> catalog, List<MemberFault> faults) {
+        Map<String, String> notes = new HashMap<>();
+        faults.forEach(each -> notes.put(each.member(), ", " + each.description()));
         Map<String, String> tags = new HashMap<>();
         for (CatalogMember each : catalog) {
             each.tags().forEach((name, value) -> tags.merge(each.name(), name + "=" + value, (a, b) -> a + "," + b));
@@ -113,7 +120,7 @@ public final class MembersCommand implements Callable<Integer> {
         for (Member each : members) {
             table.row(
                     each.name(),
-                    each.state() + (each.ephemeral() ? ", ephemeral" : ""),
+                    each.state() + (each.ephemeral() ? ", ephemeral" : "") + notes.getOrDefault(each.name(), ""),
                     each.reachability(),
                     Timestamps.format(each.joined()),
                     each.version(),

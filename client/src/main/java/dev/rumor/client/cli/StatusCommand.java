@@ -1,6 +1,7 @@
 package dev.rumor.client.cli;
 
 import dev.rumor.client.Health;
+import dev.rumor.client.MemberFault;
 import dev.rumor.client.Receipts;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RumorClient;
@@ -9,6 +10,7 @@ import dev.rumor.client.Versions;
 import dev.rumor.client.text.JsonFormat;
 import dev.rumor.client.text.Quantity;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -32,6 +34,7 @@ public final class StatusCommand implements Callable<Integer> {
                 + "keys (an object with count, max_count, bytes, max_bytes, memory, capacity, limited_by and problem), "
                 + "synchronised, out_of_contact_ms (only while no member is connected), clock_offsets_ms and "
                 + "absent_for_ms (objects by member), isolated (at least half of the members are absent), "
+                + "faults (only if members have any: objects with member, disk, too_small and behind_ms), "
                 + "cluster_version and held_back_by (members that keep the cluster version from rising). With "
                 + "ID, the keys are id, stored (number of active members that have stored the record), active (number "
                 + "of active members) and missing (names of the others).",
@@ -68,7 +71,7 @@ public final class StatusCommand implements Callable<Integer> {
             if (record != null) {
                 print(client.receipts(record));
             } else {
-                print(client.status(), client.versions(), client.health());
+                print(client.status(), client.versions(), client.health(), client.faults());
             }
         }
         stdio.out().flush();
@@ -102,15 +105,15 @@ public final class StatusCommand implements Callable<Integer> {
         return String.join(", ", first) + (more > 0 ? " and " + Quantity.number(more) + " more" : "");
     }
 
-    private void print(Status status, Versions versions, Optional<Health> health) {
+    private void print(Status status, Versions versions, Optional<Health> health, List<MemberFault> faults) {
         if (json) {
-            stdio.out().println(JsonFormat.status(status, versions, health));
+            stdio.out().println(JsonFormat.status(status, versions, health, faults));
         } else {
-            printText(status, versions, health);
+            printText(status, versions, health, faults);
         }
     }
 
-    private void printText(Status status, Versions versions, Optional<Health> health) {
+    private void printText(Status status, Versions versions, Optional<Health> health, List<MemberFault> faults) {
         Status.Limits limits = status.limits();
         Table table = new Table()
                 .row("name", status.name())
@@ -134,6 +137,13 @@ public final class StatusCommand implements Callable<Integer> {
             }
             addKeys(table, each.keys());
         });
+        faults.stream()
+                .sorted(Comparator.comparing(each -> !each.member().equals(status.name())))
+                .limit(MAX_NAMED)
+                .forEach(each -> table.row("fault", each.member() + ": " + each.description()));
+        if (faults.size() > MAX_NAMED) {
+            table.row("fault", Quantity.number(faults.size() - MAX_NAMED) + " more members, see 'rumor members'");
+        }
         table.print(stdio.out());
         if (!status.logs().isEmpty()) {
             stdio.out().println("");

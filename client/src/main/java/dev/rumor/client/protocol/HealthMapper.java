@@ -1,10 +1,13 @@
 package dev.rumor.client.protocol;
 
 import dev.rumor.client.Health;
+import dev.rumor.client.MemberFault;
+import dev.rumor.proto.client.v2.FaultReport;
 import dev.rumor.proto.client.v2.HealthReport;
 import dev.rumor.proto.client.v2.KeyUsage;
 import dev.rumor.proto.client.v2.StatusReply;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -39,6 +42,25 @@ public final class HealthMapper {
                 durations(report.getClockOffsetsMsMap()),
                 durations(report.getAbsentForMsMap()),
                 fromProtobuf(report.getKeys())));
+    }
+
+    public static FaultReport toProtobuf(MemberFault fault) {
+        FaultReport.Builder report = FaultReport.newBuilder()
+                .setMember(fault.member())
+                .setDisk(fault.disk())
+                .setTooSmall(fault.tooSmall());
+        fault.behind().ifPresent(time -> report.setBehindMs(time.toMillis()));
+        return report.build();
+    }
+
+    public static List<MemberFault> faults(StatusReply reply) {
+        return reply.getFaultsList().stream()
+                .map(each -> new MemberFault(
+                        each.getMember(),
+                        each.getDisk(),
+                        each.getTooSmall(),
+                        each.hasBehindMs() ? Optional.of(Duration.ofMillis(each.getBehindMs())) : Optional.empty()))
+                .toList();
     }
 
     /// @param millis by the name of the member

@@ -6,6 +6,7 @@ import dev.rumor.client.Health;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.Member;
+import dev.rumor.client.MemberFault;
 import dev.rumor.client.Purged;
 import dev.rumor.client.ReadEvent;
 import dev.rumor.client.Receipts;
@@ -101,16 +102,32 @@ public final class JsonFormat {
     }
 
     public static String members(List<Member> members, Versions versions) {
-        return members(members, versions, List.of());
+        return members(members, versions, List.of(), List.of());
     }
 
     /// @param catalog has the tags of the members; empty if they are unknown
-    public static String members(List<Member> members, Versions versions, List<CatalogMember> catalog) {
+    public static String members(
+            List<Member> members, Versions versions, List<CatalogMember> catalog, List<MemberFault> faults) {
+        Map<String, MemberFault> byName = new HashMap<>();
+        faults.forEach(each -> byName.put(each.member(), each));
         Map<String, Map<String, String>> tags = new HashMap<>();
         catalog.forEach(each -> tags.put(each.name(), each.tags()));
         return JsonObject.array(members.stream()
-                .map(each -> withTags(member(each, versions), tags.getOrDefault(each.name(), Map.of())))
+                .map(each -> {
+                    JsonObject json = withTags(member(each, versions), tags.getOrDefault(each.name(), Map.of()));
+                    MemberFault fault = byName.get(each.name());
+                    return fault == null ? json : json.put("fault", fault(fault));
+                })
                 .toList());
+    }
+
+    public static JsonObject fault(MemberFault fault) {
+        JsonObject json = new JsonObject()
+                .put("member", fault.member())
+                .put("disk", fault.disk())
+                .put("too_small", fault.tooSmall());
+        fault.behind().ifPresent(time -> json.put("behind_ms", time.toMillis()));
+        return json;
     }
 
     private static JsonObject withTags(JsonObject member, Map<String, String> tags) {
@@ -145,7 +162,8 @@ public final class JsonFormat {
         return Release01Client.addFields(json, receipts);
     }
 
-    public static JsonObject status(Status status, Versions versions, Optional<Health> health) {
+    public static JsonObject status(
+            Status status, Versions versions, Optional<Health> health, List<MemberFault> faults) {
         JsonObject json = new JsonObject()
                 .put("name", status.name())
                 .put("cluster", status.cluster())
@@ -161,6 +179,9 @@ public final class JsonFormat {
                 .put("cluster_version", versions.cluster())
                 .put("held_back_by", versions.heldBackBy());
         health.ifPresent(each -> addHealth(json.put("isolated", each.isIsolated(status.members())), each));
+        if (!faults.isEmpty()) {
+            json.put("faults", faults.stream().map(JsonFormat::fault).toList());
+        }
         return Release01Client.addFields(json, status);
     }
 

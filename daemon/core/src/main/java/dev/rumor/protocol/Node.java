@@ -583,6 +583,11 @@ public final class Node implements Links.Listener, Routing.Listener {
         return publisher.isIdle() && sender.isIdle();
     }
 
+    /// The details of this node, even if the cluster version does not allow them in its entry.
+    public Details details() {
+        return presence.details();
+    }
+
     public KnownMembers knownMembers() {
         return new KnownMembers(directory, membership, links);
     }

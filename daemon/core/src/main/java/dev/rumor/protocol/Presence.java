@@ -124,6 +124,10 @@ final class Presence {
         }
     }
 
+    Details details() {
+        return details;
+    }
+
     private Details allowedDetails() {
         return ClusterVersion.V0_2.isBefore(versions.current()) ? details : Details.NONE;
     }

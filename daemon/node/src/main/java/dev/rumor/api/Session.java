@@ -9,6 +9,7 @@ import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.Member;
 import dev.rumor.client.MemberDiagnosis;
+import dev.rumor.client.MemberFault;
 import dev.rumor.client.ReadOptions;
 import dev.rumor.client.Receipts;
 import dev.rumor.client.ReceivedRecord;
@@ -138,6 +139,7 @@ public interface Session {
             List<Member> members,
             Versions versions,
             Health health,
+            List<MemberFault> faults,
             boolean isCaughtUp,
             List<String> lagging,
             Duration lag,

@@ -2,6 +2,7 @@ package dev.rumor.host;
 
 import dev.rumor.client.Health;
 import dev.rumor.client.Health.Keys;
+import dev.rumor.client.MemberFault;
 import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.liveness.Connectivity;
@@ -19,10 +20,21 @@ public record NodeState(
         long records,
         List<String> laggingMembers,
         Optional<Health> health,
-        Optional<Connectivity> connectivity) {
+        Optional<Connectivity> connectivity,
+        List<MemberFault> faults) {
 
-    public NodeState with(Connectivity faults) {
-        return new NodeState(settings, status, records, laggingMembers, health, Optional.of(faults));
+    public NodeState(
+            Settings settings,
+            Status status,
+            long records,
+            List<String> laggingMembers,
+            Optional<Health> health,
+            Optional<Connectivity> connectivity) {
+        this(settings, status, records, laggingMembers, health, connectivity, List.of());
+    }
+
+    public NodeState with(Connectivity links) {
+        return new NodeState(settings, status, records, laggingMembers, health, Optional.of(links), faults);
     }
 
     public Optional<Keys> keys() {

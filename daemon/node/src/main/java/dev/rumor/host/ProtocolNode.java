@@ -7,6 +7,7 @@ import dev.rumor.protocol.Node;
 import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.Signatures;
 import dev.rumor.protocol.Status;
+import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.liveness.Connectivity;
 import dev.rumor.protocol.liveness.Observations;
 import dev.rumor.protocol.log.Origin;
@@ -60,6 +61,10 @@ public class ProtocolNode {
 
     Observations observations(Origin member) {
         return node.observations(member);
+    }
+
+    public Details details() {
+        return node.details();
     }
 
     public boolean isOverloaded() {

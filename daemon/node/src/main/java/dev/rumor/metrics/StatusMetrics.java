@@ -34,6 +34,7 @@ final class StatusMetrics {
     private final CommitLag commitLag;
     private final ClusterVersionMetrics clusterVersion;
     private final KeyMetrics keys;
+    private final FaultMetrics memberFaults;
     private final MultiGauge blockerGauge;
     private Optional<String> blocker = Optional.empty();
     private final Set<String> queueNames = new HashSet<>();
@@ -48,6 +49,7 @@ final class StatusMetrics {
         this.commitLag = new CommitLag(clock);
         this.clusterVersion = new ClusterVersionMetrics(meters);
         this.keys = new KeyMetrics(meters);
+        this.memberFaults = new FaultMetrics(meters);
         blockerGauge = meters.multiGauge(
                 "committed.blocker",
                 "1 for a member that has lacked records of this node for some seconds; absent if there is none.");
@@ -191,6 +193,7 @@ final class StatusMetrics {
         state = newState;
         clusterVersion.update(newState.status());
         keys.update(newState.keys());
+        memberFaults.update(newState);
         queues = newQueues.stream().collect(Collectors.toMap(QueueLevel::name, Function.identity()));
         for (QueueLevel queue : newQueues) {
             String name = queue.name();

@@ -22,6 +22,7 @@ import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.Member;
 import dev.rumor.client.MemberDiagnosis;
+import dev.rumor.client.MemberFault;
 import dev.rumor.client.Purged;
 import dev.rumor.client.ReadEvent;
 import dev.rumor.client.ReadOptions;
@@ -493,6 +494,13 @@ public final class Rumor implements AutoCloseable {
     /// @throws RumorException if the node has stopped
     public Health health() {
         return await(session.overview()).health();
+    }
+
+    /// Returns the present members that have a disk fault or are too small, including this node.
+    ///
+    /// @throws RumorException if the node has stopped
+    public List<MemberFault> faults() {
+        return await(session.overview()).faults();
     }
 
     /// Returns the versions of this node and of its cluster.

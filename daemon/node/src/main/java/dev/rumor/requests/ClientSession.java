@@ -201,6 +201,7 @@ sealed class ClientSession implements Session permits ApplicationSession {
                 ApiMapper.members(state),
                 ApiMapper.versions(state),
                 state.health().orElseThrow(),
+                state.faults(),
                 state.status().isCaughtUp(),
                 state.laggingMembers(),
                 parts.commitLag().update(state),

@@ -226,7 +226,9 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
             case Request.Diagnosis diagnosis ->
                 answerLarge(id, session.diagnose(diagnosis.member()), result -> new Reply.Diagnosis(id, result));
             case Request.Status _ ->
-                overview(id, result -> new Reply.Status(id, result.status(), Optional.of(result.health())));
+                overview(
+                        id,
+                        result -> new Reply.Status(id, result.status(), Optional.of(result.health()), result.faults()));
             case Request.Receipts receipts ->
                 answer(id, session.receipts(receipts.record()), result -> new Reply.Receipts(id, result));
             case Request.Leave leave -> answer(id, session.leave(leave.within()), name -> new Reply.Left(id, name));

@@ -12,6 +12,7 @@ import dev.rumor.host.CommitLag;
 import dev.rumor.host.DropCounter;
 import dev.rumor.host.DropReason;
 import dev.rumor.host.MemberDiagnoses;
+import dev.rumor.host.MemberFaults;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.host.NodeState;
 import dev.rumor.host.PeriodicChecks;
@@ -725,7 +726,8 @@ public final class TcpHost implements NodeLoop {
                 store.recordCount(),
                 node.laggingMembers(),
                 Optional.of(ApiMapper.health(status, keys, options.name())),
-                Optional.empty());
+                Optional.empty(),
+                MemberFaults.of(status, node.details(), keys.contact().clockOffsets(), System.currentTimeMillis()));
     }
 
     @Override

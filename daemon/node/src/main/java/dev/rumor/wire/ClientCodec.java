@@ -317,6 +317,7 @@ public final class ClientCodec {
             case Reply.Status status -> {
                 StatusReply.Builder content = ProtobufMapper.toProtobuf(status.status()).toBuilder();
                 status.health().map(HealthMapper::toProtobuf).ifPresent(content::setHealth);
+                status.faults().stream().map(HealthMapper::toProtobuf).forEach(content::addFaults);
                 message.setStatus(content);
             }
         }

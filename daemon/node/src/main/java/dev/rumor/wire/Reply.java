@@ -8,6 +8,7 @@ import dev.rumor.client.Health;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.Member;
 import dev.rumor.client.MemberDiagnosis;
+import dev.rumor.client.MemberFault;
 import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.Wait;
 import dev.rumor.client.protocol.BackupPart;
@@ -134,10 +135,11 @@ public sealed interface Reply {
 
     record Diagnosis(long id, MemberDiagnosis diagnosis) implements Reply {}
 
-    record Status(long id, dev.rumor.client.Status status, Optional<Health> health) implements Reply {
+    record Status(long id, dev.rumor.client.Status status, Optional<Health> health, List<MemberFault> faults)
+            implements Reply {
 
         public Status(long id, dev.rumor.client.Status status) {
-            this(id, status, Optional.empty());
+            this(id, status, Optional.empty(), List.of());
         }
     }
 }

@@ -28,8 +28,8 @@ final class StatusEndpoint {
                 sessions.of(request).overview(),
                 node -> ApiResponse.encoding(
                         (long) node.status().logs().size() * BatchStream.EVENT_BYTES,
-                        () -> ApiResponse.json(
-                                JsonFormat.status(node.status(), node.versions(), Optional.of(node.health())))));
+                        () -> ApiResponse.json(JsonFormat.status(
+                                node.status(), node.versions(), Optional.of(node.health()), node.faults()))));
     }
 
     ApiResponse members(ApiRequest request) {
@@ -44,7 +44,8 @@ final class StatusEndpoint {
                         session.overview(),
                         node -> ApiResponse.encoding(
                                 (long) node.members().size() * BatchStream.EVENT_BYTES,
-                                () -> ApiResponse.json(JsonFormat.members(node.members(), node.versions(), catalog)))));
+                                () -> ApiResponse.json(
+                                        JsonFormat.members(node.members(), node.versions(), catalog, node.faults())))));
     }
 
     ApiResponse diagnosis(ApiRequest request) {

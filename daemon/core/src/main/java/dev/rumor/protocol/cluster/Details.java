@@ -25,6 +25,13 @@ public record Details(List<String> pairs) {
     /// The member cannot hold the keys of the cluster.
     public static final String TOO_SMALL = "too-small";
 
+    /// The member cannot write to its disk. The value is a [DiskFault#label].
+    public static final String DISK = "disk";
+
+    /// The member has a disk fault, is too small, or still recovers from either, so routes avoid it. The value is the
+    /// time since which it lacks records, in milliseconds since 1970, or 0 if it lacks none.
+    public static final String BEHIND = "behind";
+
     /// The address on which the member serves HTTP. Its host can be a wildcard.
     public static final String HTTP = "http";
 
