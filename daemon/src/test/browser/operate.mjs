@@ -247,9 +247,14 @@ async function aFailingCheckEndsARollout(page) {
   await shows(page, "#failing", MARKUP);
   await page.getByRole("link", { name: "web" }).click();
   await shows(page, "#instances", MARKUP);
+  await page.goto(`${url}#/`);
+  await shows(page, "#findings tr", /limits\/rate.*failed in stage 1/);
+  await shows(page, "#findings tr", /critical\s*web.*1 of 1 instance is critical/);
+  await page.screenshot({ path: `${screenshots}/findings.png` });
 }
 
 await open(url, { viewport: { width: 1100, height: 800 } }, async page => {
+  await shows(page, "#findings", "No findings.");
   await theKeyboardCreatesAKeyAndMarkupStaysText(page);
   await anEditKeepsLineEndingsFlagsAndLifetime(page);
   await binaryValuesAndMixedLineEndingsStayIntact(page);
@@ -271,6 +276,10 @@ await open(`${readOnlyUrl}#/key?name=limits/rate`, { viewport: { width: 375, hei
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 375);
 });
 
-await open(unreadyUrl, {}, page => shows(page, "#summary.bad", /Not ready.*--seeds/));
+await open(unreadyUrl, {}, async page => {
+  await shows(page, "#summary.bad", /Not ready.*--seeds/);
+  await shows(page, "#findings tr", /critical\s*n3.*--seeds/);
+  await shows(page, "#findings tr", /unknown\s*services/);
+});
 
 await browser.close();

@@ -16,6 +16,10 @@ await open({ viewport: { width: 1280, height: 900 } }, async page => {
   assert.equal(await page.locator(".node.absent").count(), 1);
   assert.equal(await page.locator(".link").count(), 4);
   assert.match(await page.locator("#map svg").getAttribute("aria-label"), /n5: absent/);
+  await shows(page, "#findings tr", /critical\s*n5.*absent.*rumor evict n5/);
+  await shows(page, "#findings", "4 of 5 members answered");
+  const top = async selector => (await page.locator(selector).boundingBox()).y;
+  assert.ok(await top("#findings") < await top("#broadcast-form"));
 
   // Most programs receive events with `onmessage`.
   assert.equal(await page.evaluate(() => new Promise(received => {
@@ -102,6 +106,7 @@ await open({ viewport: { width: 1280, height: 900 }, colorScheme: "dark" }, asyn
 
 await open({ viewport: { width: 375, height: 740 }, deviceScaleFactor: 2, isMobile: true, hasTouch: true }, async page => {
   await shows(page, "#summary", "n5 is absent");
+  await shows(page, "#findings tr", "rumor evict n5");
   const [pageWidth, screenWidth] = await page.evaluate(() => [document.documentElement.scrollWidth, innerWidth]);
   assert.ok(pageWidth <= screenWidth, `the page is ${pageWidth} pixels wide, the screen ${screenWidth}`);
   await page.fill("#payload", "from a phone");

@@ -26,6 +26,7 @@ await signIn(token);
 await shows("#self", "n1");
 await page.reload();
 await shows("#tail", "lacks the right 'read'");
+await shows("#findings", /1 of 1 member answered.*can hide rollouts and services/);
 assert.equal(await page.locator("#broadcast-form").count(), 0);
 await page.goto(`${url}#/services`);
 await shows("#services", "discover");

@@ -11,6 +11,7 @@ import dev.rumor.client.Health;
 import dev.rumor.client.protocol.DoctorMapper;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.host.NodeState;
+import dev.rumor.protocol.Duplicate;
 import dev.rumor.protocol.Status.MemberStatus;
 import dev.rumor.protocol.Status.Reachability;
 import dev.rumor.protocol.cluster.Details;
@@ -21,7 +22,6 @@ import dev.rumor.protocol.version.ClusterVersion;
 import java.lang.module.ModuleDescriptor.Version;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -39,9 +39,6 @@ final class ClusterFindings {
 
     /// The reply must fit into a frame. The least severe findings are left out.
     private static final int MAX_FINDINGS = 4_096;
-
-    /// A member cannot notice these problems itself, so other members may state them.
-    private static final Set<String> OBSERVED_KINDS = Set.of("flapping", "duplicate");
 
     private static final Pattern RELEASE = Pattern.compile("(\\d{1,4})\\.(\\d{1,4})\\.(\\d{1,4})");
 
@@ -89,6 +86,7 @@ final class ClusterFindings {
                         "as this member sees it, " + problem,
                         "check the network of this host, or start the others"));
         state.connectivity().ifPresent(this::addBrokenLinks);
+        Duplicate.in(state.status()).forEach(this::addDuplicate);
         addVersions();
         // The map also measures the clocks of peers that are too old to answer.
         state.health().map(Health::clockOffsets).orElse(Map.of()).forEach((name, offset) -> {
@@ -105,20 +103,29 @@ final class ClusterFindings {
                 names.stream().filter(answers::containsKey).count());
     }
 
+    /// A member speaks only for itself, except that it cannot notice its own flapping.
     private void addAnswers() {
-        Map<List<String>, Finding> observed = new LinkedHashMap<>();
+        Map<String, Finding> flapping = new TreeMap<>();
         answers.forEach((name, stated) -> {
             for (Finding each : stated) {
-                if (each.member().equals(name) && !OBSERVED_KINDS.contains(each.kind())) {
+                if (each.member().equals(name)) {
                     findings.add(each);
-                } else if (each.member().equals(name)) {
-                    observed.put(List.of(each.kind(), name), each);
-                } else if (OBSERVED_KINDS.contains(each.kind()) && members.containsKey(each.member())) {
-                    observed.putIfAbsent(List.of(each.kind(), each.member()), each);
+                } else if (each.kind().equals("flapping") && members.containsKey(each.member())) {
+                    flapping.putIfAbsent(each.member(), each);
                 }
             }
         });
-        findings.addAll(observed.values());
+        findings.addAll(flapping.values());
+    }
+
+    private void addDuplicate(Duplicate copy) {
+        add(
+                CRITICAL,
+                "duplicate",
+                copy.name(),
+                "it runs at " + copy.memberAddress() + ", and a copy at " + copy.address() + " was refused",
+                "stop the copy, and run 'rumor data new-identity NAME' there, or 'rumor data take-over' if it is the"
+                        + " real one");
     }
 
     private void addPresence(MemberStatus status) {

@@ -74,7 +74,9 @@ record OwnFindings(ProtocolNode node, KeyValues keys, Optional<NodeSecurity> sec
             return critical("capacity", usage.problem());
         }
         KeyLimit limit = KeyLimit.of(usage);
-        return limit.isNear()
+        // The member that sets the limit reports it.
+        boolean isOwn = !limit.isCapacity() || usage.limitedBy().equals(name());
+        return limit.isNear() && isOwn
                 ? found(
                         limit.percent() >= 100 ? CRITICAL : WARNING,
                         "capacity",

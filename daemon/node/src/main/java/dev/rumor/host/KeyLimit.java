@@ -7,8 +7,9 @@ import org.jspecify.annotations.NullMarked;
 /// The limit that the keys of a node reach first.
 ///
 /// @param name with its value, for people
+/// @param isCapacity whether the limit belongs to [Health.Keys#limitedBy], and is no setting of this node
 @NullMarked
-public record KeyLimit(long percent, String name) {
+public record KeyLimit(long percent, String name, boolean isCapacity) {
 
     private static final int WARN_PERCENT = 80;
 
@@ -17,12 +18,14 @@ public record KeyLimit(long percent, String name) {
         long ofBytes = 100 * keys.bytes() / keys.maxBytes();
         long ofMemory = 100 * keys.memory() / keys.capacity();
         if (ofCount >= Math.max(ofBytes, ofMemory)) {
-            return new KeyLimit(ofCount, "--max-keys (" + Quantity.number(keys.maxCount()) + ")");
+            return new KeyLimit(ofCount, "--max-keys (" + Quantity.number(keys.maxCount()) + ")", false);
         }
         return ofBytes >= ofMemory
-                ? new KeyLimit(ofBytes, "--max-keys-bytes (" + Quantity.bytes(keys.maxBytes()) + ")")
+                ? new KeyLimit(ofBytes, "--max-keys-bytes (" + Quantity.bytes(keys.maxBytes()) + ")", false)
                 : new KeyLimit(
-                        ofMemory, "the capacity of " + keys.limitedBy() + " (" + Quantity.bytes(keys.capacity()) + ")");
+                        ofMemory,
+                        "the capacity of " + keys.limitedBy() + " (" + Quantity.bytes(keys.capacity()) + ")",
+                        true);
     }
 
     public boolean isNear() {

@@ -7,6 +7,7 @@ import dev.rumor.client.CheckStatus;
 import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.text.ServiceJson;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -27,14 +28,22 @@ final class CatalogSummary {
                 Stream.concat(ofMembers, ofInstances).limit(MAX_ROWS + 1).toList();
         return new JsonObject()
                 .put("isolated", catalog.isIsolated())
-                .put(
-                        "services",
-                        catalog.services().stream()
-                                .limit(MAX_ROWS)
-                                .map(CatalogSummary::counts)
-                                .toList())
+                .put("services", listed(catalog).map(CatalogSummary::counts).toList())
                 .put("failing", failing.stream().limit(MAX_ROWS).toList())
                 .put("truncated", Math.max(catalog.services().size(), failing.size()) > MAX_ROWS);
+    }
+
+    /// A list that is cut must not hide the failing services.
+    private static Stream<Catalog.Service> listed(Catalog catalog) {
+        if (catalog.services().size() <= MAX_ROWS) {
+            return catalog.services().stream();
+        }
+        Predicate<Catalog.Service> fails =
+                service -> service.instances().stream().anyMatch(each -> each.status() == CheckStatus.CRITICAL);
+        return Stream.concat(
+                        catalog.services().stream().filter(fails),
+                        catalog.services().stream().filter(fails.negate()))
+                .limit(MAX_ROWS);
     }
 
     private static Stream<JsonObject> failing(CatalogMember member, List<CheckState> checks) {

@@ -16,6 +16,9 @@ export function useAccess() {
     ...access,
     mayBroadcast: !access.read_only && has("write", () => true),
     mayGet: key => has("get", subject => key.startsWith(subject)),
+    mayGetAny: has("get", () => true),
+    mayDiscoverAny: has("discover", () => true),
+    mayDiscoverAll: has("discover", subject => subject === ""),
     mayChange,
     mayCreateIn: prefix => [prefix, ...access.rights.map(rule => rule.subject)].some(key => key.startsWith(prefix) && mayChange(key)),
   };

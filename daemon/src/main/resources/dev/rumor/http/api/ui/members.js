@@ -9,10 +9,18 @@ const COLUMNS = ["Name", "State", "Reachability", "Addresses", "Tags", "Version"
 
 const MemberLink = ({ name }) => html`<a href=${link("member", { name })}>${name}</a>`;
 
+function describeFault({ disk, too_small, behind_ms }) {
+  const cause = [disk && `disk ${disk}`, too_small && "heap too small"].filter(Boolean).join(" and ") || "catching up";
+  return behind_ms === undefined ? cause : `${cause}, ${behind_ms ? formatDuration(behind_ms) : "not"} behind`;
+}
+
 const row = member => html`
   <tr key=${member.name}>
     <td><${MemberLink} name=${member.name} /></td>
-    <td class="soft">${member.state}${member.ephemeral && ", ephemeral"}</td>
+    <td class="soft">
+      ${member.state}${member.ephemeral && ", ephemeral"}
+      ${member.fault && html`<p class="bad small">${describeFault(member.fault)}</p>`}
+    </td>
     <td>
       <${Badge} state=${describeMember(member)} />
       ${member.lagging && html`<p class="warm small">lacks records of this node</p>`}
@@ -22,16 +30,17 @@ const row = member => html`
     <td>${member.version}${member.holds_back && html`<p class="warm small">holds back the cluster version</p>`}</td>
   </tr>`;
 
-const words = member => [member.name, member.state, describeMember(member), member.version, ...member.addresses, ...pairs(member.tags)];
+const words = member => [member.name, member.state, describeMember(member), member.fault && describeFault(member.fault),
+  member.version, ...member.addresses, ...pairs(member.tags)];
 
 const byName = new Intl.Collator("en", { numeric: true }).compare;
 const isAbsent = member => member.reachability === "absent";
-const absentFirst = (a, b) => isAbsent(b) - isAbsent(a) || byName(a.name, b.name);
+const faultsFirst = (a, b) => isAbsent(b) - isAbsent(a) || !a.fault - !b.fault || byName(a.name, b.name);
 
 export function Members() {
   const result = usePoll(() => call("v1/members"), []);
   const lagging = new Set(useCluster()?.members.filter(each => each.lagging).map(each => each.name));
-  const members = result.data?.map(each => ({ ...each, lagging: lagging.has(each.name) })).sort(absentFirst);
+  const members = result.data?.map(each => ({ ...each, lagging: lagging.has(each.name) })).sort(faultsFirst);
   return html`
     <${Card} id="members" title="Members"
         aside=${members && html`<p>${plural(members.length, "member")}, cluster version ${members[0]?.cluster_version}</p>`}>

@@ -1,6 +1,7 @@
-// The first view: the members, the records, and how fast the records spread.
+// The first view: the findings, the members, the records, and how fast the records spread.
 import { useAccess } from "./access.js";
 import { useCluster } from "./cluster.js";
+import { Findings } from "./findings.js";
 import { ClusterMap } from "./map.js";
 import { Delivery, Rate, Spread } from "./plots.js";
 import { Broadcast, Records } from "./records.js";
@@ -10,6 +11,7 @@ export function Overview() {
   const cluster = useCluster(), { mayBroadcast } = useAccess();
   return cluster && html`
     <div class="overview">
+      <${Findings} />
       <${ClusterMap} cluster=${cluster} />
       <div class="side">${mayBroadcast && html`<${Broadcast} />`}<${Records} count=${cluster.records} /></div>
       ${cluster.receipts && html`<${Spread} />`}

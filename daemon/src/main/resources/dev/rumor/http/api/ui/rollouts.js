@@ -19,7 +19,7 @@ const COMMANDS = {
 
 const path = id => `v1/rollouts/${encodeURIComponent(id)}`;
 
-function title({ keys, hidden_keys }) {
+export function rolloutTitle({ keys, hidden_keys }) {
   const names = keys.slice(0, MAX_NAMED_KEYS).map(key => html`<${KeyName} name=${key} />`), more = keys.length - names.length;
   const parts = [...names, more && plural(more, "more key"), hidden_keys && plural(hidden_keys, "hidden key")];
   return parts.filter(Boolean).map((part, k) => [k > 0 && ", ", part]);
@@ -31,7 +31,7 @@ const ending = ({ state }) => state === "completed"
 
 const rolloutRow = rollout => html`
   <tr key=${rollout.id}>
-    <td><a href=${link("rollout", { id: rollout.id })}>${title(rollout)}</a><p class="soft small">${rollout.message}</p></td>
+    <td><a href=${link("rollout", { id: rollout.id })}>${rolloutTitle(rollout)}</a><p class="soft small">${rollout.message}</p></td>
     <td><${Badge} state=${rollout.state} /></td>
     <td>stage ${rollout.stage} of ${rollout.stages.length}</td>
     <td><${Author} of=${rollout} /></td>
@@ -121,7 +121,7 @@ export function Rollout({ query: { id = "" } }) {
   }
   return html`
     <div class="row">
-      <h2 class="heading"><a href=${link("rollouts")}>Rollouts</a><span class="soft"> / </span>${title(rollout)}</h2>
+      <h2 class="heading"><a href=${link("rollouts")}>Rollouts</a><span class="soft"> / </span>${rolloutTitle(rollout)}</h2>
       <div class="row">
         <${Reveal} isShown=${isShown} onChange=${setShown} />
         ${mayControl && html`

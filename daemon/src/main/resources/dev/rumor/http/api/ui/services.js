@@ -33,7 +33,7 @@ export function Services() {
   const { services, failing, isolated, truncated } = result.data ?? {};
   return html`
     ${isolated && html`<p class="notice warm">This node is isolated, so the health can be outdated.</p>`}
-    ${truncated && html`<p class="notice warm">This page lists only the first 500 services and failing checks.</p>`}
+    ${truncated && html`<p class="notice warm">This page lists only 500 services and 500 failing checks.</p>`}
     <${Card} id="services" title="Services">
       <${Pending} of=${result} />
       ${services && html`
