@@ -91,6 +91,18 @@ class DashboardIT {
         browser.check("operate.mjs", url(server), SCREENSHOTS, url(readOnly), url(unready));
     }
 
+    @Test
+    void aSickMemberIsNamedWithItsCause() throws Exception {
+        Browser browser = Browser.required();
+        DaemonNode server = start("n1", Map.of("http", "127.0.0.1:0", "ignore-capacity-of", "n2"));
+        start("n2", Map.of("seeds", server.rumor().address().toString(), "key-capacity", "16KiB"));
+        await().until(() -> TestNodes.seesCompleteCluster(server.rumor(), 2));
+        setKeys(server.rumor());
+        Files.createDirectories(SCREENSHOTS);
+
+        browser.check("sick-member.mjs", url(server), SCREENSHOTS);
+    }
+
     private void writeOnSecondNodeWhileFirstIsStopped() throws IOException {
         DaemonNode first = start("n1", Map.of());
         DaemonNode second = start("n2", Map.of("seeds", first.rumor().address().toString()));

@@ -87,6 +87,10 @@ final class ClusterFindings {
                         "check the network of this host, or start the others"));
         state.connectivity().ifPresent(this::addBrokenLinks);
         Duplicate.in(state.status()).forEach(this::addDuplicate);
+        state.faults().stream()
+                .filter(each -> !answers.containsKey(each.member()))
+                .map(OwnFindings::of)
+                .forEach(findings::add);
         addVersions();
         // The map also measures the clocks of peers that are too old to answer.
         state.health().map(Health::clockOffsets).orElse(Map.of()).forEach((name, offset) -> {

@@ -62,7 +62,7 @@ public final class Doctor {
 
     public Doctor(Host host, KeyValues keys, Optional<NodeSecurity> security, Optional<Path> dataDir) {
         this.host = host;
-        this.own = new OwnFindings(host.node(), keys, security);
+        this.own = new OwnFindings(host.node().settings().name(), keys, security);
         this.files = new HostFiles(host.node().settings().name(), dataDir, security.map(NodeSecurity::secretFile));
         this.routes = new QueryRoutes(() -> members().linksSince(ClusterVersion.V0_4), host.send(), System::nanoTime);
     }

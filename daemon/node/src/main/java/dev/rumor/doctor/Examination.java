@@ -144,6 +144,9 @@ final class Examination {
         boolean hasAskedForAll = overdue.entrySet().stream()
                 .allMatch(each -> round.query.overdue().contains(new Overdue(each.getKey(), each.getValue())));
         if (rounds.size() == 1 && !(round.awaited.isEmpty() && hasAskedForAll)) {
+            if (!hasAskedForAll) {
+                answers.clear(); // they do not show whether their members lag
+            }
             startRound(!round.awaited.isEmpty(), DoctorMapper.MAX_WAIT);
         } else {
             done.accept(new ClusterFindings(host.state().get(), answers).report(clocks));

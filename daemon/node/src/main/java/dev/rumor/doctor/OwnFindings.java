@@ -6,9 +6,9 @@ import static dev.rumor.client.Finding.Severity.WARNING;
 import dev.rumor.client.Finding;
 import dev.rumor.client.Finding.Severity;
 import dev.rumor.client.Health;
+import dev.rumor.client.MemberFault;
 import dev.rumor.host.KeyLimit;
 import dev.rumor.host.NodeState;
-import dev.rumor.host.ProtocolNode;
 import dev.rumor.host.keys.KeyValues;
 import dev.rumor.protocol.Status.LogStatus;
 import dev.rumor.protocol.liveness.Connectivity;
@@ -24,19 +24,27 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The findings that this node contributes to a report. They need only its memory.
-record OwnFindings(ProtocolNode node, KeyValues keys, Optional<NodeSecurity> security) {
+record OwnFindings(String name, KeyValues keys, Optional<NodeSecurity> security) {
 
     /// Returns the findings about this node first, because an answer has a limited size.
     List<Finding> find(NodeState state, List<Overdue> overdue, List<Finding> ofFiles) {
         List<Finding> findings = new ArrayList<>();
-        Optional<Finding> disk = disk(state);
-        Stream.of(
-                        disk,
-                        capacity(state),
-                        recordLog(state),
-                        readiness(state).or(() -> lag(state, overdue)),
-                        undecodable(),
-                        security.flatMap(this::certificate))
+        Optional<MemberFault> fault = state.faults().stream()
+                .filter(each -> each.member().equals(name))
+                .findAny();
+        Optional<Finding> disk = fault.filter(each -> !each.disk().isEmpty()).map(OwnFindings::of);
+        String shortage = state.keys().orElseThrow().problem();
+        // A fault also causes a lag, and a full disk lowers the capacity. Their remedies would mislead.
+        if (!shortage.isEmpty()) {
+            critical("capacity", shortage).ifPresent(findings::add);
+        } else if (disk.isEmpty()) {
+            keyLimit(state).ifPresent(findings::add);
+            readiness()
+                    .or(() -> fault.map(OwnFindings::of))
+                    .or(() -> lag(state, overdue))
+                    .ifPresent(findings::add);
+        }
+        Stream.of(disk, recordLog(state), undecodable(), security.flatMap(this::certificate))
                 .flatMap(Optional::stream)
                 .forEach(findings::add);
         ofFiles.stream()
@@ -47,35 +55,31 @@ record OwnFindings(ProtocolNode node, KeyValues keys, Optional<NodeSecurity> sec
                     WARNING,
                     "flapping",
                     each.name(),
-                    name() + " has lost it several times in the last minutes",
+                    name + " has lost it several times in the last minutes",
                     "check the load and the network of this host, or raise --failure-timeout"));
         }
         return findings;
     }
 
-    private Optional<Finding> disk(NodeState state) {
-        String fault = node.knownMembers()
-                .flatMap(all -> all.named(name()))
-                .map(own -> own.details().get("disk"))
-                .orElse("");
-        String remedy = switch (fault) {
+    static Finding of(MemberFault fault) {
+        if (fault.disk().isEmpty()) {
+            return fault.tooSmall()
+                    ? new Finding(CRITICAL, "capacity", fault.member(), fault.description(), "raise its heap (-Xmx)")
+                    : new Finding(WARNING, "lagging", fault.member(), fault.description(), "wait, or read its log");
+        }
+        String remedy = switch (fault.disk()) {
             case "full" -> "free space on the disk of its data directory";
             case "read-only" -> "repair the file system of its data directory, and mount it for writing";
             default -> "check the device of its data directory, and the log of the kernel";
         };
-        return fault.isEmpty()
-                ? Optional.empty()
-                : found(CRITICAL, "disk", "its disk is " + fault + ", so it stores no writes", remedy);
+        return new Finding(CRITICAL, "disk", fault.member(), fault.description(), remedy);
     }
 
-    private Optional<Finding> capacity(NodeState state) {
+    private Optional<Finding> keyLimit(NodeState state) {
         Health.Keys usage = state.keys().orElseThrow();
-        if (!usage.problem().isEmpty()) {
-            return critical("capacity", usage.problem());
-        }
         KeyLimit limit = KeyLimit.of(usage);
         // The member that sets the limit reports it.
-        boolean isOwn = !limit.isCapacity() || usage.limitedBy().equals(name());
+        boolean isOwn = !limit.isCapacity() || usage.limitedBy().equals(name);
         return limit.isNear() && isOwn
                 ? found(
                         limit.percent() >= 100 ? CRITICAL : WARNING,
@@ -95,8 +99,8 @@ record OwnFindings(ProtocolNode node, KeyValues keys, Optional<NodeSecurity> sec
                 : Optional.empty();
     }
 
-    private Optional<Finding> readiness(NodeState state) {
-        if (keys.isReadable(Map.of()) || !state.keys().orElseThrow().problem().isEmpty()) {
+    private Optional<Finding> readiness() {
+        if (keys.isReadable(Map.of())) {
             return Optional.empty();
         }
         return keys.whyNotReady()
@@ -154,10 +158,6 @@ record OwnFindings(ProtocolNode node, KeyValues keys, Optional<NodeSecurity> sec
     }
 
     private Optional<Finding> found(Severity severity, String kind, String message, String remedy) {
-        return Optional.of(new Finding(severity, kind, name(), message, remedy));
-    }
-
-    private String name() {
-        return node.settings().name();
+        return Optional.of(new Finding(severity, kind, name, message, remedy));
     }
 }

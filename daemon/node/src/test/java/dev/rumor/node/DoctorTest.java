@@ -8,6 +8,7 @@ import dev.rumor.client.DoctorReport;
 import dev.rumor.client.Finding;
 import dev.rumor.client.Finding.Severity;
 import dev.rumor.protocol.Settings;
+import dev.rumor.protocol.cluster.Details;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -66,6 +67,17 @@ class DoctorTest {
         n1.set("large", new byte[90_000]).join();
 
         awaitOnlyFinding(n1, "capacity", "n2");
+    }
+
+    @Test
+    void aDiskFaultIsNamedOnEveryHostUntilItEnds() throws IOException {
+        Rumor sick = nodes.startThree().getLast();
+
+        sick.host().setDetail(Details.DISK, "read-only");
+        nodes.all().forEach(each -> awaitOnlyFinding(each, "disk", "n3"));
+
+        sick.host().setDetail(Details.DISK, "");
+        await().until(() -> sick.doctor().status() == Severity.OK);
     }
 
     private static void awaitOnlyFinding(Rumor asked, String kind, String member) {

@@ -1,0 +1,37 @@
+package dev.rumor.doctor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rumor.client.Finding;
+import dev.rumor.host.NodeState;
+import dev.rumor.node.Rumor;
+import dev.rumor.node.TestNodes;
+import dev.rumor.protocol.Status.LogStatus;
+import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.message.Message.Overdue;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class OwnFindingsTest {
+
+    @Test
+    void aNodeLagsOnlyIfItLacksAnOverdueRecord() throws Exception {
+        try (TestNodes nodes = new TestNodes()) {
+            Rumor node = nodes.start("n1").ready().join();
+            node.set("key", new byte[1]).join();
+            NodeState state = node.host().state().join();
+            LogStatus log = state.status().logs().getFirst();
+            List<Overdue> overdue =
+                    List.of(new Overdue(log.origin(), log.stored().number()), new Overdue(new Origin("n2", 1), 1));
+            OwnFindings own = new OwnFindings("n1", node.host().api().keys(), Optional.empty());
+
+            assertThat(node.host()
+                            .loop()
+                            .submit(() -> own.find(state, overdue, List.of()))
+                            .get())
+                    .extracting(Finding::message)
+                    .containsExactly("it lacks records of n2 that are more than 10 s old");
+        }
+    }
+}
