@@ -5,7 +5,6 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
-import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.encoder.Encoder;
 import ch.qos.logback.core.encoder.EncoderBase;
 import dev.rumor.client.text.JsonObject;
@@ -34,10 +33,11 @@ final class Logging {
     static void start(LogLineFormat format, Level level) {
         LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
         context.reset();
-        ConsoleAppender<ILoggingEvent> console = new ConsoleAppender<>();
+        LogOutput console = new LogOutput(encoder(format, context), line -> {
+            System.err.writeBytes(line);
+            System.err.flush();
+        });
         console.setContext(context);
-        console.setTarget("System.err");
-        console.setEncoder(encoder(format, context));
         console.start();
         Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
         root.setLevel(level);

@@ -10,6 +10,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.TimeZone;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
 
 class LoggingTest {
@@ -47,6 +49,27 @@ class LoggingTest {
         String line = line(LogLineFormat.JSON, new IllegalStateException(CONTROL_CHARACTERS));
         assertThat(line).matches("[^\\p{Cc}]+\n");
         assertThat(new ObjectMapper().readTree(line).get("message").asText()).isEqualTo(CONTROL_CHARACTERS);
+    }
+
+    @Test
+    void aBlockedOutputBlocksNoCallerAndReportsTheDroppedLines() throws InterruptedException {
+        CompletableFuture<Void> disk = new CompletableFuture<>();
+        LinkedBlockingQueue<String> lines = new LinkedBlockingQueue<>();
+        LogOutput output = new LogOutput(Logging.encoder(LogLineFormat.TEXT, context), line -> {
+            disk.join();
+            lines.add(new String(line, UTF_8));
+        });
+        output.setContext(context);
+        output.start();
+        String text = "x".repeat(LogOutput.MAX_QUEUED_BYTES / 2);
+        for (int k = 0; k < 5; k++) {
+            output.doAppend(new LoggingEvent("", context.getLogger("rumor"), Level.WARN, text + k, null, null));
+        }
+        disk.complete(null);
+        assertThat(lines.take()).endsWith("x0\n");
+        assertThat(lines.take()).endsWith("x1\n");
+        assertThat(lines.take()).contains("dropped 3 log lines");
+        output.stop();
     }
 
     private String line(LogLineFormat format, Throwable thrown) {

@@ -194,7 +194,9 @@ final class PowerLossTrial implements Callable<Integer> {
             for (Map<Path, ByteBuffer> again = readStore(); !again.equals(files); again = readStore()) {
                 files = again; // a commit has changed the files while they were read
             }
-            host.ended().exceptionally(stopped -> null).join();
+            host.closeWithFailure("the power has failed")
+                    .exceptionally(stopped -> null)
+                    .join();
             if (!completesCommit) {
                 for (Map.Entry<Path, ByteBuffer> each : files.entrySet()) {
                     Files.write(each.getKey(), each.getValue().array());

@@ -1,5 +1,6 @@
 package dev.rumor.protocol;
 
+import dev.rumor.protocol.cluster.DiskFault;
 import dev.rumor.protocol.cluster.Entry;
 import dev.rumor.protocol.health.HealthNotice;
 import dev.rumor.protocol.log.Gap;
@@ -147,7 +148,13 @@ public sealed interface Event {
     /// Replaces the notice of this node. Other members receive it from the cluster version 0.4 on.
     record HealthChanged(HealthNotice notice) implements Event {}
 
-    /// The store cannot write any more.
+    /// A write has failed, or writes succeed again. The store keeps the failed writes, and repeats them.
+    ///
+    /// @param isLog false for the store of the keys, which a write does not need
+    /// @param reason a sentence for clients; empty without a fault
+    record DiskChanged(boolean isLog, DiskFault fault, String reason) implements Event {}
+
+    /// The store cannot continue, for example after an internal error.
     ///
     /// @param reason a sentence
     record StoreFailed(String reason) implements Event {}

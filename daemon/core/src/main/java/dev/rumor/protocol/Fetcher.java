@@ -303,6 +303,11 @@ final class Fetcher {
         return position(key).number() >= request.target;
     }
 
+    /// Whether this node lacks records that a peer can provide.
+    boolean isFetching() {
+        return requests.values().stream().anyMatch(request -> !request.lacksSource);
+    }
+
     /// Whether this node has requested records of this origin from the peer.
     boolean hasRequested(Link link, Origin origin) {
         return !requests.isEmpty()
@@ -521,6 +526,12 @@ final class Fetcher {
         if (key.isRepair()) {
             request.target = logs.get(key.origin()).damaged().getFirst().upTo().number();
         }
+        if (logs.isStoreBehind()) {
+            // The peers would send the same records again and again.
+            request.source = null;
+            request.deadline = context.now() + PATIENCE_NANOS;
+            return;
+        }
         boolean hasRoom = key.isRepair() || isAllowed && logs.hasReserve(key.origin());
         Link source = hasRoom ? chooseSource(key, request) : null;
         request.lacksSource = hasRoom && source == null;
@@ -575,6 +586,11 @@ final class Fetcher {
         Predicate<Link> hasMore = link -> request.offers.get(link) > request.after.number();
         if (candidates.stream().anyMatch(hasMore)) {
             candidates.removeIf(hasMore.negate());
+        }
+        // The reads of a faulty disk can hang too.
+        Predicate<Link> isBehind = link -> membership.isBehind(link.origin());
+        if (request.source == null && !candidates.stream().allMatch(isBehind)) {
+            candidates.removeIf(isBehind);
         }
         if (request.source == null && !candidates.stream().allMatch(zones::crossesZones)) {
             candidates.removeIf(zones::crossesZones);

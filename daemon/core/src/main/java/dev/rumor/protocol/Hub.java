@@ -2,6 +2,7 @@ package dev.rumor.protocol;
 
 import dev.rumor.protocol.message.Message;
 import java.time.Duration;
+import java.util.function.BiPredicate;
 
 /// Reduces the number of messages if records can take some time to reach all members.
 ///
@@ -21,7 +22,7 @@ final class Hub {
     private static final long SHORT_BUDGET_NANOS = Duration.ofSeconds(1).toNanos();
 
     private final Context context;
-    private final Settings settings;
+    private final BiPredicate<Link, Link> precedes;
     private final Links links;
     private final long budget;
 
@@ -51,9 +52,10 @@ final class Hub {
     /// The [Link#unansweredSince] for which this node has sent a ping to the hub.
     private long pingedFor = Context.NEVER;
 
-    Hub(Context context, Settings settings, Links links) {
+    /// @param precedes the order in which members become the hub; null stands for this node
+    Hub(Context context, Settings settings, Links links, BiPredicate<Link, Link> precedes) {
         this.context = context;
-        this.settings = settings;
+        this.precedes = precedes;
         this.links = links;
         this.budget = settings.deliveryBudget().toNanos();
         long latency = Math.min(LATENCY_NANOS, budget / 6);
@@ -71,8 +73,7 @@ final class Hub {
     Link link() {
         Link lowest = null;
         for (Link link : links.all()) {
-            boolean isLower = link.name().compareTo(lowest == null ? settings.name() : lowest.name()) < 0;
-            if (isLower && !isSilent(link) && link.subscribed == null) {
+            if (precedes.test(link, lowest) && !isSilent(link) && link.subscribed == null) {
                 lowest = link;
             }
         }

@@ -223,7 +223,10 @@ final class Liveness {
     /// counts, even while it remains absent because it flaps.
     boolean isAwaited(Member member) {
         boolean isPresent = !membership.isAbsent(member) || network.peer(member.origin()) != null;
-        return member.isActive() || isPresent && !member.details().has(Details.TOO_SMALL);
+        return member.isActive()
+                || isPresent
+                        && !member.details().has(Details.TOO_SMALL)
+                        && !member.details().has(Details.DISK);
     }
 
     Observations observations(Origin member) {

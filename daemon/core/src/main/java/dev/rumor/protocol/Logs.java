@@ -36,6 +36,9 @@ final class Logs {
     /// If the store has this much to write, received runs are discarded and requested again later.
     private static final long MAX_UNWRITTEN_BYTES = 32 << 20;
 
+    /// The same for small runs, which need much more memory than they cost.
+    private static final int MAX_UNWRITTEN_RUNS = 65_536;
+
     /// The hash of the version vector can exclude records that were stored within this time.
     private static final long RECENT_NANOS = Duration.ofSeconds(5).toNanos();
 
@@ -141,7 +144,7 @@ final class Logs {
             return Outcome.DIVERGED;
         }
         boolean hasRoom = isRequested ? hasReserve(log.origin) : !hasReachedLimit();
-        if (log.ownWrites > 0 || !hasRoom || unwrittenBytes > MAX_UNWRITTEN_BYTES) {
+        if (log.ownWrites > 0 || !hasRoom || isStoreBehind()) {
             return Outcome.DISCARDED;
         }
         append(log, run);
@@ -188,6 +191,16 @@ final class Logs {
     }
 
     // --- space
+
+    /// Whether the store has runs that are not durable yet.
+    boolean isWriting() {
+        return !unwritten.isEmpty();
+    }
+
+    /// Whether this node discards all further runs until the store has written some.
+    boolean isStoreBehind() {
+        return unwrittenBytes > MAX_UNWRITTEN_BYTES || unwritten.size() > MAX_UNWRITTEN_RUNS;
+    }
 
     /// Whether there is room for new records of this node that cost this much. The rest of the space is reserved
     /// for the records that other members write at the same time.

@@ -77,6 +77,12 @@ final class Membership implements Roster {
     /// The members that state [Details#TOO_SMALL].
     private final Set<Origin> tooSmall = new LinkedHashSet<>();
 
+    /// The members that state [Details#DISK].
+    private final Set<Origin> withDiskFault = new LinkedHashSet<>();
+
+    /// The members that state [Details#BEHIND].
+    private final Set<Origin> behind = new LinkedHashSet<>();
+
     /// The names that have more than one active origin.
     private final Set<String> repeatedNames = new LinkedHashSet<>();
 
@@ -116,15 +122,29 @@ final class Membership implements Roster {
                     .forEach(entry -> context.add(new Effect.DeleteEntry(entry)));
         }
         activeSince.clear();
-        members.forEach(this::updateTooSmall);
+        members.forEach(this::updateFaults);
     }
 
-    private void updateTooSmall(Entry entry) {
-        if (entry instanceof Member member && member.details().has(Details.TOO_SMALL)) {
-            tooSmall.add(entry.origin());
-        } else if (entry instanceof Member || entry instanceof Removal) {
-            tooSmall.remove(entry.origin());
+    private void updateFaults(Entry entry) {
+        if (entry instanceof Member || entry instanceof Removal) {
+            update(tooSmall, Details.TOO_SMALL, entry);
+            update(withDiskFault, Details.DISK, entry);
+            if (update(behind, Details.BEHIND, entry)) {
+                reorder();
+            }
         }
+    }
+
+    /// Returns whether the set has changed.
+    private static boolean update(Set<Origin> stating, String detail, Entry entry) {
+        return entry instanceof Member member && member.details().has(detail)
+                ? stating.add(entry.origin())
+                : stating.remove(entry.origin());
+    }
+
+    private void reorder() {
+        ranked = null;
+        listVersion++;
     }
 
     // --- changes
@@ -153,7 +173,7 @@ final class Membership implements Roster {
         if (merged == null) {
             return;
         }
-        updateTooSmall(merged);
+        updateFaults(merged);
         long millis = changedMillis(merged);
         recent.add(new Change(merged, millis));
         if (recent.size() > MAX_RECENT) {
@@ -220,8 +240,7 @@ final class Membership implements Roster {
                 || known.joinedMillis() != member.joinedMillis()
                 || !known.addresses().equals(member.addresses())
                 || !known.zone().equals(member.zone())) {
-            ranked = null;
-            listVersion++;
+            reorder();
         }
         if (known == null) {
             members.add(-index - 1, member);
@@ -275,6 +294,9 @@ final class Membership implements Roster {
     /// From the cluster version 0.4 on, no node adopts the verdict of another one.
     void dropAnnouncedAbsences() {
         acceptsAbsences = false;
+        if (!behind.isEmpty()) {
+            reorder();
+        }
         List.copyOf(absences.values()).forEach(this::removeAbsence);
     }
 
@@ -303,8 +325,7 @@ final class Membership implements Roster {
         int index = find(removal.origin());
         if (index >= 0) {
             Member member = members.remove(index);
-            ranked = null;
-            listVersion++;
+            reorder();
             hash -= member.contentHash();
             countActive(member, null);
             countZones(member, null);
@@ -434,11 +455,14 @@ final class Membership implements Roster {
         return members.size();
     }
 
-    /// All members in the order in which they have joined. Returns the same list until it changes.
+    /// All members in the order in which they have joined. Those that are [behind][#isBehind] count as the youngest,
+    /// so they are leaves of the tree. Returns the same list until it changes.
     List<Member> ranked() {
         if (ranked == null) {
             List<Member> sorted = new ArrayList<>(members);
-            sorted.sort(Comparator.comparingLong(Member::joinedMillis).thenComparing(Member::origin));
+            sorted.sort(Comparator.comparing((Member each) -> isBehind(each.origin()))
+                    .thenComparingLong(Member::joinedMillis)
+                    .thenComparing(Member::origin));
             ranked = sorted;
         }
         return ranked;
@@ -459,7 +483,7 @@ final class Membership implements Roster {
         return version + verdicts.version();
     }
 
-    /// Changes when a member is added or removed, or gets other addresses or another zone.
+    /// Changes when a member is added or removed, gets other addresses or another zone, falls behind or recovers.
     @Override
     public int listVersion() {
         return listVersion;
@@ -503,6 +527,21 @@ final class Membership implements Roster {
         return withZone > 0;
     }
 
+    /// Whether routes avoid this member. All members of a tree need the same order, so this is false below the cluster
+    /// version 0.4.
+    boolean isBehind(Origin member) {
+        return !acceptsAbsences && !behind.isEmpty() && behind.contains(member);
+    }
+
+    boolean hasDiskFault() {
+        return !withDiskFault.isEmpty();
+    }
+
+    /// Whether some member is too small or has a disk fault.
+    boolean hasFaulty() {
+        return hasTooSmall() || hasDiskFault();
+    }
+
     boolean hasTooSmall() {
         return !tooSmall.isEmpty();
     }
@@ -511,9 +550,9 @@ final class Membership implements Roster {
         return tooSmall.stream().anyMatch(origin -> origin.name().equals(name));
     }
 
-    /// Whether the member is present, but cannot confirm changes of keys.
-    boolean isTooSmall(Member member) {
-        return tooSmall.contains(member.origin()) && !isAbsent(member);
+    /// Whether the member is present, but may be unable to confirm records.
+    boolean isFaulty(Member member) {
+        return (tooSmall.contains(member.origin()) || withDiskFault.contains(member.origin())) && !isAbsent(member);
     }
 
     /// The highest version of this member that was announced as absent, or 0.

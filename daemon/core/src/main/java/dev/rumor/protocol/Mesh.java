@@ -5,7 +5,6 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
@@ -58,7 +57,7 @@ final class Mesh implements Routing {
         this.membership = membership;
         this.listener = listener;
         this.paths = paths;
-        this.hub = new Hub(context, settings, links);
+        this.hub = new Hub(context, settings, links, this::precedes);
         this.upstreams = new Upstreams(context, settings, links, logs, membership, paths);
     }
 
@@ -211,7 +210,7 @@ final class Mesh implements Routing {
     /// reach the origin.
     private boolean isLowest() {
         Link lowest = lowestLink();
-        return lowest == null || settings.name().compareTo(lowest.name()) < 0;
+        return lowest == null || precedes(null, lowest);
     }
 
     /// With security, each member finds out for itself which members have the records of an absent origin.
@@ -220,7 +219,18 @@ final class Mesh implements Routing {
     }
 
     private Link lowestLink() {
-        return links.all().stream().min(Comparator.comparing(Link::name)).orElse(null);
+        return links.all().stream()
+                .reduce((one, other) -> precedes(other, one) ? other : one)
+                .orElse(null);
+    }
+
+    /// Orders the members by name, but those that are behind come last. Null stands for this node.
+    private boolean precedes(Link one, Link other) {
+        Origin first = one == null ? directory.origin() : one.origin();
+        Origin second = other == null ? directory.origin() : other.origin();
+        return membership.isBehind(first) == membership.isBehind(second)
+                ? first.name().compareTo(second.name()) < 0
+                : membership.isBehind(second);
     }
 
     // --- events

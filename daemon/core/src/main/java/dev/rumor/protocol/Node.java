@@ -36,6 +36,7 @@ public final class Node implements Links.Listener, Routing.Listener {
     private final Presence presence;
     private final Sender sender;
     private final Fetcher fetcher;
+    private final DiskHealth disk;
     private final ReceiptSender receiptSender;
     private final ReceiptCollector receipts;
     private final ReceiptQueries receiptQueries;
@@ -82,6 +83,7 @@ public final class Node implements Links.Listener, Routing.Listener {
         this.presence = new Presence(context, settings, random, directory, routes, membership, versions, liveness);
         this.sender = new Sender(context, directory, links, logs, routes);
         this.fetcher = new Fetcher(context, settings, random, links, logs, routes, membership, zones, relay);
+        this.disk = new DiskHealth(context, logs, fetcher, presence);
         this.confirmations = new CheckpointTable(directory, membership);
         ReceiptTable table = new ReceiptTable(directory, membership, confirmations);
         this.receiptSender = new ReceiptSender(context, directory, logs, routes, membership, table, relay);
@@ -109,7 +111,8 @@ public final class Node implements Links.Listener, Routing.Listener {
         this.retention = new Retention(context, settings, logs, membership, liveness::unreachable);
         WriteThrottle throttle =
                 new WriteThrottle(context, logs, retention, () -> links.all().forEach(antiEntropy::requestVector));
-        this.publisher = new Publisher(context, settings, directory, logs, receipts, throttle, links::requireVersion);
+        this.publisher =
+                new Publisher(context, settings, directory, logs, receipts, throttle, disk, links::requireVersion);
         this.closedLogs = new ClosedLogs(context, logs, membership, retention);
         this.departures = new Departures(context, links, logs, membership, presence, publisher, antiEntropy);
         this.disputes = new DisputedRemovals(
@@ -189,7 +192,8 @@ public final class Node implements Links.Listener, Routing.Listener {
             case Event.ErasureRequested erasure -> retention.erase(erasure.records());
             case Event.ChangesPending pending -> logs.pending(pending);
             case Event.HealthChanged health -> liveness.announce(health.notice());
-            case Event.DetailChanged detail -> presence.setDetail(detail.name(), detail.value());
+            case Event.DetailChanged detail -> changed(detail);
+            case Event.DiskChanged changed -> disk.changed(changed);
             case Event.StoreFailed failed -> context.stop(failed.reason());
             case Event.BroadcastRequested request -> publisher.requested(request);
             case Event.WaitCancelled cancelled -> waits.cancel(cancelled.request());
@@ -198,6 +202,13 @@ public final class Node implements Links.Listener, Routing.Listener {
                         null, new Message.StatusQuery(request.request(), request.origin(), request.number()));
             case Event.LeaveRequested request -> departures.requested(request);
             case Event.EvictRequested request -> presence.requested(request);
+        }
+    }
+
+    private void changed(Event.DetailChanged detail) {
+        presence.setDetail(detail.name(), detail.value());
+        if (detail.name().equals(Details.TOO_SMALL)) {
+            disk.update();
         }
     }
 
@@ -215,6 +226,7 @@ public final class Node implements Links.Listener, Routing.Listener {
         versions.start(started.clusterVersion());
         logs.start(started);
         directory.start(started);
+        disk.start(membership.get(directory.origin()));
         if (!versions.current().isBefore(ClusterVersion.V0_4)) {
             liveness.connectEarly(directory.origin());
         }
@@ -458,6 +470,7 @@ public final class Node implements Links.Listener, Routing.Listener {
 
     private void stored(Event.Stored stored) {
         OriginLog log = logs.stored(stored);
+        disk.progressed();
         if (log == null) {
             return;
         }
@@ -478,6 +491,7 @@ public final class Node implements Links.Listener, Routing.Listener {
         presence.expired();
         sender.expired();
         fetcher.expired();
+        disk.expired();
         antiEntropy.expired();
         announcer.expired();
         receipts.expired();
@@ -557,6 +571,7 @@ public final class Node implements Links.Listener, Routing.Listener {
         closedLogs.check();
         publisher.write();
         retention.check();
+        disk.schedule();
     }
 
     private void setAlarm() {
@@ -570,6 +585,7 @@ public final class Node implements Links.Listener, Routing.Listener {
         next = Math.min(next, Math.min(membership.alarm(), sender.alarm()));
         next = Math.min(next, Math.min(checkpoints.alarm(), checkpointSender.alarm()));
         next = Math.min(next, Math.min(receiptQueries.alarm(), polls.alarm()));
+        next = Math.min(next, disk.alarm());
         if (next != alarm && next != Context.NEVER) {
             context.add(new Effect.SetAlarm(next));
         }
@@ -586,6 +602,11 @@ public final class Node implements Links.Listener, Routing.Listener {
     /// The details of this node, even if the cluster version does not allow them in its entry.
     public Details details() {
         return presence.details();
+    }
+
+    /// Why the log accepts no records, or an empty string.
+    public String diskProblem() {
+        return disk.problemOfLog();
     }
 
     public KnownMembers knownMembers() {

@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 /// The source is first, so a direct link wins within a zone. Only the first member of another zone finds no such
 /// member in its zone, so the records enter each zone once. Each step leads to an earlier member, so there is no cycle
 /// while the nodes have the same graph. A step always exists, because the edges of the graph are links.
+///
+/// A path through a member that is [behind][Membership#isBehind] is longer than any other path.
 @NullMarked
 final class Paths {
 
@@ -120,7 +122,11 @@ final class Paths {
     /// A joining member has to fetch the older records first.
     boolean canServeZone(Link link) {
         Member member = membership.get(link.origin());
-        return member != null && member.isActive() && !link.isAvoided && !isInOtherZone(member.origin());
+        return member != null
+                && member.isActive()
+                && !link.isAvoided
+                && !membership.isBehind(member.origin())
+                && !isInOtherZone(member.origin());
     }
 
     private static @Nullable Link first(List<Link> links) {
@@ -132,11 +138,12 @@ final class Paths {
         if (graph == null || !graph.isReachable(source)) {
             return List.of();
         }
-        if (distancesVersion != version()) {
-            distancesVersion = version();
+        if (distancesVersion != version() + membership.listVersion()) {
+            distancesVersion = version() + membership.listVersion();
             distances.clear();
         }
-        Map<Origin, Integer> distance = distances.computeIfAbsent(source, graph::distancesFrom);
+        Map<Origin, Integer> distance =
+                distances.computeIfAbsent(source, any -> graph.distancesFrom(source, membership::isBehind));
         long seed = Hash.of(source);
         Comparator<Origin> order = Comparator.<Origin>comparingInt(
                         each -> distance.getOrDefault(each, Integer.MAX_VALUE))

@@ -34,6 +34,7 @@ final class Publisher {
     private final Logs logs;
     private final ReceiptCollector receipts;
     private final WriteThrottle throttle;
+    private final DiskHealth disk;
     private final Function<ClusterVersion, Rejection> requireVersion;
     private final ArrayDeque<Event.BroadcastRequested> waiting = new ArrayDeque<>();
 
@@ -57,6 +58,7 @@ final class Publisher {
             Logs logs,
             ReceiptCollector receipts,
             WriteThrottle throttle,
+            DiskHealth disk,
             Function<ClusterVersion, Rejection> requireVersion) {
         this.requireVersion = requireVersion;
         this.context = context;
@@ -65,6 +67,7 @@ final class Publisher {
         this.logs = logs;
         this.receipts = receipts;
         this.throttle = throttle;
+        this.disk = disk;
     }
 
     void requested(Event.BroadcastRequested request) {
@@ -84,6 +87,9 @@ final class Publisher {
     private Rejection problem(Run.Draft draft, Quorum quorum) {
         if (!refusal.isEmpty()) {
             return new Rejection(Kind.STOPPING, refusal);
+        }
+        if (disk.rejection() != null) {
+            return disk.rejection();
         }
         if (!directory.isOpen()) {
             return new Rejection(Kind.NOT_READY, "this node is starting and does not accept records yet");
@@ -120,10 +126,12 @@ final class Publisher {
     }
 
     private Rejection full() {
+        String cause = disk.problemOfKeys().isEmpty()
+                ? "other members have not stored the oldest records yet"
+                : disk.problemOfKeys();
         return new Rejection(
                 Kind.FULL,
-                "the log is full: it has reached " + settings.retention().maxBytes()
-                        + " bytes, and other members have not stored the oldest records yet");
+                "the log is full: it has reached " + settings.retention().maxBytes() + " bytes, and " + cause);
     }
 
     private static long cost(Event.BroadcastRequested request) {

@@ -125,9 +125,9 @@ final class ReceiptCollector {
         }
     }
 
-    /// A joining member for which a client waits can have become absent, and any member can have become too small.
+    /// A joining member for which a client waits can have become absent, and any member can have become faulty.
     void membersChanged() {
-        if (membership.hasTooSmall()) {
+        if (membership.hasFaulty()) {
             logs.all().stream()
                     .filter(log -> routes.collects(log.origin) && needsReceipts(log))
                     .forEach(changed::add);
@@ -324,7 +324,7 @@ final class ReceiptCollector {
 
     /// @param isConfirmed whether members have confirmed a checkpoint since the last time
     private void evaluate(OriginLog log, boolean isConfirmed) {
-        if (membership.hasTooSmall()) {
+        if (membership.hasFaulty()) {
             evaluateWithoutSmall(log);
         }
         boolean isCurrent = log.committedVersion == membership.activeVersion();
@@ -357,7 +357,7 @@ final class ReceiptCollector {
         int members = 0;
         int small = 0;
         for (Member member : membership.all()) {
-            if (member.isActive() && membership.isTooSmall(member)) {
+            if (member.isActive() && membership.isFaulty(member)) {
                 small++;
             } else if (member.isActive()) {
                 members++;

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 
 /// Removes old records when the logs exceed their size or age.
 ///
@@ -100,7 +101,7 @@ final class Retention {
             normal.removable = isAgeCheckDue ? List.of() : normal.removable;
             nextAgeCheck =
                     context.now() + Math.min(MAX_AGE_CHECK_NANOS, limits.age().toNanos() / 16);
-            trim(normal, removable(false), limits.bytes());
+            trim(normal, removable(this::committed), limits.bytes());
         }
         if (logs.isFull()) {
             checkFull();
@@ -113,7 +114,7 @@ final class Retention {
     /// Removes the committed records of these origins, unless a trim is in progress. See [ClosedLogs].
     void expire(Set<Origin> origins) {
         if (!isTrimming && !origins.isEmpty()) {
-            List<Effect.Removable> expired = removable(false).stream()
+            List<Effect.Removable> expired = removable(this::committed).stream()
                     .filter(each -> origins.contains(each.origin()))
                     .map(each -> new Effect.Removable(each.origin(), each.upTo(), true))
                     .toList();
@@ -134,23 +135,38 @@ final class Retention {
     }
 
     private void checkFull() {
-        List<Effect.Removable> removable = removable(true);
+        List<Effect.Removable> removable = removable(this::removableWhenFull);
         progressAt = removable.equals(lastRemovable) ? progressAt : context.now();
         lastRemovable = removable;
         if (graceUntil == Context.NEVER || freedBytes - freedBeforeGrace > reserve() / 4) {
             graceUntil = context.now() + GRACE_NANOS;
             freedBeforeGrace = freedBytes;
         }
-        if (isTrimming || limits.whenFull() == Settings.WhenFull.REFUSE && !membership.hasTooSmall()) {
+        if (isTrimming || waitsForAll()) {
             return;
         }
         if (context.now() >= graceUntil || context.now() < slowUntil) {
             slowUntil = context.now() + SLOW_NANOS;
         } else if (unreachable() == 0) {
             alarm = Math.min(alarm, graceUntil);
+            if (membership.hasFaulty()) {
+                // A faulty member would not use the grace, and the writers would wait for all of it.
+                trim(early, removable(this::storedWithoutFaulty), limits.maxBytes() - 2 * reserve());
+            }
             return;
         }
         trim(early, removable, limits.maxBytes() - 2 * reserve());
+    }
+
+    /// With [Settings.WhenFull#REFUSE], no member may get a gap. One that is too small still stores the records, but
+    /// one with a disk fault does not.
+    private boolean waitsForAll() {
+        return limits.whenFull() == Settings.WhenFull.REFUSE
+                && (!membership.hasTooSmall() || membership.hasDiskFault());
+    }
+
+    private long storedWithoutFaulty(OriginLog log) {
+        return Math.max(committed(log), waitsForAll() ? 0 : log.storedWithoutSmall(membership.activeHash()));
     }
 
     /// The number of active members that this node cannot reach.
@@ -204,12 +220,10 @@ final class Retention {
         return 3 * (limits.maxBytes() - limits.bytes()) / 8;
     }
 
-    private List<Effect.Removable> removable(boolean isFull) {
+    private List<Effect.Removable> removable(ToLongFunction<OriginLog> limit) {
         List<Effect.Removable> removable = new ArrayList<>();
         for (OriginLog log : logs.all()) {
-            long upTo = Math.min(
-                    isFull ? removableWhenFull(log) : committed(log),
-                    log.stored().number());
+            long upTo = Math.min(limit.applyAsLong(log), log.stored().number());
             if (upTo > log.positions.begin().number()) {
                 removable.add(new Effect.Removable(log.origin, upTo));
             }
@@ -223,7 +237,7 @@ final class Retention {
 
     /// Members that are too small confirm nothing, and the deletions that help them need room in the log.
     private long removableWhenFull(OriginLog log) {
-        return Math.max(removableBySetting(log), log.storedWithoutSmall(membership.activeHash()));
+        return Math.max(removableBySetting(log), storedWithoutFaulty(log));
     }
 
     /// A node that is too small has no map that keeps the keys of its removed records.

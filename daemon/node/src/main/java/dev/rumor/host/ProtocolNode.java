@@ -63,6 +63,11 @@ public class ProtocolNode {
         return node.observations(member);
     }
 
+    /// Why the log accepts no records, or an empty string.
+    public String diskProblem() {
+        return node.diskProblem();
+    }
+
     public Details details() {
         return node.details();
     }

@@ -164,7 +164,7 @@ public final class NodeMetrics implements NodeObserver, MeterBinder {
             case Event.Stored _, Event.Sent _, Event.NotSent _, Event.StoreFailed _, Event.ChangesApplied _ -> {}
             case Event.ErasureRequested _ -> {}
             case Event.Receiving _, Event.BroadcastRequested _, Event.WaitCancelled _, Event.StatusRequested _ -> {}
-            case Event.DetailChanged _, Event.HealthChanged _, Event.ChangesPending _ -> {}
+            case Event.DetailChanged _, Event.DiskChanged _, Event.HealthChanged _, Event.ChangesPending _ -> {}
         }
         effects.forEach(this::observe);
     }

@@ -1,6 +1,7 @@
 package dev.rumor.node;
 
 import dev.rumor.state.entry.Limits;
+import dev.rumor.storage.DiskTask;
 import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,6 +18,7 @@ final class DiskCapacity implements LongSupplier {
 
     private final Path directory;
     private final long maxLogBytes;
+    private final DiskTask refresher = new DiskTask("rumor-disk-space", this::refresh);
     private volatile long capacity;
     private long measuredAt = System.nanoTime();
 
@@ -32,7 +34,7 @@ final class DiskCapacity implements LongSupplier {
     public long getAsLong() {
         if (System.nanoTime() - measuredAt >= REFRESH_NANOS) {
             measuredAt = System.nanoTime();
-            Thread.startVirtualThread(this::refresh);
+            refresher.run();
         }
         return capacity;
     }

@@ -30,6 +30,7 @@ import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.KnownMembers;
 import dev.rumor.protocol.Status;
+import dev.rumor.protocol.cluster.DiskFault;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
@@ -38,6 +39,7 @@ import dev.rumor.requests.NodeRequests;
 import dev.rumor.rollouts.LocalRollouts;
 import dev.rumor.security.NodeSecurity;
 import dev.rumor.services.ServiceEngine;
+import dev.rumor.storage.DiskTask;
 import dev.rumor.storage.log.Store;
 import dev.rumor.wire.Backpressure;
 import dev.rumor.wire.RunCodec;
@@ -151,8 +153,13 @@ public final class TcpHost implements NodeLoop {
     /// Belongs to the event loop of the clients.
     private boolean isWakeScheduled;
 
-    /// Empty unless the disk is full.
-    private String diskFullReason = "";
+    /// See [ProtocolNode#diskProblem].
+    private String diskProblem = "";
+
+    /// The store can report a fault before the node has started.
+    private Event.DiskChanged lastDiskChange;
+
+    private boolean hasStarted;
 
     /// Whether the disk has paused the peers for too long. The host then reads from them again, because their
     /// heartbeats and reports must not wait for a disk. The node discards the records for which it has no room.
@@ -183,7 +190,7 @@ public final class TcpHost implements NodeLoop {
         this.listener = new Listener(accepted);
         this.store = options.store().apply(event -> post(() -> handle(event)), this::post);
         this.backpressure = new Backpressure(
-                () -> diskFullReason.isEmpty() && !isDiskStalled ? store.backlogBytes() : 0,
+                () -> diskProblem.isEmpty() && !isDiskStalled ? store.backlogBytes() : 0,
                 MAX_BACKLOG_BYTES,
                 this::post);
         CrossZoneBytes zones = new CrossZoneBytes(options.name(), () -> node, options.observer());
@@ -196,7 +203,7 @@ public final class TcpHost implements NodeLoop {
         this.subscriptions = new Subscriptions(options.cluster(), store, loop, this::runOnLoop);
         this.requests = new RequestHandler(this::handle, () -> node.activeMembers(), loop);
         this.alarm = new Alarm(loop, this::now, () -> handle(new Event.AlarmExpired()));
-        store.setDiskFullListener(this::setDiskFull);
+        store.setFaultListener(this::diskChanged);
     }
 
     /// Binds the port and opens the store. The node then starts in the background, see [#ready].
@@ -318,6 +325,11 @@ public final class TcpHost implements NodeLoop {
             }
 
             @Override
+            public boolean isLogWritable() {
+                return node.diskProblem().isEmpty();
+            }
+
+            @Override
             public long nanos() {
                 return now();
             }
@@ -326,6 +338,10 @@ public final class TcpHost implements NodeLoop {
 
     private void startNode(Event.Started started) {
         handle(started);
+        hasStarted = true;
+        if (lastDiskChange != null) {
+            handle(lastDiskChange);
+        }
         listener.startAccepting();
         peers.start(node.activeMembers() > PeerDialer.SEED_CONTACTS);
         if (options.security() != null) {
@@ -334,7 +350,7 @@ public final class TcpHost implements NodeLoop {
                 post(peers::credentialsChanged);
             });
             Runnable refresh =
-                    () -> Thread.startVirtualThread(() -> options.security().refresh(log));
+                    new DiskTask("rumor-credentials", () -> options.security().refresh(log));
             refresh.run();
             Future<?> reload = PeriodicChecks.start(loop, refresh);
             ended.whenComplete((done, problem) -> reload.cancel(false));
@@ -459,9 +475,7 @@ public final class TcpHost implements NodeLoop {
             handling = true;
             long now = now();
             subscriptions.eventOccurred(event);
-            List<Effect> effects = event instanceof Event.BroadcastRequested request && !diskFullReason.isEmpty()
-                    ? List.of(new Effect.Reject(request.request(), diskFullReason, Effect.Reject.Kind.FULL))
-                    : node.handle(event, now);
+            List<Effect> effects = node.handle(event, now);
             options.observer().observe(event, effects);
             scheduleFlush(effects);
             for (Effect effect : effects) {
@@ -483,6 +497,7 @@ public final class TcpHost implements NodeLoop {
         } finally {
             handling = false;
         }
+        updateDiskProblem();
         updateBackpressure();
         if (stopping) {
             post(this::closeConnectionsIfIdle);
@@ -493,14 +508,15 @@ public final class TcpHost implements NodeLoop {
         if (isDiskStalled || backpressure.isPaused()) {
             boolean isLong = isDiskStalled
                     || now() - pausedAt > node.settings().failureTimeout().toNanos() / 8;
-            isDiskStalled = isLong && diskFullReason.isEmpty() && store.backlogBytes() > MAX_BACKLOG_BYTES / 2;
+            isDiskStalled = isLong && diskProblem.isEmpty() && store.backlogBytes() > MAX_BACKLOG_BYTES / 2;
         }
         if (backpressure.update()) {
             pausedAt = now();
             options.observer().readingPaused();
         }
-        // The store can report a full disk before the keys are loaded.
-        if (areClientsPaused != (backpressure.isPaused() || isDiskStalled || keys != null && keys.isBehind())) {
+
+        if (areClientsPaused
+                != (backpressure.isPaused() || isDiskStalled || diskProblem.isEmpty() && keys.isBehind())) {
             areClientsPaused = !areClientsPaused;
             clients.setDiskBehind(areClientsPaused);
         }
@@ -616,20 +632,30 @@ public final class TcpHost implements NodeLoop {
         }
     }
 
-    /// While the disk is full, the host still reads from all connections: clients can read records, and peers
-    /// must not consider this node dead. Memory use is limited: the host refuses broadcasts, and if too many
-    /// records wait for the disk, the node discards new ones and asks its peers to stop sending.
-    ///
-    /// @param reason empty if the disk has space again
-    private void setDiskFull(String reason) {
-        boolean full = !reason.isEmpty();
-        diskFullReason = reason;
-        options.observer().diskFull(full);
-        requests.setDiskFull(full);
-        if (full) {
-            updateBackpressure();
-            post(() -> requests.failUnstored(reason + "; this broadcast may still be stored when there is space"));
+    private void diskChanged(Event.DiskChanged change) {
+        lastDiskChange = change;
+        options.observer().diskFull(change.fault() == DiskFault.FULL);
+        if (hasStarted) {
+            post(() -> handle(change)); // after the earlier events of the store
         }
+    }
+
+    /// During a disk fault, the host still reads from all connections: clients can read, and peers must not consider
+    /// this node dead. Memory use is limited: the node refuses writes, and discards the records of its peers if too
+    /// many wait for the disk.
+    private void updateDiskProblem() {
+        if (diskProblem.equals(node.diskProblem())) {
+            return;
+        }
+        diskProblem = node.diskProblem();
+        requests.setDiskFault(!diskProblem.isEmpty());
+        post(() -> {
+            if (!diskProblem.isEmpty()) {
+                boolean isFull = lastDiskChange != null && lastDiskChange.fault() == DiskFault.FULL;
+                requests.failUnstored(diskProblem + "; this broadcast may still be stored when "
+                        + (isFull ? "there is space" : "the disk works again"));
+            }
+        });
     }
 
     /// The clock of the node: nanoseconds since [#startNanos].

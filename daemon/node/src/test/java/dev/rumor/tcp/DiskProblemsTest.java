@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.Address;
+import dev.rumor.client.MemberFault;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.Status;
 import dev.rumor.client.Wait;
@@ -144,7 +145,7 @@ class DiskProblemsTest {
     }
 
     @Test
-    void aNodeThatCannotStartBecauseOfAFullDiskRefusesBroadcasts() throws IOException {
+    void aNodeStartsOnAFullDiskWithoutItsReservedSpace() throws IOException {
         TestDisk disk = new TestDisk("full", 1);
         host("full", List.of(), disk::openStore).ready().join();
         hosts.getFirst().close().join();
@@ -154,10 +155,25 @@ class DiskProblemsTest {
         for (int k = 0; k < 2; k++) {
             assertThatThrownBy(() -> broadcast(full, 1).join()).hasMessageContaining("the disk of this node is full");
         }
-        assertThat(full.ready()).isNotDone();
-        disk.freeSpace();
         full.ready().join();
+        disk.freeSpace();
         await().until(() -> canBroadcast(full));
+    }
+
+    @Test
+    void aNodeWithAFailingDiskNamesTheCauseAndRecovers() throws IOException {
+        TestDisk disk = new TestDisk("sick", 1);
+        TcpHost sick = host("sick", List.of(), disk::openStore);
+        broadcast(sick, 1).join();
+        disk.failAllWrites();
+        assertThatThrownBy(() -> broadcast(sick, 1).join())
+                .hasMessageContainingAll("the disk of this node is failing", "Input/output error");
+        try (RumorClient client = connect(sick)) {
+            assertThat(client.read("", 1)).hasSize(1);
+            assertThat(client.faults()).extracting(MemberFault::cause).containsExactly("disk failing");
+            disk.freeSpace();
+            await().until(() -> canBroadcast(sick) && client.faults().isEmpty());
+        }
     }
 
     private static boolean canBroadcast(TcpHost host) {

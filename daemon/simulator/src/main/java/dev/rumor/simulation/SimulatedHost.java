@@ -309,12 +309,23 @@ public final class SimulatedHost implements Endpoint {
         }
     }
 
-    /// Makes all writes of the process fail. The disk has space again when the next process starts.
+    /// Makes all writes of the process wait. The disk has space again after [#freeDisk], and for the next process.
     public void fillDisk() {
         reportFault("disk of " + this + " full");
         if (process != null) {
             process.store().fill();
         }
+    }
+
+    public void freeDisk() {
+        if (isDiskFull()) {
+            reportFault("disk of " + this + " has space");
+            process.store().free();
+        }
+    }
+
+    public boolean isDiskFull() {
+        return process != null && process.store().isFull();
     }
 
     // --- client requests

@@ -294,6 +294,11 @@ public final class SimulatedReplica implements ReplicaInputs, RolloutHost {
     }
 
     @Override
+    public boolean isLogWritable() {
+        return host.node() == null || host.node().diskProblem().isEmpty();
+    }
+
+    @Override
     public long nanos() {
         return queue().now();
     }

@@ -229,7 +229,7 @@ class SimulationTest {
     }
 
     @Test
-    void aFullDiskStopsTheProcessWithoutLosingDurableRecords() {
+    void aFullDiskKeepsItsWritesUntilItHasSpace() {
         Simulation simulation =
                 startedCluster(SimulationOptions.of(2, 9).withDisks(Delay.constant(Duration.ofMillis(20)), Delay.NONE));
         SimulatedHost host = simulation.host(0);
@@ -245,8 +245,11 @@ class SimulationTest {
         host.broadcast(1, 100);
         host.fillDisk();
         simulation.run(SECOND);
-        assertThat(stopReasons).containsExactly("the disk is full");
+        assertThat(stopReasons).isEmpty();
         assertThat(records(host, host)).isEqualTo(1);
+        host.freeDisk();
+        simulation.run(SECOND);
+        assertThat(records(host, host)).isEqualTo(2);
     }
 
     @Test

@@ -62,7 +62,11 @@ final class HealthEndpoint {
         if (!session.isReady()) {
             throw new HttpError(ErrorCode.NOT_READY, "the node does not have the keys of its cluster yet");
         }
-        if (isJoining && !isAlone && !node.isCaughtUp()) {
+        // A node with a disk fault cannot store what it has missed, and all disks of a fleet can fill up at once.
+        boolean hasDiskFault = node.faults().stream()
+                .anyMatch(each -> each.member().equals(node.status().name())
+                        && !each.disk().isEmpty());
+        if (isJoining && !isAlone && !hasDiskFault && !node.isCaughtUp()) {
             throw new HttpError(ErrorCode.NOT_READY, "the node is still receiving records from the cluster");
         }
         return ApiResponse.text("ready");

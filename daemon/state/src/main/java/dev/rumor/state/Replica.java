@@ -159,6 +159,11 @@ public final class Replica {
         return context.may(Action.WRITE);
     }
 
+    /// See [CommitPlanner#blocksMap].
+    public boolean isBlockedByStore() {
+        return commits.blocksMap();
+    }
+
     /// When the host must pass [ReplicaEvent.Signal#ALARM], in the time of [ReplicaInputs#nanos].
     public long alarm() {
         long next = Math.min(nextUpdate, Math.min(clock.alarm(), rollouts.alarm()));
@@ -371,7 +376,7 @@ public final class Replica {
         publish(events, false);
         rollouts.contactChanged();
         expire(); // the message can have changed the time of the cluster
-        List<Draft> lost = catchUp.verifier().takeLostWrites();
+        List<Draft> lost = context.isLogWritable() ? catchUp.verifier().takeLostWrites() : List.of();
         if (context.may(Action.MAINTAIN) && !lost.isEmpty()) {
             context.warn("repeating " + lost.size()
                     + " changes of keys, because their records are lost and other members lack them");
@@ -424,7 +429,7 @@ public final class Replica {
         follower.readNext();
         follower.reportStoppedLogs();
         boolean hasAllKeys = context.may(Action.MAINTAIN) && !catchUp.needsCopy();
-        if (hasAllKeys) {
+        if (hasAllKeys && context.isLogWritable()) {
             records.repeatUnlessWriting(returning.afterReadmissions(status));
             Set<Origin> expired = members.expired(status);
             members.forget(expired);
@@ -483,7 +488,7 @@ public final class Replica {
         enter(phase().next(conditions));
         contact.checkForNewCluster(own.name());
         pending.reportProgress();
-        if (context.may(Action.MAINTAIN)) {
+        if (context.may(Action.MAINTAIN) && context.isLogWritable()) {
             if (map.takeMissedValue()) {
                 records.repeat(List.of(Draft.put(StateMap.REPAIR_NOTICE, new byte[0])));
             }

@@ -25,6 +25,9 @@ public record Details(List<String> pairs) {
     /// The member cannot hold the keys of the cluster.
     public static final String TOO_SMALL = "too-small";
 
+    /// The member was too small and has all keys again, but cannot save them. Only its own next start reads this.
+    public static final String UNSAVED = "unsaved";
+
     /// The member cannot write to its disk. The value is a [DiskFault#label].
     public static final String DISK = "disk";
 

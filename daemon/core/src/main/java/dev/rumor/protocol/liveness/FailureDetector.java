@@ -13,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /// Turns heartbeats and reports into [Verdicts], for one origin of this node. The description of this package
@@ -450,8 +451,8 @@ public final class FailureDetector {
 
     /// The number of links between this member and each other reachable one. Only reports count, so all nodes compute
     /// the same.
-    public Map<Origin, Integer> distancesFrom(Origin member) {
-        return graph.distancesFrom(member);
+    public Map<Origin, Integer> distancesFrom(Origin member, Predicate<Origin> isAvoided) {
+        return graph.distancesFrom(member, isAvoided);
     }
 
     /// Whether this node expects heartbeats from the member, and has not received any data for too long.

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The newest report of each member, and the members that this node reaches through them.
@@ -82,6 +83,9 @@ final class Graph {
             return current != null && current.phase() == Report.Phase.ENDING;
         }
     }
+
+    /// More than the maximum number of members.
+    private static final int AVOIDED_STEP = 1 << 15;
 
     private final Clock clock;
     private final Vertex self;
@@ -348,16 +352,19 @@ final class Graph {
                 .contains(vertices.get(member));
     }
 
-    Map<Origin, Integer> distancesFrom(Origin source) {
+    /// @param isAvoided a step to such a member is longer than any path without one
+    Map<Origin, Integer> distancesFrom(Origin source, Predicate<Origin> isAvoided) {
         Map<Origin, Integer> distances = new LinkedHashMap<>();
         List<Vertex> found = new ArrayList<>(List.of(vertex(source)));
         distances.put(source, 0);
         for (int k = 0; k < found.size(); k++) {
             Vertex from = found.get(k);
-            int next = distances.getOrDefault(from.origin, 0) + 1;
+            int distance = distances.getOrDefault(from.origin, 0);
             for (Contact contact : from.contacts()) {
                 Vertex to = heard(contact);
-                if (to != null && to.confirms(from) && distances.putIfAbsent(to.origin, next) == null) {
+                int next = distance + (isAvoided.test(contact.member()) ? AVOIDED_STEP : 1);
+                if (to != null && to.confirms(from) && next < distances.getOrDefault(to.origin, Integer.MAX_VALUE)) {
+                    distances.put(to.origin, next);
                     found.add(to);
                 }
             }

@@ -425,7 +425,7 @@ public sealed interface Message {
             this(origin, upTo, members, activeHash, isComplete, 0);
         }
 
-        /// Whether these are all active members except those that are too small for the keys. Such a commit
+        /// Whether these are all active members except those that are too small or have a disk fault. Such a commit
         /// confirms nothing to clients, and only lets a full log remove records.
         public boolean excludesSmall() {
             return !isComplete && activeHash != 0;

@@ -75,6 +75,11 @@ public final class KeyValues {
 
         boolean isLivenessKnown();
 
+        /// See [ReplicaInputs#isLogWritable].
+        default boolean isLogWritable() {
+            return true;
+        }
+
         RolloutAccess.Local rollouts();
 
         /// Monotonic nanoseconds.

@@ -51,7 +51,8 @@ final class KeyWriter {
 
     boolean isBehind() {
         return replica.writeLimits().unfinishedMemory() > MAX_UNAPPLIED_MEMORY / 4
-                && !replica.phase().isTooSmall();
+                && !replica.phase().isTooSmall()
+                && !replica.isBlockedByStore();
     }
 
     /// See [KeyValues#write].
@@ -83,6 +84,11 @@ final class KeyWriter {
     }
 
     Runnable write(List<Draft> drafts, Authorship by, Wait wait, Callback<Acknowledgement> callback) {
+        if (replica.isBlockedByStore()) {
+            callback.failed(new NodeException(
+                    ErrorCode.NOT_READY, "the disk of this node hangs: it does not finish saving the keys"));
+            return () -> {};
+        }
         return append(replica.prepare(drafts, by.attributes()), by, wait, callback);
     }
 
@@ -114,7 +120,10 @@ final class KeyWriter {
         Run.Draft draft = encode(record, by).withFreesSpace(replica.freesSpace(record));
         Callback<Acknowledgement> stored =
                 Callback.of(result -> succeedWhenApplied(record, result, callback), failure -> {
-                    replica.rejected(record);
+                    // A record that waits for the disk still counts for the conditions of later writes.
+                    if (failure.code() != ErrorCode.OUTCOME_UNKNOWN) {
+                        replica.rejected(record);
+                    }
                     callback.failed(failure);
                 });
         RequestHandler.PendingBroadcast pending = requests.broadcast(draft, wait, stored);

@@ -284,6 +284,11 @@ final class ReplicaHost implements ReplicaInputs {
     }
 
     @Override
+    public boolean isLogWritable() {
+        return node.isLogWritable();
+    }
+
+    @Override
     public long nanos() {
         return node.nanos();
     }

@@ -64,7 +64,7 @@ public final class RequestHandler {
     private int waiting;
 
     private boolean ready;
-    private boolean diskFull;
+    private boolean hasDiskFault;
     private String closeReason = "";
 
     /// @param eventHandler passes an event to the node and performs its effects before it returns
@@ -237,7 +237,7 @@ public final class RequestHandler {
     }
 
     private boolean isQueueing() {
-        return !diskFull && (!ready || !queue.isEmpty());
+        return !hasDiskFault && (!ready || !queue.isEmpty());
     }
 
     /// Returns null if the broadcast is possible.
@@ -286,7 +286,7 @@ public final class RequestHandler {
     }
 
     private void submitQueue() {
-        while (!queue.isEmpty() && (ready || diskFull)) {
+        while (!queue.isEmpty() && (ready || hasDiskFault)) {
             PendingBroadcast next = queue.remove();
             queuedBytes -= next.draft.size();
             if (!next.isDone) {
@@ -339,11 +339,11 @@ public final class RequestHandler {
         }
     }
 
-    /// Called when the disk becomes full, and when it has space again. While it is full, the host refuses all
-    /// broadcasts. They are not queued, because a starting node may need disk space to become ready.
-    public void setDiskFull(boolean full) {
-        diskFull = full;
-        if (full) {
+    /// Called when the disk gets a fault, and when it works again. During the fault, the node refuses all
+    /// broadcasts. They are not queued, because a starting node may need the disk to become ready.
+    public void setDiskFault(boolean isFaulty) {
+        hasDiskFault = isFaulty;
+        if (isFaulty) {
             loop.execute(this::submitQueue);
         }
     }

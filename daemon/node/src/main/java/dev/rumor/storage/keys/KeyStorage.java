@@ -36,6 +36,8 @@ import org.slf4j.Logger;
 /// Runs the commits of a replica and the queries of its history on one thread, in their order.
 public final class KeyStorage {
 
+    public static final String THREAD_NAME = "rumor-keys";
+
     private final RowStore rows;
     private final StoredKeys keys;
     private final Store log;
@@ -49,7 +51,7 @@ public final class KeyStorage {
             30,
             TimeUnit.SECONDS,
             tasks,
-            Thread.ofPlatform().name("rumor-keys").daemon().factory());
+            Thread.ofPlatform().name(THREAD_NAME).daemon().factory());
 
     private boolean hasProblem;
 

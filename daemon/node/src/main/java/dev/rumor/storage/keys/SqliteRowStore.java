@@ -7,6 +7,7 @@ import dev.rumor.state.store.StoreException;
 import dev.rumor.storage.DataDirectory;
 import dev.rumor.storage.Disk;
 import java.io.IOException;
+import java.nio.file.AccessMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -91,6 +92,8 @@ public final class SqliteRowStore implements RowStore {
     private Connection connect() throws SQLException, IOException {
         loadLibrary();
         create(name(""));
+        // SQLite would open the file only for reading, and its error for a write is also that of a damaged header.
+        file.getFileSystem().provider().checkAccess(file, AccessMode.WRITE);
         Properties properties = new Properties();
         properties.put("jdbc.get_generated_keys", "false");
         return JDBC.createConnection("jdbc:sqlite:" + file.toUri(), properties);

@@ -3,6 +3,7 @@ package dev.rumor.storage.log;
 import dev.rumor.net.Loops;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
+import dev.rumor.protocol.cluster.DiskFault;
 import dev.rumor.protocol.cluster.Entry;
 import dev.rumor.protocol.log.Gap;
 import dev.rumor.protocol.log.Origin;
@@ -26,6 +27,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
@@ -79,7 +81,16 @@ public final class DiskStore implements Store {
     /// The moves that are not durable yet.
     private final Deque<StateChange.Moved> pendingMoves = new ArrayDeque<>();
 
-    private Consumer<String> fullListener = reason -> {};
+    private Consumer<Event.DiskChanged> faultListener = change -> {};
+    private DiskFault fault = DiskFault.NONE;
+
+    /// The origin that the log had at the start; null once another one was requested.
+    private Origin savedOrigin;
+
+    /// Reports the last request for an origin, once.
+    private CompletableFuture<Void> opening = new CompletableFuture<>();
+
+    private final EntryWrites entries = new EntryWrites(request -> writer.add(request));
 
     private final DirectoryFormat format;
 
@@ -102,6 +113,7 @@ public final class DiskStore implements Store {
             Event.Started found = recovery.describe(wallMillis);
             Event.Started event = found.with(format.load(MigratedRuns.clusterVersion(found.logs())));
             index = recovery.index();
+            savedOrigin = event.origin().orElse(null);
             logRecovery(recovery, event);
             SegmentWriter segmentWriter = recovery.openWriter(options.saltSource());
             segments = new RetainedSegments(index, recovery.segments());
@@ -112,7 +124,7 @@ public final class DiskStore implements Store {
                     new ReservedSpace(options.disk()),
                     segmentWriter,
                     recovery.state(),
-                    new LogWriter.Callbacks(eventLoop, this::reportDurable, this::reportDiskFull, this::fail));
+                    new LogWriter.Callbacks(eventLoop, this::reportDurable, this::reportFault, this::fail));
             writer.start();
             return event;
         } catch (IOException e) {
@@ -152,17 +164,29 @@ public final class DiskStore implements Store {
 
     @Override
     public void openOrigin(Origin origin) {
-        write(new StateChange.OriginOpened(origin), () -> post.accept(new Event.OriginOpened()));
+        CompletableFuture<Void> opened = new CompletableFuture<>();
+        opened.thenRun(() -> post.accept(new Event.OriginOpened()));
+        opening = opened;
+        savedOrigin = origin.equals(savedOrigin) ? origin : null;
+        write(new StateChange.OriginOpened(origin), () -> opened.complete(null));
+        openWithoutDisk();
+    }
+
+    /// A node that keeps its origin must also start on a disk that accepts no write.
+    private void openWithoutDisk() {
+        if (fault != DiskFault.NONE && savedOrigin != null) {
+            opening.complete(null);
+        }
     }
 
     @Override
     public void saveEntry(Entry entry) {
-        write(new StateChange.EntrySaved(entry), () -> {});
+        entries.add(entry.key(), new StateChange.EntrySaved(entry));
     }
 
     @Override
     public void deleteEntry(Entry entry) {
-        write(new StateChange.EntryDeleted(entry.key()), () -> {});
+        entries.add(entry.key(), new StateChange.EntryDeleted(entry.key()));
     }
 
     @Override
@@ -177,6 +201,7 @@ public final class DiskStore implements Store {
     }
 
     private void write(StateChange change, Runnable onDurable) {
+        entries.flush();
         writer.add(new WriteRequest.UpdateState(List.of(change), List.of(), onDurable));
     }
 
@@ -238,20 +263,28 @@ public final class DiskStore implements Store {
     }
 
     @Override
-    public void setDiskFullListener(Consumer<String> listener) {
-        fullListener = listener;
+    public void setFaultListener(Consumer<Event.DiskChanged> listener) {
+        faultListener = listener;
     }
 
-    private void reportDiskFull(boolean full) {
-        if (full) {
+    private void reportFault(DiskFault next, String error) {
+        String reason = "";
+        if (next == DiskFault.FULL) {
+            reason = "the disk of this node is full: free some space in " + options.disk();
             log.warn(
                     "the disk is full: free some space in {}. Until then this node refuses broadcasts and does not "
                             + "store records from other members. Reads still work, and no restart is needed.",
                     options.disk());
+        } else if (next != DiskFault.NONE) {
+            reason = "the disk of this node is " + next.label() + ": cannot write to " + options.disk() + ": " + error;
+            log.warn("{}. This node refuses writes, and tries again each second. Reads still work.", reason);
         } else {
-            log.info("the disk has space again; this node accepts broadcasts");
+            log.info(
+                    "the disk {} again; this node accepts broadcasts", fault == DiskFault.FULL ? "has space" : "works");
         }
-        fullListener.accept(full ? "the disk of this node is full: free some space in " + options.disk() : "");
+        fault = next;
+        faultListener.accept(new Event.DiskChanged(true, next, reason));
+        openWithoutDisk();
     }
 
     private void reportDurable(WrittenGroup group) {
@@ -389,6 +422,7 @@ public final class DiskStore implements Store {
         }
         List<StateChange> changes = new ArrayList<>();
         result.logs().forEach(each -> changes.add(new StateChange.Trimmed(each.origin(), each.begin())));
+        entries.flush();
         writer.add(new WriteRequest.UpdateState(changes, result.segments(), () -> {
             reader.closeFiles(result.segments());
             post.accept(trimmed);
@@ -402,7 +436,7 @@ public final class DiskStore implements Store {
         writer.add(new WriteRequest.StartSegment(() -> {
             boolean hasRolled = segments.newest() != used; // a full disk prevents a new segment
             List<Segment> closed = segments.closed();
-            Thread.ofVirtual().name("rumor-scan-" + options.name()).start(() -> {
+            Thread.ofPlatform().daemon().name("rumor-scan-" + options.name()).start(() -> {
                 boolean isComplete = hasRolled
                         && closed.stream()
                                 .filter(segment -> !scan(segment, visitor))
@@ -445,6 +479,7 @@ public final class DiskStore implements Store {
     @Override
     public void close() {
         reader.close();
+        entries.flush();
         if (writer == null || writer.close(options.closeTimeout())) {
             unlock();
         } else {

@@ -2,27 +2,31 @@ package dev.rumor.storage.log;
 
 import dev.rumor.net.Loops;
 import dev.rumor.protocol.Event;
+import dev.rumor.protocol.cluster.DiskFault;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.storage.DataDirectory;
 import dev.rumor.storage.DirectoryFormat;
 import dev.rumor.storage.Disk;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedTransferQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /// The thread that writes the log. It writes all queued requests as one group, syncs the group with one
 /// `fdatasync`, and then reports it to the event loop. Requests that arrive in the meantime form the next group.
 ///
-/// Most errors stop the writer, because the operating system may have discarded data, and a second attempt could
-/// then succeed without writing this data. A full disk does not stop the writer: runs wait in memory until there
-/// is space, and state is written to the [ReservedSpace].
+/// On a full disk, runs wait in memory until there is space, and state is written to the [ReservedSpace]. After any
+/// other error, all requests wait, and the writer repeats the failed step each second. It never repeats only a sync:
+/// the operating system may have discarded the data, and would then report success.
 public final class LogWriter {
 
     /// A request in the queue of the writer.
@@ -68,17 +72,17 @@ public final class LogWriter {
     /// After this time without requests, the writer calls [SegmentWriter#writeSyncedOffset].
     private static final long IDLE_MILLIS = 100;
 
-    /// How often the writer checks whether a full disk has space again.
-    private static final long FULL_DISK_CHECK_MILLIS = 1_000;
+    /// How often the writer checks whether a full or failing disk works again.
+    private static final long RETRY_MILLIS = 1_000;
 
     /// @param eventLoop runs the other three callbacks
     /// @param onWritten receives each group when it is durable
-    /// @param onDiskFull receives true when the disk becomes full, and false when it has space again
+    /// @param onFault receives each change of the fault, with the text of the error
     /// @param onFailure receives the reason when the writer stops because of an error
     record Callbacks(
             Executor eventLoop,
             Consumer<WrittenGroup> onWritten,
-            Consumer<Boolean> onDiskFull,
+            BiConsumer<DiskFault, String> onFault,
             Consumer<String> onFailure) {}
 
     /// @param runs the written runs; consecutive runs of an origin are combined
@@ -113,7 +117,8 @@ public final class LogWriter {
     /// Whether the disk is full. Initially true, so that the writer first checks the [ReservedSpace].
     private boolean full = true;
 
-    private boolean reportedFull;
+    private DiskFault reported = DiskFault.NONE;
+    private final CountDownLatch closeRequested = new CountDownLatch(1);
 
     /// @param state the state after the last group in `segmentWriter`; only the writer uses it from now on
     LogWriter(
@@ -155,6 +160,7 @@ public final class LogWriter {
     ///
     /// @return false if the disk needs longer than `timeout`; the thread then continues
     boolean close(Duration timeout) {
+        closeRequested.countDown();
         add(new WriteRequest.Close());
         try {
             return thread.join(timeout);
@@ -201,7 +207,8 @@ public final class LogWriter {
             }
         } catch (IOException | RuntimeException | Error e) {
             failed = true;
-            String reason = e instanceof IOException error ? DataDirectory.reason(error) : e.toString();
+            Throwable cause = e instanceof UncheckedIOException ? e.getCause() : e;
+            String reason = cause instanceof IOException error ? DataDirectory.reason(error) : e.toString();
             Loops.post(
                     callbacks.eventLoop,
                     () -> callbacks.onFailure.accept(
@@ -212,12 +219,63 @@ public final class LogWriter {
         }
     }
 
+    /// Repeats the step until it succeeds.
+    private void persist(Step step) {
+        while (true) {
+            try {
+                step.run();
+                return;
+            } catch (IOException e) {
+                recover(e);
+            }
+        }
+    }
+
+    /// Returns when the segment ends with its last acknowledged group again. This end is synced, so that a crash cannot
+    /// mix the blocks of two attempts.
+    ///
+    /// @throws UncheckedIOException if the store is closed first
+    private void recover(IOException first) {
+        IOException error = first;
+        while (true) {
+            String reason = DataDirectory.reason(error);
+            report(DiskFault.ofError(reason), reason);
+            if (awaitClose()) {
+                throw new UncheckedIOException(error);
+            }
+            try {
+                segmentWriter.discardUnsynced();
+                segmentWriter.sync();
+                syncedOffsetWritten = false;
+                reusableFiles.disable(); // their new names may not be durable
+                return;
+            } catch (IOException e) {
+                error = e;
+            }
+        }
+    }
+
+    private boolean awaitClose() {
+        try {
+            return closeRequested.await(RETRY_MILLIS, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            return true;
+        }
+    }
+
+    private void report(DiskFault fault, String error) {
+        if (fault != reported) {
+            reported = fault;
+            Loops.post(callbacks.eventLoop, () -> callbacks.onFault.accept(fault, error));
+        }
+    }
+
     /// Waits for requests and moves them to the group.
     private void takeRequests() {
         try {
             WriteRequest request = syncedOffsetWritten && !full && !reusableFiles.isEnabled()
                     ? queue.take()
-                    : queue.poll(full ? FULL_DISK_CHECK_MILLIS : IDLE_MILLIS, TimeUnit.MILLISECONDS);
+                    : queue.poll(full ? RETRY_MILLIS : IDLE_MILLIS, TimeUnit.MILLISECONDS);
             if (request != null && !isUrgent(request) && !hasBacklog) {
                 awaitUrgentRequest();
             }
@@ -270,7 +328,7 @@ public final class LogWriter {
                         .anyMatch(each -> each instanceof StateChange.Moved || each instanceof StateChange.Forgotten);
     }
 
-    private void processGroup() throws IOException {
+    private void processGroup() {
         if (full) {
             postponed.addAll(removeRuns());
             writePostponed();
@@ -280,16 +338,12 @@ public final class LogWriter {
             full = !tryWrite(this::writeSyncedOffset);
         }
         if (reusableFiles.isEnabled() && (full || reusableFiles.isExpired())) {
-            stopReusingFiles();
+            persist(this::stopReusingFiles);
         }
         if (full && group.isEmpty() && postponed.isEmpty()) {
-            full = !reservedSpace.fill();
+            persist(() -> full = !reservedSpace.fill());
         }
-        if (full != reportedFull) {
-            boolean isFull = full;
-            reportedFull = isFull;
-            Loops.post(callbacks.eventLoop, () -> callbacks.onDiskFull.accept(isFull));
-        }
+        report(full ? DiskFault.FULL : DiskFault.NONE, "");
     }
 
     private void stopReusingFiles() throws IOException {
@@ -298,7 +352,7 @@ public final class LogWriter {
     }
 
     /// Writes the group, and as many postponed requests as the disk has space for.
-    private void writePostponed() throws IOException {
+    private void writePostponed() {
         int before;
         do {
             before = postponed.size();
@@ -317,7 +371,7 @@ public final class LogWriter {
     /// Writes the group. On a full disk, runs are postponed, and state is written to the reserved space. If the
     /// disk becomes full during the write, a small group is written to the reserved space completely, because
     /// the node has already accepted its records.
-    private void writeOrPostpone() throws IOException {
+    private void writeOrPostpone() {
         if (isSegmentFull()) {
             reusableFiles.enable();
             rollSegment();
@@ -327,24 +381,34 @@ public final class LogWriter {
                 postponed.addAll(0, removeRuns()); // they are older than the other postponed runs
             }
             full = true;
-            if (group.isEmpty() || !reservedSpace.release(groupCost())) {
+            if (group.isEmpty() || !releaseSpace()) {
                 return;
             }
         }
     }
 
-    /// @return false if the disk is full; the bytes that the step wrote are then removed
-    private boolean tryWrite(Step step) throws IOException {
+    private boolean releaseSpace() {
         try {
-            step.run();
-            return true;
+            return reservedSpace.release(groupCost());
         } catch (IOException e) {
-            if (!disk.isFullDiskError(e, groupCost())) {
-                throw e;
+            return false; // the group waits for the next attempt
+        }
+    }
+
+    /// @return false if the disk is full; the bytes that the step wrote are then removed
+    private boolean tryWrite(Step step) {
+        while (true) {
+            try {
+                step.run();
+                return true;
+            } catch (IOException e) {
+                if (disk.isFullDiskError(e, groupCost())) {
+                    persist(segmentWriter::discardUnsynced);
+                    syncedOffsetWritten = false;
+                    return false;
+                }
+                recover(e);
             }
-            segmentWriter.discardUnsynced();
-            syncedOffsetWritten = false;
-            return false;
         }
     }
 
@@ -400,7 +464,8 @@ public final class LogWriter {
         state.addRuns(written.runs(), written.lastClock());
         changes.forEach(state::apply);
         syncedOffsetWritten = false;
-        deleteObsoleteSegments();
+        // The group is durable, so no later error may repeat it.
+        persist(this::deleteObsoleteSegments);
         if (roll && segmentWriter.cost() > 0) {
             rollSegment();
         }
@@ -414,12 +479,17 @@ public final class LogWriter {
         syncedOffsetWritten = true;
     }
 
-    private void rollSegment() throws IOException {
-        try {
+    private void rollSegment() {
+        Step roll = () -> {
             segmentWriter = segmentWriter.createNext(options.saltSource().getAsLong(), state, reusableFiles);
             syncedOffsetWritten = true;
+        };
+        try {
+            roll.run();
         } catch (Disk.SyncFailedException e) {
-            throw e;
+            // The next segment may already have its name, so the current one must not grow any more.
+            recover(e);
+            persist(roll);
         } catch (IOException e) {
             // The log continues in the current segment, and the next group tries again.
         }
@@ -441,7 +511,7 @@ public final class LogWriter {
     }
 
     /// Uses a separate group, so that no other data is lost if this write fails.
-    private void writeCleanShutdown() throws IOException {
+    private void writeCleanShutdown() {
         if (group.isEmpty()) {
             group.add(new WriteRequest.UpdateState(List.of(new StateChange.CleanShutdown()), List.of(), () -> {}));
             writeOrPostpone();

@@ -64,10 +64,10 @@ public final class ReservedSpace {
         if (released > size) {
             return false;
         }
-        size -= (int) released;
         try (Disk.File file = disk.open(FILE_NAME)) {
-            file.truncate(size);
+            file.truncate(size - released);
         }
+        size -= (int) released;
         return true;
     }
 }

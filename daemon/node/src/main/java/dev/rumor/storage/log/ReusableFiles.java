@@ -56,7 +56,8 @@ public final class ReusableFiles {
     void disable() throws IOException {
         isEnabled = false;
         while (!names.isEmpty()) {
-            disk.delete(names.remove());
+            disk.delete(names.peek());
+            names.remove();
         }
     }
 

@@ -77,8 +77,11 @@ public final class SegmentWriter implements Closeable {
             writer.output.enableDirectWrites(segment.fileName());
             return writer;
         } catch (IOException | RuntimeException e) {
-            writer.close();
-            disk.delete(temporaryName);
+            try (writer) {
+                disk.delete(temporaryName);
+            } catch (IOException later) {
+                e.addSuppressed(later); // the caller must see a failed sync
+            }
             throw e;
         }
     }
@@ -112,7 +115,11 @@ public final class SegmentWriter implements Closeable {
         long number = segment.number + 1;
         Segment nextSegment = new Segment(number, syncedOffset(), salt, files.takeAs(temporaryName(number)));
         SegmentWriter next = create(disk, nextSegment, state, output.shareBuffer());
-        close();
+        try {
+            close();
+        } catch (IOException e) {
+            // All acknowledged data is synced.
+        }
         return next;
     }
 
@@ -219,6 +226,10 @@ public final class SegmentWriter implements Closeable {
         zerosEnd = 0;
         nextBlockIndex = syncedBlockIndex;
         cost = syncedCost;
+    }
+
+    void sync() throws IOException {
+        file.sync();
     }
 
     private void writeBlock(Block.Kind kind, ByteBuffer... content) throws IOException {

@@ -96,10 +96,8 @@ public interface Store extends AutoCloseable {
     /// Returns the records whose [#trim] also deletes the parts up to this one; empty if no such part remains.
     Optional<List<Effect.Removable>> expireParts(long upTo);
 
-    /// Sets a listener that runs on the event loop. It receives a message for the user when the disk becomes
-    /// full, and an empty string when the disk has space again. Records that are appended in between wait in
-    /// memory.
-    default void setDiskFullListener(Consumer<String> listener) {}
+    /// The listener is called on the event loop when a write fails, and when writes succeed again.
+    default void setFaultListener(Consumer<Event.DiskChanged> listener) {}
 
     @Override
     void close();

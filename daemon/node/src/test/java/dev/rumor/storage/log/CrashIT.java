@@ -108,7 +108,7 @@ class CrashIT {
             disk.failAfterWrites(random.nextInt(8));
         }
         store.durableStore.openOrigin(origin);
-        store.await(() -> !store.events.isEmpty());
+        store.await(() -> !store.events.isEmpty() || store.hasFailed());
         acknowledged.origin = store.hasFailed() ? acknowledged.origin : Optional.of(origin);
         if (fault == 2) {
             disk.setFreeSpace(random.nextInt(300_000));
@@ -160,31 +160,6 @@ class CrashIT {
                         .as("%s free bytes", freeBytes)
                         .contains(A);
                 assertThat(reopened.readable(A)).isEqualTo("1.." + last);
-            }
-        }
-    }
-
-    @Test
-    void nothingIsWrittenAfterAnError() throws IOException {
-        for (int syncs = 0; syncs < 3; syncs++) {
-            disk = new FaultyDisk();
-            long next = 1;
-            try (TestStore store = TestStore.create(disk)) {
-                disk.failAfterSyncs(syncs);
-                while (!store.hasFailed()) {
-                    store.appendAndWait(run(A, next, next));
-                    next++;
-                }
-                assertThat(store.events).hasSize(syncs + 1);
-                disk.clearFaults();
-                byte[] before = disk.bytes(disk.segmentNames().getFirst());
-                store.append(run(A, next, next));
-                store.durableStore.close();
-                assertThat(disk.bytes(disk.segmentNames().getFirst())).isEqualTo(before);
-            }
-            try (TestStore reopened = TestStore.open(disk)) {
-                assertThat(reopened.started.origin()).contains(A);
-                assertThat(reopened.damaged(A)).isEmpty();
             }
         }
     }

@@ -398,7 +398,7 @@ class DiskStoreTest {
                 new ReservedSpace(disk),
                 recovery.openWriter(() -> 1),
                 recovery.state(),
-                new LogWriter.Callbacks(Runnable::run, group -> {}, full -> {}, reason -> {}));
+                new LogWriter.Callbacks(Runnable::run, group -> {}, (fault, error) -> {}, reason -> {}));
         writer.add(new LogWriter.WriteRequest.Close());
         writer.add(new LogWriter.WriteRequest.UpdateState(List.of(), List.of(), () -> {}));
         writer.start();

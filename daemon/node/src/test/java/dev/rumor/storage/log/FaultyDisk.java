@@ -40,6 +40,7 @@ public final class FaultyDisk implements Disk {
     private int writesLeft = Integer.MAX_VALUE;
     private int syncsLeft = Integer.MAX_VALUE;
     private boolean readOnly;
+    private boolean dropsUnsynced;
     private boolean rejectsDirectWrites;
     private boolean reportsSpaceOnce;
     private int directWrites;
@@ -84,6 +85,11 @@ public final class FaultyDisk implements Disk {
 
     synchronized int directWrites() {
         return directWrites;
+    }
+
+    /// Like Linux, a failed sync gives up the writes, although reads still return them and the next sync succeeds.
+    synchronized void dropWritesOfFailedSyncs() {
+        dropsUnsynced = true;
     }
 
     synchronized void makeReadOnly() {
@@ -363,8 +369,15 @@ public final class FaultyDisk implements Disk {
         @Override
         public void sync() throws SyncFailedException {
             synchronized (FaultyDisk.this) {
+                if (dropsUnsynced && syncsLeft <= 0) {
+                    inode.unsyncedWrites.clear();
+                }
                 checkSync();
-                inode.syncedContent = inode.content;
+                if (dropsUnsynced) {
+                    inode.unsyncedWrites.forEach(write -> inode.syncedContent = apply(inode.syncedContent, write));
+                } else {
+                    inode.syncedContent = inode.content;
+                }
                 inode.unsyncedWrites.clear();
             }
         }

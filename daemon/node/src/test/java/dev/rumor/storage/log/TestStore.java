@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rumor.node.TestTimeout;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
+import dev.rumor.protocol.cluster.DiskFault;
 import dev.rumor.protocol.log.Gap;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
@@ -44,12 +45,17 @@ public final class TestStore implements AutoCloseable {
     /// The message for the user while the disk is full, otherwise empty.
     String fullReason = "";
 
+    DiskFault fault = DiskFault.NONE;
+
     private TestStore(Disk disk, long segmentBytes, AutoCloseable lock, Duration closeTimeout) throws IOException {
         StoreOptions options =
                 new StoreOptions("test", disk, lock, segmentBytes, () -> wallMillis, SALTS::nextLong, closeTimeout);
         Format1Migration.runIfNeeded(options, Runtime.getRuntime().maxMemory());
         durableStore = new DiskStore(options, this::handleEvent, eventLoop::add, (records, nanos) -> {});
-        durableStore.setDiskFullListener(reason -> fullReason = reason);
+        durableStore.setFaultListener(change -> {
+            fault = change.fault();
+            fullReason = fault == DiskFault.FULL ? change.reason() : "";
+        });
         try {
             started = durableStore.open(wallMillis);
         } catch (IOException | RuntimeException e) {
@@ -119,7 +125,9 @@ public final class TestStore implements AutoCloseable {
     }
 
     boolean hasFailed() {
-        return events.stream().anyMatch(Event.StoreFailed.class::isInstance);
+        return fault == DiskFault.FAILING
+                || fault == DiskFault.READ_ONLY
+                || events.stream().anyMatch(Event.StoreFailed.class::isInstance);
     }
 
     void wallMillis(long millis) {

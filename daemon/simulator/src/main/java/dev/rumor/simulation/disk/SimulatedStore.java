@@ -2,6 +2,7 @@ package dev.rumor.simulation.disk;
 
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
+import dev.rumor.protocol.cluster.DiskFault;
 import dev.rumor.protocol.log.Gap;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Position;
@@ -273,7 +274,18 @@ public final class SimulatedStore {
     public void fill() {
         if (!isFull) {
             isFull = true;
-            reportLater(new Event.StoreFailed(FULL));
+            reportLater(new Event.DiskChanged(true, DiskFault.FULL, FULL));
+        }
+    }
+
+    /// Ends [#fill], and repeats the pending writes.
+    public void free() {
+        if (isFull) {
+            isFull = false;
+            isSyncing = false;
+            sync = new SyncTask();
+            startSync();
+            reportLater(new Event.DiskChanged(true, DiskFault.NONE, ""));
         }
     }
 

@@ -39,6 +39,9 @@ final class CommitChecker {
     /// The members that have stated at some time that they are too small.
     private final Set<Origin> tooSmall = new HashSet<>();
 
+    /// The same for a disk fault.
+    private final Set<Origin> withDiskFault = new HashSet<>();
+
     CommitChecker(Simulation simulation, ReferenceModel model, DirectoryHistory directories) {
         this.simulation = simulation;
         this.model = model;
@@ -49,13 +52,19 @@ final class CommitChecker {
         if (entry instanceof Member member && member.details().has(Details.TOO_SMALL)) {
             tooSmall.add(member.origin());
         }
+        if (entry instanceof Member member && member.details().has(Details.DISK)) {
+            withDiskFault.add(member.origin());
+        }
     }
 
     // --- guarantees
 
     void commitsAreCorrect(ProcessHistory process, Message.Commit commit) {
         if (commit.excludesSmall()) {
-            Violation.unless(!tooSmall.isEmpty(), "%s excludes small members, but there are none", process.host);
+            Violation.unless(
+                    !tooSmall.isEmpty() || !withDiskFault.isEmpty(),
+                    "%s excludes small members, but there are none",
+                    process.host);
             return; // it only allows trims, which are checked
         }
         // Other members repeat the statement of the collector, even if they know fewer active members.
@@ -138,16 +147,19 @@ final class CommitChecker {
                     .anyMatch(run -> active.stream().allMatch(each -> directories.hasStored(each, run))
                             || model.isInUndetectedBranch(run)
                             || isMajorityEnough && isReached(process, run, Quorum.MAJORITY)
-                            || isFull(process, retention) && isStoredWithoutSmall(active, run));
+                            || isFull(process, retention) && isStoredWithoutSmall(active, run, isMajorityEnough));
             if (!isStored && !candidates.isEmpty()) {
                 throw violation(process, candidates.getFirst(), "trims");
             }
         }
     }
 
-    private boolean isStoredWithoutSmall(List<Origin> active, BroadcastRun run) {
+    private boolean isStoredWithoutSmall(List<Origin> active, BroadcastRun run, boolean allowsGaps) {
         return active.stream().anyMatch(each -> directories.hasStored(each, run))
-                && active.stream().allMatch(each -> tooSmall.contains(each) || directories.hasStored(each, run));
+                && active.stream()
+                        .allMatch(each -> tooSmall.contains(each)
+                                || allowsGaps && withDiskFault.contains(each)
+                                || directories.hasStored(each, run));
     }
 
     /// A node makes room before the log reaches its maximum.

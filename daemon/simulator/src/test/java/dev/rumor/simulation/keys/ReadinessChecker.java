@@ -138,7 +138,8 @@ final class ReadinessChecker implements SimulationObserver {
         return host.disk().entries().stream()
                 .anyMatch(entry -> entry instanceof Member member
                         && member.origin().equals(host.disk().origin())
-                        && member.details().has(Details.TOO_SMALL));
+                        && (member.details().has(Details.TOO_SMALL)
+                                || member.details().has(Details.UNSAVED)));
     }
 
     private static boolean knowsOthers(SimulatedHost host) {

@@ -121,7 +121,7 @@ final class ScenarioRun {
     }
 
     private boolean isAllowedStop(String reason) {
-        return scenario.removesMembers() || scenario.canCopyDisks() || reason.equals("the disk is full");
+        return scenario.removesMembers() || scenario.canCopyDisks();
     }
 
     /// @param recordsRead number of records that the readers have read
@@ -240,7 +240,13 @@ final class ScenarioRun {
                 simulation.limitBandwidth(host, other, random.nextInt(3) == 0 ? 0 : 1_000 + random.nextInt(50_000));
             case RESET_CONNECTION -> resetConnection();
             case CORRUPT_DISK -> corruptDisk(host);
-            case FILL_DISK -> host.fillDisk();
+            case FILL_DISK -> {
+                if (host.isDiskFull()) {
+                    host.freeDisk();
+                } else {
+                    host.fillDisk();
+                }
+            }
             case CHANGE_DISK_SPEED -> host.setSyncDelay(Delay.uniform(Duration.ZERO, randomSyncDelay()));
             case LOSE_DISK -> replaceDisk(host, new SimulatedDisk(true), "an empty one");
             case RESTORE_DISK -> replaceDisk(host, host.disk().copy(random.nextDouble(), false), "an older copy");
@@ -338,7 +344,7 @@ final class ScenarioRun {
         outages.repair();
         clones.stream().filter(SimulatedHost::isUp).forEach(SimulatedHost::kill);
         simulation.hosts().stream().filter(SimulatedHost::isPaused).forEach(SimulatedHost::resume);
-        // Gives nodes with a full disk the time to stop.
+        simulation.hosts().forEach(SimulatedHost::freeDisk);
         simulation.run(Duration.ofMillis(1));
         for (SimulatedHost host : simulation.hosts()) {
             setClockOffset(host, Duration.ZERO);

@@ -1,10 +1,13 @@
 package dev.rumor.state.apply;
 
 import dev.rumor.protocol.Effect;
+import dev.rumor.protocol.Event;
+import dev.rumor.protocol.cluster.DiskFault;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.history.Purges;
 import dev.rumor.state.map.MapProgress;
 import dev.rumor.state.map.StateMap;
+import java.time.Duration;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +20,9 @@ public final class CommitPlanner {
 
     /// The map waits for the store when the next commit has reached this multiple of its normal size.
     private static final int MAX_BATCHES = 3;
+
+    /// A purge copies the whole store, so a commit can take much longer than a write to the log.
+    private static final Duration HANGING = Duration.ofSeconds(30);
 
     private final ReplicaContext context;
 
@@ -43,6 +49,11 @@ public final class CommitPlanner {
     private Effect.@Nullable Trim trim;
 
     private long trimNumber;
+
+    private DiskFault fault = DiskFault.NONE;
+
+    /// When the running commit counts as hanging. It is set by an update, so a pause of the process rarely counts.
+    private long hangsAt = Long.MAX_VALUE;
 
     public CommitPlanner(ReplicaContext context) {
         this.context = context;
@@ -80,11 +91,35 @@ public final class CommitPlanner {
 
     /// Call this every few seconds.
     public void update() {
+        if (ended < begun && context.nanos() >= hangsAt) {
+            setFault(DiskFault.HANGING, "the disk has not finished a commit for " + HANGING.toSeconds() + " s");
+        } else if (ended < begun && context.options().isDurable()) {
+            hangsAt = Math.min(hangsAt, context.nanos() + HANGING.toNanos());
+        } else if (!context.may(Phase.Action.COMMIT)) {
+            setFault(DiskFault.NONE, ""); // no commit would show that the disk works again
+        }
         isPaused = false;
         requestIfChanged();
         if (needsCommit && ended == begun) {
             requestAlways();
         }
+    }
+
+    private void setFault(DiskFault next, String problem) {
+        if (fault != next) {
+            fault = next;
+            context.post(new Event.DiskChanged(false, next, hasFault() ? "the keys cannot be saved: " + problem : ""));
+        }
+    }
+
+    /// Whether the last commit has failed, or the current one hangs.
+    public boolean hasFault() {
+        return fault != DiskFault.NONE;
+    }
+
+    /// Whether the map has stopped because of a commit that hangs.
+    public boolean blocksMap() {
+        return fault == DiskFault.HANGING && isBehind();
     }
 
     private long unsavedMemory() {
@@ -117,6 +152,8 @@ public final class CommitPlanner {
 
     public void ended(Commit.Result result) {
         ended++;
+        hangsAt = Long.MAX_VALUE;
+        setFault(result.isDurable() ? DiskFault.NONE : DiskFault.ofError(result.problem()), result.problem());
         needsCommit = !result.problem().isEmpty();
         isPaused = !result.isDurable();
         if (result.isShrinking()) {

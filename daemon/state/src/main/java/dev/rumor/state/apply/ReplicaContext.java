@@ -80,6 +80,10 @@ public final class ReplicaContext {
         return inputs.diskCapacity();
     }
 
+    public boolean isLogWritable() {
+        return inputs.isLogWritable();
+    }
+
     public Phase phase() {
         return phase;
     }

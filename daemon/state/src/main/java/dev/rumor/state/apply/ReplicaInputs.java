@@ -16,6 +16,11 @@ public interface ReplicaInputs {
     /// Milliseconds since 1970.
     long wallMillis();
 
+    /// False while the log refuses all records because of its disk.
+    default boolean isLogWritable() {
+        return true;
+    }
+
     /// The capacity that the disk allows, see [Limits#capacity].
     default long diskCapacity() {
         return Limits.UNLIMITED;

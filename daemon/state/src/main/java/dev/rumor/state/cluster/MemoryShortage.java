@@ -141,7 +141,7 @@ public final class MemoryShortage {
 
     /// @param own the entry of this node before its start
     public void start(Member own) {
-        if (own.details().has(Details.TOO_SMALL)) {
+        if (own.details().has(Details.TOO_SMALL) || own.details().has(Details.UNSAVED)) {
             recoveryCommit = NOT_REQUESTED;
             stateShortage();
         }
@@ -216,7 +216,15 @@ public final class MemoryShortage {
             state(MemberCapacities.MEMORY, "");
         }
         String kind = context.phase().isUnloaded() ? MemberCapacities.UNLOADED : MemberCapacities.LOADED;
-        state(Details.TOO_SMALL, isTooSmall() || isStoreOutdated() ? kind : "");
+        // Each statement is saved on its own, and each saved entry needs one of the two while the store is outdated.
+        boolean isOnlyUnsaved = isStoreOutdated() && recoveryCommit != NOT_REQUESTED && commits.hasFault();
+        if (isOnlyUnsaved) {
+            state(Details.UNSAVED, "true");
+        }
+        state(Details.TOO_SMALL, isTooSmall() || isStoreOutdated() && !isOnlyUnsaved ? kind : "");
+        if (!isOnlyUnsaved) {
+            state(Details.UNSAVED, "");
+        }
     }
 
     private void state(String name, String value) {

@@ -1,8 +1,10 @@
 package dev.rumor.state.cluster;
 
 import dev.rumor.protocol.Status;
+import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.log.Hash;
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.log.Run;
 import dev.rumor.state.apply.LogFollower;
 import dev.rumor.state.apply.ReplicaContext;
 import dev.rumor.state.entry.Entries;
@@ -12,8 +14,12 @@ import dev.rumor.state.entry.RolloutKeys;
 import dev.rumor.state.map.StateMap;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /// Decides which tombstones remain although no member can send an older write any more.
@@ -29,6 +35,9 @@ public record TombstoneRetention(ReplicaContext context, MemoryShortage shortage
 
     /// About this many members announce their timestamps in one update, see [#mayAnnounce].
     private static final int ANNOUNCERS = 100;
+
+    /// The stored records of a reachable member arrive within this time.
+    private static final long DELIVERY_MILLIS = 10_000;
 
     /// A node that is alone may not have reached its cluster yet. It needs its tombstones to detect conflicts
     /// with the writes of that cluster, so it keeps them while they need little room.
@@ -55,9 +64,11 @@ public record TombstoneRetention(ReplicaContext context, MemoryShortage shortage
         if (follower.hasGaps()) {
             return; // the records behind a gap can be older than a tombstone, even if their writer was removed
         }
+        boolean hasRoom = usesLessThan(2);
+        Set<Origin> faulty = hasRoom ? new TreeSet<>() : withDiskFault(status);
         Map<Origin, Long> committed = new TreeMap<>();
         // A member that is too small confirms nothing, and needs the room.
-        if (shortage.hasRoomFor(1)) {
+        if (shortage.hasRoomFor(1) && faulty.isEmpty()) {
             status.logs().stream()
                     .filter(log -> log.committed() < follower.available(log.origin()))
                     .forEach(log -> committed.put(log.origin(), log.committed()));
@@ -66,12 +77,25 @@ public record TombstoneRetention(ReplicaContext context, MemoryShortage shortage
                 tombstone -> tombstone.id().number() <= committed.getOrDefault(tombstone.writer(), Long.MAX_VALUE)
                         && !mayBeUndone(tombstone);
         StateMap map = context.map();
-        boolean hasRoom = usesLessThan(2);
+        long delivered = context.wallMillis() - DELIVERY_MILLIS << Run.CLOCK_COUNTER_BITS;
+        ToLongFunction<Origin> announced =
+                origin -> Math.max(map.timestamp(origin), faulty.contains(origin) ? delivered : 0);
         if (!hasRoom) {
             // The deleted value can still be on its way if its writer is not a member.
-            map.removeTombstones(nanos, 0, 0, isRemovable.and(tombstone -> map.hasApplied(tombstone.writes())));
+            map.removeTombstones(
+                    nanos, 0, 0, isRemovable.and(tombstone -> map.hasApplied(tombstone.writes())), announced);
         }
-        map.removeTombstones(nanos, RESUME_NANOS, hasRoom ? KEPT : 0, isRemovable);
+        map.removeTombstones(nanos, RESUME_NANOS, hasRoom ? KEPT : 0, isRemovable, announced);
+    }
+
+    /// These members can neither announce a timestamp nor confirm a deletion, so their tombstones would fill the maps
+    /// of all members. They refuse new writes. One that had already begun was not acknowledged, and arrives late.
+    private Set<Origin> withDiskFault(Status status) {
+        return status.members().stream()
+                .filter(each -> each.isReached() && each.member().details().has(Details.DISK))
+                .map(each -> each.member().origin())
+                .filter(origin -> !follower.isBehind(origin))
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /// A late abort restores a key that its rollout has deleted. Only the tombstone shows that no client has

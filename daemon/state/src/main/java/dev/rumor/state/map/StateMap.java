@@ -23,6 +23,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -521,7 +522,17 @@ public final class StateMap implements CopyTarget {
     /// @param keepCount how many of the newest tombstones remain even after that time
     /// @param isRemovable a further condition
     public void removeTombstones(long nanos, long keepNanos, int keepCount, Predicate<KeyEntry> isRemovable) {
-        long complete = lifetimes.completeTimestamp(this::timestamp);
+        removeTombstones(nanos, keepNanos, keepCount, isRemovable, this::timestamp);
+    }
+
+    /// @param announced the timestamp up to which the map has all writes of an origin
+    public void removeTombstones(
+            long nanos,
+            long keepNanos,
+            int keepCount,
+            Predicate<KeyEntry> isRemovable,
+            ToLongFunction<Origin> announced) {
+        long complete = lifetimes.completeTimestamp(announced);
         // If another member has removed newer tombstones, the older ones would make each comparison differ.
         long before = Math.min(complete, Math.max(index.beforeNewestTombstones(keepCount), removedTimestamp) + 1);
         Update update = new Update();

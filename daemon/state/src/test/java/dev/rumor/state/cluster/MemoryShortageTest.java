@@ -514,7 +514,7 @@ class MemoryShortageTest {
     }
 
     @Test
-    void a_member_states_that_it_is_too_small_until_its_store_has_the_copy() {
+    void a_member_that_cannot_save_its_copy_remembers_this_but_is_not_too_small() {
         Node large = new Node("large", LARGE, "small");
         Node small = new Node("small", SMALL);
         large.put("k", 100, 1_000);
@@ -523,9 +523,11 @@ class MemoryShortageTest {
         large.delete("k", 100);
         run(100);
         assertThat(small.replica.isReady()).isTrue();
-        assertThat(small.details.has(Details.TOO_SMALL)).isTrue();
+        assertThat(small.details.has(Details.TOO_SMALL)).isFalse();
+        assertThat(small.details.has(Details.UNSAVED)).isTrue();
         small.isDiskFull = false;
         run(10);
+        assertThat(small.details.has(Details.UNSAVED)).isFalse();
         assertThat(small.details.has(Details.TOO_SMALL)).isFalse();
     }
 
