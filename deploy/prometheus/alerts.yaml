@@ -123,6 +123,21 @@ groups:
           description: >-
             {{ $labels.node }} refuses broadcasts and does not store records of other members until there is space.
 
+      # All daemons report the fault, so the alert also fires if the member itself is not scraped.
+      - alert: RumorMemberFaulty
+        expr: |
+          max by (job, cluster, member, cause) (
+              rumor_member_behind_seconds
+            * on (job, instance) group_left (cluster) rumor_node_info
+          )
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.member }}: {{ $labels.cause }}, {{ $value | humanizeDuration }} behind"
+          description: >-
+            {{ $labels.member }} runs, but cannot keep up with {{ $labels.cluster }}. `rumor doctor` names the remedy.
+
       # All daemons have the same keys, so the cluster is reported once.
       - alert: RumorKeysNearLimit
         expr: |

@@ -186,6 +186,30 @@ tests:
       - eval_time: 4m
         alertname: RumorDiskFull
 
+  - name: a faulty member causes one alert with its cause and its lag
+    interval: 15s
+    input_series:
+      - series: rumor_node_info{job="rumor",instance="a:7500",node="n1",cluster="default"}
+        values: 1x20
+      - series: rumor_node_info{job="rumor",instance="b:7500",node="n2",cluster="default"}
+        values: 1x20
+      - series: rumor_member_behind_seconds{job="rumor",instance="a:7500",member="n2",cause="disk hanging"}
+        values: 0+15x10 stale
+      - series: rumor_member_behind_seconds{job="rumor",instance="b:7500",member="n2",cause="disk hanging"}
+        values: 0+15x10 stale
+    alert_rule_test:
+      - eval_time: 30s
+        alertname: RumorMemberFaulty
+      - eval_time: 2m
+        alertname: RumorMemberFaulty
+        exp_alerts:
+          - exp_labels: {severity: critical, job: rumor, cluster: default, member: n2, cause: disk hanging}
+            exp_annotations:
+              summary: "n2: disk hanging, 2m 0s behind"
+              description: n2 runs, but cannot keep up with default. `rumor doctor` names the remedy.
+      - eval_time: 4m
+        alertname: RumorMemberFaulty
+
   - name: a certificate that expires soon causes an alert until it is replaced
     interval: 15s
     input_series:

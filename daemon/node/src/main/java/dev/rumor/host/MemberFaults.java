@@ -1,6 +1,7 @@
 package dev.rumor.host;
 
 import dev.rumor.client.MemberFault;
+import dev.rumor.host.keys.KeyValues;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.cluster.DiskFault;
@@ -18,11 +19,15 @@ public final class MemberFaults {
 
     private MemberFaults() {}
 
+    public static List<MemberFault> of(Status status, Details own, KeyValues keys) {
+        return of(status, own, keys.contact().clockOffsets(), System.currentTimeMillis());
+    }
+
     /// Omits absent members, because their statements are outdated.
     ///
     /// @param own the details of this node. Its entry lacks them while the cluster version is 0.2
     /// @param clockOffsets how far the clock of each connected member is ahead, in milliseconds
-    public static List<MemberFault> of(Status status, Details own, Map<String, Long> clockOffsets, long wallMillis) {
+    static List<MemberFault> of(Status status, Details own, Map<String, Long> clockOffsets, long wallMillis) {
         Map<String, MemberFault> faults = new TreeMap<>();
         for (Status.MemberStatus each : status.members()) {
             String name = each.member().name();

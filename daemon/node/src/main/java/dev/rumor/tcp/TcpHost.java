@@ -753,7 +753,7 @@ public final class TcpHost implements NodeLoop {
                 node.laggingMembers(),
                 Optional.of(ApiMapper.health(status, keys, options.name())),
                 Optional.empty(),
-                MemberFaults.of(status, node.details(), keys.contact().clockOffsets(), System.currentTimeMillis()));
+                MemberFaults.of(status, node.details(), keys));
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.rumor.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.rumor.client.MemberFault;
 import dev.rumor.host.NodeState;
 import dev.rumor.host.QueueLevel;
 import dev.rumor.host.QueueLevel.Unit;
@@ -225,6 +226,13 @@ class NodeMetricsTest {
     }
 
     @Test
+    void aFaultHasItsMemberItsCauseAndItsLag() {
+        start(CompletableFuture.completedFuture(state()));
+        await().until(() -> value("rumor_member_behind_seconds{cause=\"disk hanging\",member=\"n1\"}") == 42);
+        assertThat(value("rumor_members_faulty")).isEqualTo(1);
+    }
+
+    @Test
     void aNodeThatRespondsIsNotSilent() {
         start(CompletableFuture.completedFuture(state()));
         now.set(LATER.toNanos());
@@ -342,7 +350,8 @@ class NodeMetricsTest {
                 12,
                 List.of("n2"),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                List.of(new MemberFault("n1", "hanging", false, Optional.of(Duration.ofSeconds(42)))));
     }
 
     private static Status.MemberStatus member(String name, Reachability reachability) {

@@ -1832,6 +1832,7 @@ components:
         version: { type: string }
         cluster_version: { $ref: "#/components/schemas/ClusterVersion" }
         tags: { $ref: "#/components/schemas/Pairs" }
+        fault: { $ref: "#/components/schemas/MemberFault" }
         holds_back:
           description: Whether this member keeps the cluster version from rising.
           type: boolean
@@ -2199,7 +2200,26 @@ components:
           description: For how long this node has known that a member is absent, by name.
           type: object
           additionalProperties: { $ref: "#/components/schemas/Count" }
+        faults:
+          description: The present members that have a fault, including this node. Absent if there are none.
+          type: array
+          items: { $ref: "#/components/schemas/MemberFault" }
         keys: { $ref: "#/components/schemas/KeyUsage" }
+      additionalProperties: false
+    MemberFault:
+      description: A member that has a disk fault, is too small for the keys, or catches up after either.
+      type: object
+      required: [member, disk, too_small]
+      properties:
+        member: { type: string }
+        disk:
+          description: Empty if the disk works.
+          type: string
+          enum: ["", full, hanging, read-only, failing]
+        too_small: { type: boolean }
+        behind_ms:
+          description: For how long the member has been unable to store or apply some record. Release 0.3 does not state it.
+          $ref: "#/components/schemas/Count"
       additionalProperties: false
     KeyUsage:
       description: The keys of this node, and their limits.
