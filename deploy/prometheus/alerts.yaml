@@ -127,7 +127,7 @@ groups:
       - alert: RumorMemberFaulty
         expr: |
           max by (job, cluster, member, cause) (
-              rumor_member_behind_seconds
+              (rumor_member_behind_seconds unless rumor_member_behind_seconds{cause="none"})
             * on (job, instance) group_left (cluster) rumor_node_info
           )
         for: 1m

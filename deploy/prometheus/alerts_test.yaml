@@ -193,6 +193,8 @@ tests:
         values: 1x20
       - series: rumor_node_info{job="rumor",instance="b:7500",node="n2",cluster="default"}
         values: 1x20
+      - series: rumor_member_behind_seconds{job="rumor",instance="a:7500",member="n1",cause="none"}
+        values: 0x20
       - series: rumor_member_behind_seconds{job="rumor",instance="a:7500",member="n2",cause="disk hanging"}
         values: 0+15x10 stale
       - series: rumor_member_behind_seconds{job="rumor",instance="b:7500",member="n2",cause="disk hanging"}

@@ -133,7 +133,7 @@ class ComposeIT {
         awaitData(queries, query -> true);
         System.out.printf(Locale.ROOT, "%d queries had data within %.1f s%n", count, secondsSince(start));
         assertThat(prometheus.rules())
-                .hasSize(17)
+                .hasSize(18)
                 .allSatisfy(rule -> assertThat(rule.path("health").asText()).isEqualTo("ok"));
     }
 

@@ -98,8 +98,7 @@ final class DiskHealth {
         // The write can have begun just before the first check.
         if (stalledChecks > HANGING_CHECKS) {
             log = HANGING;
-            behindMillis =
-                    behindMillis > 0 ? behindMillis : context.wallMillis() - HANGING_CHECKS * CHECK_NANOS / 1_000_000;
+
             context.warn(log.reason() + ". This node refuses writes until it does; reads still work");
         }
         update();
@@ -117,6 +116,10 @@ final class DiskHealth {
             behindMillis = 0;
         } else if (behindMillis == 0 && faultAt == context.now()) {
             behindMillis = context.wallMillis();
+        }
+        if (!isWritable() && logs.isWriting()) {
+            // After a restart, this node has lacked the run for longer than it has known of the fault.
+            behindMillis = Math.min(behindMillis, logs.firstUnwrittenMillis());
         }
         if (context.now() - faultAt >= (behindMillis == 0 ? MIN_RECOVERY_NANOS : MAX_RECOVERY_NANOS)) {
             faultAt = Context.NEVER;

@@ -197,6 +197,11 @@ final class Logs {
         return !unwritten.isEmpty();
     }
 
+    /// When its origin wrote the first run that waits for the store. Requires [#isWriting].
+    long firstUnwrittenMillis() {
+        return unwritten.element().clock() >>> Run.CLOCK_COUNTER_BITS;
+    }
+
     /// Whether this node discards all further runs until the store has written some.
     boolean isStoreBehind() {
         return unwrittenBytes > MAX_UNWRITTEN_BYTES || unwritten.size() > MAX_UNWRITTEN_RUNS;

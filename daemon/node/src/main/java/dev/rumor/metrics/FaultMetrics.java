@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.MultiGauge.Row;
 import io.micrometer.core.instrument.Tags;
 import java.util.Comparator;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /// Gauges for the members that have a disk fault or are too small.
@@ -30,6 +31,10 @@ final class FaultMetrics {
 
     void update(NodeState state) {
         count = state.faults().size();
+        if (state.faults().isEmpty()) {
+            behind.register(List.of(Row.of(Tags.of("member", state.settings().name(), "cause", "none"), 0)), true);
+            return;
+        }
         behind.register(
                 state.faults().stream()
                         .sorted(Comparator.comparing(

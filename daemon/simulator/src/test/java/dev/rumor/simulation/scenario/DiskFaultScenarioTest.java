@@ -60,6 +60,25 @@ class DiskFaultScenarioTest {
     }
 
     @Test
+    void aRestartDoesNotHideTheLag() {
+        TestCluster cluster = TestCluster.started(SimulationOptions.of(2, 1));
+        cluster.run(10);
+        SimulatedHost sick = cluster.host(1);
+        sick.fillDisk();
+        long since = sick.wallMillis();
+        cluster.host(0).broadcast(1, 1);
+        cluster.run(60);
+        sick.kill();
+        sick.start();
+        while (sick.origin() == null) {
+            cluster.simulation.run(Duration.ofNanos(10_000));
+        }
+        sick.fillDisk();
+        cluster.run(10);
+        assertThat(detail(cluster.host(0), sick, Details.BEHIND)).isEqualTo(Long.toString(since));
+    }
+
+    @Test
     void aPauseDuringAWriteIsNoDiskFault() {
         TestCluster cluster = TestCluster.started(SimulationOptions.of(1, 1));
         cluster.host(0).setSyncDelay(Delay.constant(Duration.ofSeconds(2)));
