@@ -86,8 +86,14 @@ final class DaemonRun {
             node.reloadServiceFiles();
         });
         notifySystemd(node.rumor(), log);
-        lifecycle.awaitReady();
-        printReady(node, config.get(NodeSettings.CLUSTER));
+        // A duplicate keeps running, so that the members can report it.
+        if (!node.rumor()
+                .ready()
+                .handle((ready, failure) -> node.rumor().host().isDuplicate())
+                .join()) {
+            lifecycle.awaitReady();
+            printReady(node, config.get(NodeSettings.CLUSTER));
+        }
     }
 
     /// The node already listens. Other hosts can delay its readiness, but must not block the boot of this host.
@@ -96,7 +102,11 @@ final class DaemonRun {
         if (!socket.isEmpty()) {
             node.ready()
                     .completeOnTimeout(node, MAX_BOOT_DELAY_SECONDS, TimeUnit.SECONDS)
-                    .thenRun(() -> SystemdNotifier.ready(socket, log));
+                    .whenComplete((ready, failure) -> {
+                        if (failure == null || node.host().isDuplicate()) {
+                            SystemdNotifier.ready(socket, log);
+                        }
+                    });
         }
     }
 

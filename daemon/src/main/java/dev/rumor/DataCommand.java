@@ -7,6 +7,7 @@ import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.text.TerminalText;
 import dev.rumor.node.Config;
 import dev.rumor.node.StoppedNode;
+import dev.rumor.protocol.log.Origin;
 import dev.rumor.settings.ConfigSources;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 @Command(
@@ -36,7 +38,11 @@ final class DataCommand implements Runnable {
 
     static CommandLine commandLine(Stdio stdio, Map<String, String> environment) {
         CommandLine data = new CommandLine(new DataCommand());
-        for (Action each : List.of(new Downgrade(stdio, environment), new AcceptLoss(stdio, environment))) {
+        for (Action each : List.of(
+                new Downgrade(stdio, environment),
+                new AcceptLoss(stdio, environment),
+                new NewIdentity(stdio, environment),
+                new TakeOver(stdio, environment))) {
             data.addSubcommand(SettingOptions.dataDirectoryCommandLine(each));
         }
         return data;
@@ -44,7 +50,8 @@ final class DataCommand implements Runnable {
 
     @Override
     public void run() {
-        throw SettingOptions.usageError(spec, "a command is missing: downgrade or accept-loss");
+        throw SettingOptions.usageError(
+                spec, "a command is missing: downgrade, accept-loss, new-identity or take-over");
     }
 
     /// Opens the directory, and reports errors.
@@ -132,6 +139,73 @@ final class DataCommand implements Runnable {
             return print(
                     result(node, changes).put("release", release),
                     "release " + release + (changes ? " can now open " : " can already open ") + node.path());
+        }
+    }
+
+    @Command(
+            name = "new-identity",
+            sortOptions = false,
+            description = {
+                "Make a cloned data directory that of a new member.",
+                "",
+                "The command moves the copied records, keys and registrations to a subdirectory. The next start needs "
+                        + "--seeds, and fetches the data of the cluster. If the daemon has the setting --name, change it too.",
+                "",
+                FINDS_DIRECTORY,
+                "",
+                "With --json, prints an object with the keys node (the former name), data_dir, changed, new_name "
+                        + "and former_data.",
+                ""
+            })
+    private static final class NewIdentity extends Action {
+
+        @Parameters(paramLabel = "NEW-NAME", description = "A name that no member has.")
+        private String name = "";
+
+        NewIdentity(Stdio stdio, Map<String, String> environment) {
+            super(stdio, environment);
+        }
+
+        @Override
+        ExitCode run(StoppedNode node) throws IOException {
+            if (!Origin.isName(name)) {
+                throw SettingOptions.usageError(spec, "invalid name: use 1 to 64 letters, digits, '.', '-' or '_'");
+            }
+            if (name.equals(node.name())) {
+                throw SettingOptions.usageError(spec, "the new name must differ from '" + name + "'");
+            }
+            Path former = node.createIdentity(name);
+            return print(
+                    result(node, true).put("new_name", name).put("former_data", former.toString()),
+                    node.name() + " is now " + name + "; start it with --seeds, and change --name if it is set. Delete "
+                            + former + " unless you need writes that only this copy has");
+        }
+    }
+
+    @Command(
+            name = "take-over",
+            sortOptions = false,
+            description = {
+                "Let a node that was refused as a duplicate use its name again.",
+                "",
+                "After its next start, this node is the member. If another daemon runs with a copy of the data "
+                        + "directory, that one becomes the duplicate.",
+                "",
+                FINDS_DIRECTORY,
+                "",
+                "With --json, prints an object with the keys node, data_dir and changed.",
+                ""
+            })
+    private static final class TakeOver extends Action {
+
+        TakeOver(Stdio stdio, Map<String, String> environment) {
+            super(stdio, environment);
+        }
+
+        @Override
+        ExitCode run(StoppedNode node) throws IOException {
+            node.allowTakeover();
+            return print(result(node, true), "this node takes over as " + node.name() + " at its next start");
         }
     }
 

@@ -66,6 +66,8 @@ class CliTest {
                 "version --help",
                 "data downgrade --help",
                 "data accept-loss --help",
+                "data new-identity --help",
+                "data take-over --help",
                 "broadcast --help",
                 "read --help",
                 "members --help",

@@ -56,7 +56,7 @@ class DataCommandTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"downgrade", "accept-loss"})
+    @ValueSource(strings = {"downgrade", "accept-loss", "take-over"})
     void needsTheDirectoryOfAStoppedNode(String command) throws IOException {
         assertFails(run(command), "does not exist");
         assertFails(run(command, "--data-dir", state.toString()), "is not a data directory");
@@ -87,6 +87,23 @@ class DataCommandTest {
         Files.delete(data.resolve("keys.db"));
         assertThat(data.resolve("state")).content(ISO_8859_1).contains("value of a");
         assertThat(keys(start())).containsExactly("a");
+    }
+
+    @Test
+    void newIdentitySetsOnlyTheDataOfTheNodeAside() throws IOException {
+        Rumor node = start();
+        set(node, "a");
+        node.close();
+        Files.writeString(data.resolve("cluster.secret"), "of the user");
+
+        assertThat(run("new-identity", "n1").errors).contains("must differ");
+        assertThat(run("new-identity", "../n2").errors).contains("invalid name");
+        assertThat(run("new-identity", "n2").output).startsWith("n1 is now n2");
+
+        assertThat(data.resolve("node")).content().contains("name=n2");
+        assertThat(data.toFile().list((parent, name) -> !name.startsWith("former-n1-")))
+                .containsExactlyInAnyOrder("node", "lock", "cluster.secret");
+        assertThat(data).isDirectoryRecursivelyContaining("glob:**/former-n1-*/log-*.seg");
     }
 
     @Test

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.util.List;
+import java.util.function.Supplier;
 
 /// Identifies a client to nodes that use security, and lets the client recognise these nodes. The client reads the
 /// files for each new connection, so you can replace them while it runs.
@@ -63,7 +64,12 @@ public final class Credentials {
     /// For the command line: the tokens of the nodes on this host. They are optional, so the client also connects to
     /// nodes without security.
     public static Credentials local(List<Token> tokens) {
-        return new Credentials(() -> new Loaded(tokens, null, null), true);
+        return local(() -> tokens);
+    }
+
+    /// Like [#local(List)], but searches for each connection, because a new data directory has a new token.
+    public static Credentials local(Supplier<List<Token>> tokens) {
+        return new Credentials(() -> new Loaded(tokens.get(), null, null), true);
     }
 
     boolean isLocal() {

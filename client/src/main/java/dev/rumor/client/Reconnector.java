@@ -1,5 +1,6 @@
 package dev.rumor.client;
 
+import java.net.ConnectException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -13,6 +14,10 @@ final class Reconnector<R extends AutoCloseable> {
 
     private static final Duration MIN_PAUSE = Duration.ofMillis(100);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(2);
+    private static final Duration TOKEN_PAUSE = Duration.ofSeconds(1);
+
+    /// For this multiple of the timeout, the application can replace a token that does not fit the nodes any more.
+    private static final int TIMEOUTS_FOR_NEW_TOKEN = 3;
 
     private final List<Address> nodes;
     private volatile ConnectOptions options;
@@ -44,7 +49,7 @@ final class Reconnector<R extends AutoCloseable> {
 
     /// Tries each node once, starting with the current one.
     ///
-    /// @return the first error if all attempts failed, otherwise null
+    /// @return null after a success; otherwise the error of a node that the token does not know, or the first error
     private RumorException connect() {
         RumorException first = null;
         for (int attempts = 0; attempts < nodes.size(); attempts++) {
@@ -57,7 +62,7 @@ final class Reconnector<R extends AutoCloseable> {
                 return null;
             } catch (RumorException e) {
                 throwIfPermanent(e);
-                first = first == null ? e : first;
+                first = first == null || isUnknownNode(e) ? e : first;
                 currentNode = (currentNode + 1) % nodes.size();
             }
         }
@@ -91,13 +96,44 @@ final class Reconnector<R extends AutoCloseable> {
         throwIfPermanent(reason);
         currentNode = (currentNode + 1) % nodes.size();
         log.accept(reason.getMessage() + "; trying " + (nodes.size() == 1 ? "again" : nodes.get(currentNode)));
-        Duration pause = MIN_PAUSE;
-        while (connect() != null && !awaitClose(pause)) {
-            pause = pause.compareTo(MAX_PAUSE) < 0 ? pause.multipliedBy(2) : pause;
-        }
+        awaitNode();
         if (!isClosed()) {
             log.accept("continuing at " + nodes.get(currentNode));
         }
+    }
+
+    private void awaitNode() {
+        Duration pause = MIN_PAUSE;
+        Duration unknownFor = Duration.ZERO;
+        boolean hasLogged = false;
+        for (RumorException failure = connectAgain(); failure != null && !awaitClose(pause); failure = connectAgain()) {
+            unknownFor = isUnknownNode(failure) ? unknownFor.plus(pause) : Duration.ZERO;
+            if (unknownFor.compareTo(options.timeout().multipliedBy(TIMEOUTS_FOR_NEW_TOKEN)) > 0) {
+                throw failure;
+            }
+            // The first line has only said that the connection was lost.
+            if (!hasLogged && pause.compareTo(MAX_PAUSE) >= 0 && !(failure.getCause() instanceof ConnectException)) {
+                hasLogged = true;
+                log.accept(failure.getMessage() + "; trying again");
+            }
+            pause = pause.compareTo(MAX_PAUSE) < 0 ? pause.multipliedBy(2) : pause;
+        }
+    }
+
+    /// A daemon with a new data directory opens its port before it writes its local token.
+    private RumorException connectAgain() {
+        try {
+            return connect();
+        } catch (RumorException failure) {
+            if (failure.code() != ErrorCode.DENIED) {
+                throw failure;
+            }
+            return awaitClose(TOKEN_PAUSE) ? failure : connect();
+        }
+    }
+
+    private static boolean isUnknownNode(RumorException failure) {
+        return failure.getCause() instanceof TlsSocket.UnknownNodeException;
     }
 
     private static void throwIfPermanent(RumorException failure) {

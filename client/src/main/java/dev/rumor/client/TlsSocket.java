@@ -52,11 +52,23 @@ final class TlsSocket {
         }
     }
 
+    /// The node has none of the keys that the tokens name. Unlike an expired certificate, this needs a new token.
+    static final class UnknownNodeException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        UnknownNodeException(String message, Exception cause) {
+            super(message, cause);
+        }
+    }
+
     /// @param socket a connection on which nothing was sent
     /// @throws IOException with a sentence for the user if the node is not trusted
     /// @throws RumorException if the node refuses the credentials
     static Socket open(Socket socket, Credentials credentials) throws IOException {
         Credentials.Loaded loaded = credentials.load();
+        if (credentials.isLocal() && loaded.tokens().isEmpty()) {
+            throw new IOException("its local token was deleted");
+        }
         // TLS sends a host name without encryption, but not an IP address.
         String host = socket.getInetAddress().getHostAddress();
         SSLSocket encrypted = (SSLSocket)
@@ -70,11 +82,12 @@ final class TlsSocket {
         try {
             authenticate(encrypted, loaded);
         } catch (CertificateException e) {
-            throw new IOException(
-                    credentials.isLocal()
-                            ? "it needs credentials: use --token-file"
-                            : "the node is not trusted: " + e.getMessage(),
-                    e);
+            String message = credentials.isLocal()
+                    ? "it needs credentials: use --token-file"
+                    : "the node is not trusted: " + e.getMessage();
+            boolean trustsKeys = loaded.tokens().stream()
+                    .anyMatch(each -> !each.trust().keys().isEmpty());
+            throw trustsKeys ? new UnknownNodeException(message, e) : new IOException(message, e);
         } catch (EOFException e) {
             throw new IOException("it closed the connection during the handshake", e);
         }

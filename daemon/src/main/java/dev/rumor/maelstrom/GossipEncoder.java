@@ -94,6 +94,7 @@ final class GossipEncoder {
                     Message.InTransit _,
                     Message.DoctorQuery _,
                     Message.DoctorAnswer _,
+                    Message.Claim _,
                     Message.Relayed _,
                     Message.Checkpoint _,
                     Message.CheckpointReceipts _,

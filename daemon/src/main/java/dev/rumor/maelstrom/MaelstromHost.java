@@ -282,7 +282,7 @@ public final class MaelstromHost {
             case Effect.Acknowledge acknowledge -> workloads.acknowledged(acknowledge.request());
             case Effect.Reject reject -> workloads.rejected(reject.request(), reject.reason());
             case Effect.Confirm _, Effect.ReportStatus _, Effect.Complete _, Effect.ReceiveState _ -> {}
-            case Effect.Accept _, Effect.Close _, Effect.Connect _, Effect.Disconnect _ -> {}
+            case Effect.Accept _, Effect.Close _, Effect.Connect _, Effect.Disconnect _, Effect.RefuseIdentity _ -> {}
         }
     }
 

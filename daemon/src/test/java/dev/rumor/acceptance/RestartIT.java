@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.rumor.client.ReceivedRecord;
 import dev.rumor.client.RumorClient;
+import dev.rumor.node.StoppedNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -119,6 +120,10 @@ class RestartIT {
                     .contains("'n1'");
 
             n1.kill();
+            assertThat(clone.dataDirectory().resolve("duplicate")).content().startsWith("refused");
+            try (StoppedNode stopped = StoppedNode.open(clone.dataDirectory())) {
+                stopped.allowTakeover();
+            }
             start(clone);
             assertHasAllRecords(clone);
             broadcast(clone, "from the copy");

@@ -63,6 +63,7 @@ class GossipCodecTest {
             Message.InTransit.class,
             Message.DoctorQuery.class,
             Message.DoctorAnswer.class,
+            Message.Claim.class,
             Message.Relayed.class,
             Message.Checkpoint.class,
             Message.CheckpointReceipts.class,

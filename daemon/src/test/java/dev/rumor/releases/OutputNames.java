@@ -259,6 +259,8 @@ final class OutputNames {
         assertThat(directory.resolve("lone/keys.db").toFile().delete()).isTrue();
         run("data accept-loss", "data", "accept-loss", "--json", "--yes", "--data-dir=lone");
         run("data downgrade", "data", "downgrade", "--json", "--data-dir=lone");
+        run("data take-over", "data", "take-over", "--json", "--data-dir=lone");
+        run("data new-identity", "data", "new-identity", "other", "--json", "--data-dir=lone");
     }
 
     /// Runs a command with `--json`.

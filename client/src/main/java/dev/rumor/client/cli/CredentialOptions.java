@@ -55,8 +55,6 @@ final class CredentialOptions {
         return chosen.getOrDefault(variable, isUnset ? "" : inherited);
     }
 
-    /// Null if the client has none.
-    ///
     /// @throws IllegalArgumentException with a sentence for the user if the options contradict each other
     Credentials credentials() {
         boolean hasToken = !value(TOKEN).isEmpty();
@@ -72,8 +70,7 @@ final class CredentialOptions {
         if (hasToken) {
             return Credentials.token(UserText.path(value(TOKEN)));
         }
-        List<Token> local = LocalTokens.find(environment);
-        return local.isEmpty() ? null : Credentials.local(local);
+        return Credentials.local(() -> LocalTokens.find(environment));
     }
 
     /// The nodes to use if the user names none. A secured node often listens on an address other than 127.0.0.1.

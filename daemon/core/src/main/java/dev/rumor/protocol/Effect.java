@@ -22,6 +22,12 @@ public sealed interface Effect {
     /// The node accepts records now, and writes them under this origin.
     record Ready(Origin origin) implements Effect {}
 
+    /// This node is a [Duplicate]. Serve no clients, and save this for [Event.IdentityLoaded].
+    ///
+    /// @param holder the address of the process that keeps the identity
+    /// @param reason a sentence that names the remedies
+    record RefuseIdentity(String holder, String reason) implements Effect {}
+
     /// Stop the process with an error.
     ///
     /// @param reason a sentence

@@ -66,6 +66,13 @@ public sealed interface Event {
     /// @param skipped records that were lost, see [Effect.Skip]
     record StoredLog(Origin origin, Position begin, List<Position> runEnds, List<Gap> damaged, List<Gap> skipped) {}
 
+    /// Directly follows [Started] if the directory was refused as a [Duplicate], or may take over.
+    ///
+    /// @param holder see [Effect.RefuseIdentity]; empty if the directory is not refused
+    /// @param takeoverMillis when an admin has let the directory take over, or 0. The host deletes this permission
+    ///     at the first [Effect.Accept]
+    record IdentityLoaded(String holder, long takeoverMillis) implements Event {}
+
     /// The store has saved the origin of [Effect.OpenOrigin].
     record OriginOpened() implements Event {}
 

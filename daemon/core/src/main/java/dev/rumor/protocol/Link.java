@@ -49,6 +49,12 @@ final class Link implements Peer {
     Link rival;
     long rivalDeadline;
 
+    /// Whether this node has asked for another process with the name of this peer.
+    boolean wasQuestioned;
+
+    /// Whether a process with the same identity has answered. The two then decide which one continues.
+    boolean isDisputed;
+
     // --- MessageVerifier
 
     /// When this node can ask the peer again for its own records.

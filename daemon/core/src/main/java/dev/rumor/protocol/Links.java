@@ -1,9 +1,11 @@
 package dev.rumor.protocol;
 
 import dev.rumor.protocol.Effect.Reject.Kind;
+import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.protocol.message.Message.Claim;
 import dev.rumor.protocol.message.Message.Hello;
 import dev.rumor.protocol.message.Message.Refusal;
 import dev.rumor.protocol.message.Message.Refusal.Reason;
@@ -18,16 +20,19 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.random.RandomGenerator;
 
 /// The connections of this node, and the handshake that identifies the peer.
 ///
 /// There is at most one accepted link to each peer. Two processes with the same name cannot both be members: if
-/// the known one still answers, the new one is refused and stops.
+/// the known one still answers, the new one is refused and stops. Copies of one data directory decide this
+/// themselves, see [OwnIdentity].
 final class Links {
 
     /// If another process claims the name of an accepted peer, the peer must answer a ping within this time.
     private static final long RIVAL_NANOS = Duration.ofSeconds(2).toNanos();
+
+    /// The time for two copies to exchange their claims. The one that continues then connects again.
+    private static final long DISPUTE_NANOS = Duration.ofSeconds(4).toNanos();
 
     /// If two nodes open connections to each other within this time, [#isPreferred] decides which one they keep.
     private static final long CROSSING_NANOS = Duration.ofSeconds(5).toNanos();
@@ -44,6 +49,12 @@ final class Links {
 
         /// An accepted link has ended.
         void unlinked(Link link);
+
+        /// The peer of this link, which need not be accepted, has sent or forwarded a claim.
+        void claimed(Link link, Claim claim);
+
+        /// Whether a path leads to the member at the moment.
+        boolean isReached(Member member);
     }
 
     private final Context context;
@@ -53,7 +64,7 @@ final class Links {
     private final Membership membership;
     private final VersionAgreement versions;
     private final Listener listener;
-    private final long process;
+    private final OwnIdentity identity;
     private final Map<Long, Link> links = new LinkedHashMap<>();
     private final Map<String, Link> accepted = new LinkedHashMap<>();
 
@@ -63,12 +74,13 @@ final class Links {
     /// The removed members to which the host connects, and until when.
     private final Map<String, Long> sought = new LinkedHashMap<>();
 
-    private boolean wasAccepted;
+    /// The links that wait for an exchange of claims, and until when.
+    private final Map<Link, Long> undecided = new LinkedHashMap<>();
 
     Links(
             Context context,
             Settings settings,
-            RandomGenerator random,
+            OwnIdentity identity,
             Directory directory,
             Logs logs,
             Membership membership,
@@ -81,7 +93,7 @@ final class Links {
         this.membership = membership;
         this.versions = versions;
         this.listener = listener;
-        this.process = random.nextLong();
+        this.identity = identity;
     }
 
     /// This node gets a new origin. The peers know it by the old one, so they must connect again.
@@ -101,7 +113,7 @@ final class Links {
         }
         originReplaced();
         for (Link link : List.copyOf(links.values())) {
-            if (link.isDialler && !link.isHelloSent) {
+            if (link.isDialler && !link.isHelloSent && !identity.isRefused()) {
                 sendHello(link);
             } else if (link.hello != null && !link.isAccepted && links.containsKey(link.id)) {
                 identified(link);
@@ -126,12 +138,17 @@ final class Links {
                 settings.cluster(),
                 Message.PROTOCOL,
                 origin,
-                process,
+                identity.process,
                 membership.versionOf(directory.origin()),
-                wasAccepted,
+                identity.wasAccepted(),
                 membership.hashAt(context.wallMillis() - Membership.DELIVERY_MILLIS),
                 settings.software(),
-                versions.current());
+                versions.current(),
+                ownClaim());
+    }
+
+    private Claim ownClaim() {
+        return identity.usesClaims && settings.hasConnections() ? identity.claim() : null;
     }
 
     // --- connections
@@ -139,10 +156,12 @@ final class Links {
     void connected(long id, boolean isDialler) {
         Link link = new Link(id, isDialler, context.now());
         links.put(id, link);
-        if (isDialler && directory.isOpen()) {
+        if (isDialler && directory.isOpen() && !identity.isRefused()) {
             sendHello(link);
-        } else if (isDialler && directory.isQuerying()) {
-            context.send(link, new Message.DirectoryQuery(settings.cluster(), Message.PROTOCOL, directory.origin()));
+        } else if (isDialler && (directory.isQuerying() || identity.isRefused())) {
+            context.send(
+                    link,
+                    new Message.DirectoryQuery(settings.cluster(), Message.PROTOCOL, directory.origin(), ownClaim()));
         }
     }
 
@@ -161,6 +180,7 @@ final class Links {
 
     private void remove(Link link) {
         links.remove(link.id);
+        undecided.remove(link);
         if (link.isAccepted && accepted.remove(link.name(), link)) {
             Link rival = takeRival(link);
             listener.unlinked(link);
@@ -237,10 +257,16 @@ final class Links {
         if (link == null) {
             return null;
         }
+        if (identity.isRefused()) {
+            close(link, "this node is a duplicate");
+            return null;
+        }
         link.unansweredSince = Context.NEVER;
         link.receivedAt = context.now();
         switch (message) {
             case Refusal refusal -> refused(link, refusal);
+            case Claim claim
+            when link.isDialler || link.hello != null || link.wasQuestioned -> listener.claimed(link, claim);
             case Message.Pong pong when link.rival != null && pong.number() == link.rival.id -> rivalRefused(link);
             case Message.DirectoryQuery query when !link.isAccepted -> answer(link, query);
             case Message.DirectoryStatus status when !link.isAccepted && link.isDialler -> directory.received(status);
@@ -292,7 +318,22 @@ final class Links {
         if (refuseIncompatible(link, query.cluster(), query.protocol(), name)) {
             return;
         }
-        if (!name.equals(settings.name())) {
+        Claim claim = identity.usesClaims ? query.claim() : null;
+        if (claim != null && claim.claimant().isRefused()) {
+            listener.claimed(link, claim);
+            close(link, "it is a duplicate");
+        } else if (claim != null
+                && name.equals(settings.name())
+                && claim.claimant().process() != identity.process) {
+            // A copy that does not give up now sends its hello message soon.
+            link.wasQuestioned = true;
+            listener.claimed(link, claim);
+            if (directory.isOpen()
+                    && links.containsKey(link.id)
+                    && !claim.claimant().competesWith(identity.claim().claimant())) {
+                refuse(link, Reason.NAME_IN_USE, "another node has the name '" + name + "'");
+            }
+        } else if (!name.equals(settings.name())) {
             boolean isRemoved = membership.removal(query.origin()) != null;
             context.send(link, new Message.DirectoryStatus(logs.received(query.origin()), isRemoved));
         } else if (directory.isOwn(query.origin())) {
@@ -304,7 +345,10 @@ final class Links {
 
     private void identified(Link link) {
         Hello hello = link.hello;
-        if (hello.process() == process) {
+        if (undecided.containsKey(link)) {
+            return;
+        }
+        if (hello.process() == identity.process) {
             refuse(link, Reason.SAME_PROCESS, "'" + link.name() + "' has connected to itself");
         } else if (!directory.isOpen()) {
             directory.peerWaits(); // continued by directoryOpened()
@@ -319,7 +363,10 @@ final class Links {
 
     private void admit(Link link) {
         Link known = accepted.get(link.name());
-        if (known == null) {
+        if (known == null && mayRunElsewhere(link)) {
+            undecided.put(link, context.now() + RIVAL_NANOS);
+            question(link);
+        } else if (known == null) {
             accept(link);
         } else if (known.hello.process() != link.hello.process()) {
             challenge(known, link);
@@ -333,9 +380,14 @@ final class Links {
     /// Another process has the name of this one. The one that was accepted by other members continues. If both
     /// were, while the network was partitioned, the newer one continues.
     private void resolveSameName(Link link) {
+        question(link);
+        if (hasClaim(link) && isCopy(link, link.hello.claim())) {
+            dispute(link);
+            return;
+        }
         String text = "another node has the name '" + settings.name() + "'";
         boolean isOwnOlder = isNewer(link.hello, hello(directory.origin()));
-        if (link.hello.wasAccepted() && (isOwnOlder || !wasAccepted)) {
+        if (link.hello.wasAccepted() && (isOwnOlder || !identity.wasAccepted())) {
             context.stop(text);
         } else {
             refuse(link, Reason.NAME_IN_USE, text);
@@ -373,6 +425,8 @@ final class Links {
         known.rival = rival;
         known.rivalDeadline = context.now() + RIVAL_NANOS;
         challenged.add(known);
+        question(rival); // the answer precedes that to the ping
+
         context.send(known, new Message.Ping(rival.id));
     }
 
@@ -410,7 +464,7 @@ final class Links {
         }
         link.isAccepted = true;
         accepted.put(link.name(), link);
-        wasAccepted = true;
+        identity.accepted();
         if (settings.hasConnections()) {
             context.add(new Effect.Accept(link.id, link.name()));
         }
@@ -452,6 +506,93 @@ final class Links {
     private void close(Link link, String name, String reason) {
         remove(link);
         context.add(new Effect.Close(link.id, name, reason));
+    }
+
+    /// The end of an accepted link would admit its rival.
+    void closeAll(String reason) {
+        List.copyOf(challenged).forEach(this::takeRival);
+        List.copyOf(links.values()).forEach(link -> close(link, "", reason));
+    }
+
+    // --- copies of a data directory
+
+    /// The claim in the hello message of a member is a question, so handling it closes no link.
+    private boolean hasClaim(Link link) {
+        return identity.usesClaims
+                && link.hello != null
+                && link.hello.claim() != null
+                && link.hello.claim().answered() == 0;
+    }
+
+    private void question(Link link) {
+        link.wasQuestioned = true;
+        if (hasClaim(link)) {
+            listener.claimed(link, link.hello.claim());
+        }
+    }
+
+    /// Whether a new process has another address than its member, which others still hear. A restart does not wait.
+    private boolean mayRunElsewhere(Link link) {
+        if (!hasClaim(link) || link.wasQuestioned || link.hello.wasAccepted()) {
+            return false;
+        }
+        Member member = membership.get(link.name());
+        return member != null
+                && !member.details().has(Details.STOPPED)
+                && member.proof().key().equals(link.key)
+                && !Duplicate.describe(member.addresses())
+                        .equals(link.hello.claim().claimant().address())
+                && listener.isReached(member);
+    }
+
+    /// Whether a peer with the name of this node also has its identity.
+    private boolean isCopy(Link link, Claim claim) {
+        return context.hasSecurity()
+                ? link.key.equals(context.signatures().key())
+                : claim.claimant().competesWith(identity.claim().claimant());
+    }
+
+    /// A question is for the accepted process with the same name, and an answer for the process that has asked.
+    List<Link> receiversOf(Claim claim) {
+        return links.values().stream()
+                .filter(link ->
+                        hasClaim(link) && link.name().equals(claim.claimant().name()))
+                .filter(link -> claim.answered() == 0
+                        ? link.isAccepted
+                                && link.hello.process() != claim.claimant().process()
+                        : link.hello.process() == claim.answered())
+                .toList();
+    }
+
+    /// Another process with its name has answered a peer that is not accepted.
+    void answered(Link link, Claim answer) {
+        if (context.hasSecurity()
+                ? identity.isSigned(answer, link.key)
+                : answer.claimant().competesWith(link.hello.claim().claimant())) {
+            dispute(link);
+        } else if (!context.hasSecurity() && undecided.containsKey(link)) {
+            refuse(link, Reason.NAME_IN_USE, "another node has the name '" + link.name() + "'");
+        }
+    }
+
+    private void dispute(Link link) {
+        Link known = accepted.get(link.name());
+        if (known != null && known.rival == link) {
+            takeRival(known);
+        }
+        if (!link.isDisputed) {
+            link.isDisputed = true;
+            undecided.put(link, context.now() + DISPUTE_NANOS);
+        }
+    }
+
+    private void decide(Link link) {
+        undecided.remove(link);
+        if (link.isDisputed) {
+            refuse(link, Reason.DUPLICATE, "another process with the name '" + link.name() + "' is running");
+        } else {
+            identified(link);
+        }
     }
 
     // --- the cluster version
@@ -530,6 +671,11 @@ final class Links {
     // --- time
 
     void expired() {
+        for (Link link : List.copyOf(undecided.keySet())) {
+            if (context.now() >= undecided.getOrDefault(link, Context.NEVER)) {
+                decide(link);
+            }
+        }
         sought.entrySet().removeIf(each -> {
             boolean hasEnded = context.now() >= each.getValue();
             if (hasEnded && membership.get(each.getKey()) == null) {
@@ -546,7 +692,7 @@ final class Links {
     }
 
     long alarm() {
-        long first = Context.NEVER;
+        long first = undecided.isEmpty() ? Context.NEVER : Collections.min(undecided.values());
         for (Link link : challenged) {
             first = Math.min(first, link.rivalDeadline);
         }

@@ -89,6 +89,7 @@ final class MessageVerifier implements Verifier {
                     Message.StateSync _,
                     Message.DirectoryQuery _,
                     Message.DirectoryStatus _,
+                    Message.Claim _,
                     Message.Hello _,
                     Message.Refusal _ -> message;
         };

@@ -27,7 +27,9 @@ public final class Node implements Links.Listener, Routing.Listener {
     private final Directory directory;
     private final Membership membership;
     private final VersionAgreement versions;
+    private final OwnIdentity identity;
     private final Links links;
+    private final Claims claims;
     private final Logs logs;
     private final Topology routes;
     private final RelayedStatements relayed;
@@ -74,13 +76,15 @@ public final class Node implements Links.Listener, Routing.Listener {
         this.logs = new Logs(context, settings);
         this.directory = new Directory(context, settings, random, logs);
         this.versions = new VersionAgreement(context, settings, membership);
-        this.links = new Links(context, settings, random, directory, logs, membership, versions, this);
+        this.identity = new OwnIdentity(context, settings, random.nextLong(), directory, membership);
+        this.links = new Links(context, settings, identity, directory, logs, membership, versions, this);
         Paths paths = new Paths(settings, membership, links, versions);
         this.routes = new Topology(context, settings, random, directory, links, logs, membership, paths, this);
         Relay relay = new Relay(context, settings, directory, membership, paths);
         this.zones = new ZoneTransfers(context, paths, routes);
         this.liveness = new Liveness(context, settings, random, membership, links, routes, paths);
         this.presence = new Presence(context, settings, random, directory, routes, membership, versions, liveness);
+        this.claims = new Claims(context, settings.name(), identity, links, membership, presence);
         this.sender = new Sender(context, directory, links, logs, routes);
         this.fetcher = new Fetcher(context, settings, random, links, logs, routes, membership, zones, relay);
         this.disk = new DiskHealth(context, logs, fetcher, presence);
@@ -146,11 +150,13 @@ public final class Node implements Links.Listener, Routing.Listener {
     private void dispatch(Event event) {
         switch (event) {
             case Event.Started started -> start(started);
+            case Event.IdentityLoaded saved -> identity.loaded(saved);
             case Event.OriginOpened _ -> opened();
             case Event.AlarmExpired _ -> expired();
             case Event.StopRequested stop -> {
                 publisher.reject("this node is stopping");
                 sender.stop();
+                identity.stop();
                 presence.setDetail(Details.STOPPED, "true");
                 liveness.stop(stop.isHostStopping());
             }
@@ -195,6 +201,9 @@ public final class Node implements Links.Listener, Routing.Listener {
             case Event.DetailChanged detail -> changed(detail);
             case Event.DiskChanged changed -> disk.changed(changed);
             case Event.StoreFailed failed -> context.stop(failed.reason());
+            case Event.BroadcastRequested request when identity.isRefused() -> refuse(request.request());
+            case Event.LeaveRequested request when identity.isRefused() -> refuse(request.request());
+            case Event.EvictRequested request when identity.isRefused() -> refuse(request.request());
             case Event.BroadcastRequested request -> publisher.requested(request);
             case Event.WaitCancelled cancelled -> waits.cancel(cancelled.request());
             case Event.StatusRequested request ->
@@ -212,6 +221,10 @@ public final class Node implements Links.Listener, Routing.Listener {
         }
     }
 
+    private void refuse(long request) {
+        context.add(new Effect.Reject(request, identity.refusal()));
+    }
+
     /// Changes whenever the member list does, a member becomes absent or present, or its notice changes.
     public long membersVersion() {
         return (long) membership.version() + membership.verdicts().notices().version();
@@ -227,6 +240,7 @@ public final class Node implements Links.Listener, Routing.Listener {
         logs.start(started);
         directory.start(started);
         disk.start(membership.get(directory.origin()));
+        identity.start(started.origin());
         if (!versions.current().isBefore(ClusterVersion.V0_4)) {
             liveness.connectEarly(directory.origin());
         }
@@ -263,6 +277,17 @@ public final class Node implements Links.Listener, Routing.Listener {
         antiEntropy.linked(link);
         routes.linked(link);
         liveness.linked(link);
+        claims.linked(link);
+    }
+
+    @Override
+    public void claimed(Link link, Message.Claim claim) {
+        claims.received(link, claim);
+    }
+
+    @Override
+    public boolean isReached(Member member) {
+        return liveness.isReached(member);
     }
 
     @Override
@@ -353,7 +378,11 @@ public final class Node implements Links.Listener, Routing.Listener {
             case Message.StatusAnswer answer -> statusQueries.received(link, answer);
             case Message.StateSync sync -> context.add(new Effect.ReceiveState(link.id, sync));
             case Message.DoctorQuery _, Message.DoctorAnswer _ -> {} // the host handles them
-            case Message.DirectoryQuery _, Message.DirectoryStatus _, Message.Hello _, Message.Refusal _ -> {}
+            case Message.DirectoryQuery _,
+                    Message.DirectoryStatus _,
+                    Message.Hello _,
+                    Message.Claim _,
+                    Message.Refusal _ -> {}
         }
     }
 
@@ -487,6 +516,7 @@ public final class Node implements Links.Listener, Routing.Listener {
         alarm = Context.NEVER;
         directory.expired();
         links.expired();
+        claims.expired();
         routes.expired();
         presence.expired();
         sender.expired();
@@ -505,6 +535,7 @@ public final class Node implements Links.Listener, Routing.Listener {
     private void finish() {
         finishMembers();
         if (!context.isStopped()) {
+            claims.finish();
             finishRecords();
             setAlarm();
         }

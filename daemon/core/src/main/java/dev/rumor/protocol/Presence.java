@@ -56,6 +56,11 @@ final class Presence {
 
     private Details details = Details.NONE;
 
+    /// How often another process has overwritten the entry of this node. The first time, it can be a former one.
+    private int overwrites;
+
+    private boolean isContested;
+
     Presence(
             Context context,
             Settings settings,
@@ -179,14 +184,23 @@ final class Presence {
         Member own = membership.get(directory.origin());
         // The identity check avoids the first call of the generated equals method, which delays the start.
         if (own != null && (membership.isAnnouncedAbsent(own) || own != published && !own.equals(published))) {
+            isContested |= !own.equals(published) && ++overwrites > 1;
             publish(own.isActive());
         }
         removeReplaced();
     }
 
-    /// With security, no other member can stop this node if a copy of its directory runs too. Both processes
-    /// would replace each other forever, so the one that notices this first stops.
+    /// Whether the member list has shown signs of another process with this name since the last call.
+    boolean takeContested() {
+        boolean was = isContested;
+        isContested = false;
+        return was;
+    }
+
+    /// Earlier releases do not carry [Claims]. With security, two copies of a directory would then replace each other
+    /// forever, so the one that notices this first stops.
     private void removed(Removal removal) {
+        isContested |= removal.reason() == Removal.Reason.REPLACED;
         boolean isReplaced = removal.reason() == Removal.Reason.REPLACED
                 && context.hasSecurity()
                 && membership.named(settings.name()).stream()

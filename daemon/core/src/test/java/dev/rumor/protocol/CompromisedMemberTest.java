@@ -300,6 +300,24 @@ class CompromisedMemberTest {
     }
 
     @Test
+    void it_cannot_make_a_member_a_duplicate() {
+        long process = victim.effects(Effect.Send.class).stream()
+                .map(Effect.Send::message)
+                .filter(Message.Hello.class::isInstance)
+                .mapToLong(hello -> ((Message.Hello) hello).process())
+                .findFirst()
+                .orElseThrow();
+        Message.Claim claim = new Message.Claim(
+                new Message.Claimant(victim.origin(), 0, 1, "elsewhere:7400", 1, true, 0, false), 1, process, "");
+        String statement = claim.statement(victim.settings.cluster());
+
+        send(claim.withSignature(attacker.signatures.sign(statement).signature()));
+        assertThat(victim.effects(Effect.RefuseIdentity.class)).isEmpty();
+        send(claim.withSignature(victim.signatures.sign(statement).signature()));
+        assertThat(victim.effects(Effect.RefuseIdentity.class)).hasSize(1);
+    }
+
+    @Test
     void it_cannot_add_members_without_a_certificate() {
         start(true, TRIM_AT_ONCE);
         assertRefused(Warn.Kind.UNCONFIRMED, entries(forgedMember(new Origin("invented", 1))));

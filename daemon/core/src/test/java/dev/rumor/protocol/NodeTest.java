@@ -504,7 +504,8 @@ class NodeTest {
                 true,
                 0,
                 own.software(),
-                own.clusterVersion());
+                own.clusterVersion(),
+                null);
         pair[1].handle(new Event.Connected(2, false));
         pair[1].handle(new Event.Received(2, late));
         TestHost.pass(SECOND, pair);

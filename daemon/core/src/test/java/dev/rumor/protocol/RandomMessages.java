@@ -12,6 +12,7 @@ import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.protocol.message.Message.Refusal;
 import dev.rumor.protocol.message.Message.TreeLink;
+import dev.rumor.protocol.version.ClusterVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -143,6 +144,24 @@ final class RandomMessages {
                 number(),
                 random.nextBoolean(),
                 number(),
+                "",
+                ClusterVersion.V0_2,
+                random.nextBoolean() ? claim() : null);
+    }
+
+    private Message.Claim claim() {
+        return new Message.Claim(
+                new Message.Claimant(
+                        origin(),
+                        random.nextInt(3),
+                        random.nextInt(3),
+                        "host:1",
+                        number(),
+                        random.nextBoolean(),
+                        number(),
+                        isRare()),
+                number(),
+                random.nextInt(3),
                 "");
     }
 
@@ -151,8 +170,10 @@ final class RandomMessages {
     }
 
     Message next() {
-        return switch (random.nextInt(26)) {
-            case 0 -> new Message.DirectoryQuery(target.settings.cluster(), Message.PROTOCOL, origin());
+        return switch (random.nextInt(27)) {
+            case 0 ->
+                new Message.DirectoryQuery(
+                        target.settings.cluster(), Message.PROTOCOL, origin(), random.nextBoolean() ? claim() : null);
             case 1 -> new Message.DirectoryStatus(position(), random.nextBoolean());
             case 2 -> hello();
             case 3 -> new Message.Ping(number());
@@ -202,6 +223,7 @@ final class RandomMessages {
             case 24 ->
                 new Message.Summary(
                         oneOf(List.of(Message.Subject.values())), List.of(number(), number()), random.nextBoolean());
+            case 26 -> claim();
             default -> new Message.StatusAnswer(number(), random.nextBoolean(), (int) number(), List.of());
         };
     }

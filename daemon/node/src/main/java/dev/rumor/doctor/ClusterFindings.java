@@ -74,6 +74,12 @@ final class ClusterFindings {
     DoctorReport report(ClockComparison clocks) {
         String self = state.settings().name();
         addAnswers();
+        if (findings.stream()
+                .anyMatch(
+                        each -> each.kind().equals("duplicate") && each.member().equals(self))) {
+            // A duplicate has no links, so all members would seem absent.
+            return new DoctorReport(findings, Math.max(1, members.size()), 1);
+        }
         members.values().forEach(this::addPresence);
         if (!members.containsKey(self) && !answers.containsKey(self)) {
             addSilence(self);

@@ -28,6 +28,9 @@ record OwnFindings(String name, KeyValues keys, Optional<NodeSecurity> security)
 
     /// Returns the findings about this node first, because an answer has a limited size.
     List<Finding> find(NodeState state, List<Overdue> overdue, List<Finding> ofFiles) {
+        if (keys.refusal().isPresent()) {
+            return critical("duplicate", keys.refusal().get()).stream().toList();
+        }
         List<Finding> findings = new ArrayList<>();
         Optional<MemberFault> fault = state.faults().stream()
                 .filter(each -> each.member().equals(name))

@@ -75,7 +75,7 @@ public final class KeyMapper {
         return new KeyEvent.Conflict(value(event.lost()), value(event.winner()));
     }
 
-    public static Health.Keys usage(KeyUsage usage, String ownName, boolean isEphemeral) {
+    public static Health.Keys usage(KeyUsage usage, String ownName, boolean isEphemeral, Optional<String> refusal) {
         return new Health.Keys(
                 usage.keys(),
                 usage.limits().maxKeys(),
@@ -84,7 +84,7 @@ public final class KeyMapper {
                 usage.memory(),
                 usage.capacity(),
                 usage.limitedBy().isEmpty() ? ownName : usage.limitedBy(),
-                KeyMemory.describeProblem(usage, isEphemeral));
+                refusal.orElseGet(() -> KeyMemory.describeProblem(usage, isEphemeral)));
     }
 
     public static NodeException failure(Preparation.Rejected rejected) {

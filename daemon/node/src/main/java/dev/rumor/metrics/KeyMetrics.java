@@ -12,6 +12,9 @@ final class KeyMetrics {
     private final MeterFactory meters;
     private volatile Optional<Keys> keys = Optional.empty();
 
+    /// The keys of a duplicate have a problem that is not their size.
+    private volatile boolean isDuplicate;
+
     KeyMetrics(MeterFactory meters) {
         this.meters = meters;
         add("keys", "", "Keys on this node, without deleted ones.", Keys::count);
@@ -24,7 +27,7 @@ final class KeyMetrics {
                 "keys.too.small",
                 "",
                 "1 while this node cannot hold the keys of its cluster.",
-                each -> each.problem().isEmpty() ? 0 : 1);
+                each -> each.problem().isEmpty() || isDuplicate ? 0 : 1);
     }
 
     private void add(String name, String unit, String description, ToLongFunction<Keys> value) {
@@ -33,6 +36,10 @@ final class KeyMetrics {
                 unit,
                 description,
                 () -> keys.map(each -> (double) value.applyAsLong(each)).orElse(Double.NaN));
+    }
+
+    void identityRefused() {
+        isDuplicate = true;
     }
 
     void update(Optional<Keys> current) {

@@ -165,6 +165,7 @@ public final class NodeMetrics implements NodeObserver, MeterBinder {
             case Event.ErasureRequested _ -> {}
             case Event.Receiving _, Event.BroadcastRequested _, Event.WaitCancelled _, Event.StatusRequested _ -> {}
             case Event.DetailChanged _, Event.DiskChanged _, Event.HealthChanged _, Event.ChangesPending _ -> {}
+            case Event.IdentityLoaded _ -> {}
         }
         effects.forEach(this::observe);
     }
@@ -190,6 +191,7 @@ public final class NodeMetrics implements NodeObserver, MeterBinder {
                     drops.broadcasts.increment();
                 }
             }
+            case Effect.RefuseIdentity _ -> status.identityRefused();
             case Effect.Warn warn -> warned(warn.kind());
             case Effect.OpenOrigin _, Effect.Ready _, Effect.Stop _, Effect.SetAlarm _ -> {}
             case Effect.SendRuns _, Effect.Accept _, Effect.Close _, Effect.Connect _, Effect.Disconnect _ -> {}

@@ -164,6 +164,10 @@ final class StatusMetrics {
                 s -> s.health().map(value::applyAsDouble).orElse(Double.NaN));
     }
 
+    void identityRefused() {
+        keys.identityRefused();
+    }
+
     private void addGauge(String name, String unit, String description, ToDoubleFunction<NodeState> value) {
         meters.gauge(name, unit, description, stateValue(value));
     }

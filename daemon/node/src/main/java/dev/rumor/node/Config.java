@@ -195,6 +195,7 @@ public final class Config {
                 dataDir().isEmpty(),
                 get(NodeSettings.HIDE_AFTER),
                 mustJoin(),
+                get(NodeSettings.TRANSIENT),
                 MachineLimits.history(this, Runtime.getRuntime().maxMemory()));
     }
 

@@ -12,6 +12,8 @@ import dev.rumor.state.store.RowStore.Table;
 import dev.rumor.state.store.StoreException;
 import dev.rumor.storage.DataDirectory;
 import dev.rumor.storage.DirectoryFormat;
+import dev.rumor.storage.IdentityFile;
+import dev.rumor.storage.NewIdentity;
 import dev.rumor.storage.keys.SqliteRowStore;
 import dev.rumor.storage.legacy.KeyMigration;
 import java.io.IOException;
@@ -83,6 +85,29 @@ public final class StoppedNode implements AutoCloseable {
                     + ", so no earlier release can use its data");
         }
         return version.toString();
+    }
+
+    /// Makes this the empty directory of a node with another name, and returns the place of its former files.
+    public Path createIdentity(String newName) throws IOException {
+        try {
+            return NewIdentity.create(directory, newName);
+        } catch (IOException failed) {
+            throw cannotChange(failed);
+        }
+    }
+
+    /// Ends a refusal as a duplicate. The next process also wins against a copy that runs.
+    public void allowTakeover() throws IOException {
+        try {
+            new IdentityFile(path()).allowTakeover(System.currentTimeMillis());
+        } catch (IOException failed) {
+            throw cannotChange(failed);
+        }
+    }
+
+    private IOException cannotChange(IOException cause) {
+        return new IOException(
+                "cannot change the data directory " + path() + ": " + DataDirectory.reason(cause), cause);
     }
 
     /// Whether the node has noted a loss, or would find damage at its next start. Changes no row.

@@ -200,6 +200,10 @@ public final class DataDirectory implements AutoCloseable {
                 }
             }
         }
+        writeNodeFile(path, name);
+    }
+
+    static void writeNodeFile(Path path, String name) throws IOException {
         Disk.of(path)
                 .replace(
                         NODE_FILE,

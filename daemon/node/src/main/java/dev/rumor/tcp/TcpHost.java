@@ -132,6 +132,7 @@ public final class TcpHost implements NodeLoop {
     private final CompletableFuture<Origin> ready = new CompletableFuture<>();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private ProtocolNode node;
+    private SavedIdentity identity;
     private LocalRollouts rollouts;
     private KeyValues keys;
     private NodeRequests api;
@@ -168,6 +169,9 @@ public final class TcpHost implements NodeLoop {
     private long pausedAt;
 
     private volatile boolean isHostStopping;
+
+    /// Empty unless this node is a duplicate.
+    private volatile String refusal = "";
 
     private boolean handling;
     private boolean hasInternalError;
@@ -220,6 +224,7 @@ public final class TcpHost implements NodeLoop {
         try {
             host.address = host.listener.bind(options.listen(), host::acceptPeer, host.clients::accepted);
             host.saveLocalToken();
+            host.identity = new SavedIdentity(options.keys().history().directory(), host.log);
             host.node = options.node().apply(host.address);
             Event.Started started = host.store.open(System.currentTimeMillis());
             host.rollouts = new LocalRollouts(options.name(), options.cluster(), host.loop, host.log);
@@ -342,6 +347,7 @@ public final class TcpHost implements NodeLoop {
         if (lastDiskChange != null) {
             handle(lastDiskChange);
         }
+        identity.loaded().ifPresent(this::handle);
         listener.startAccepting();
         peers.start(node.activeMembers() > PeerDialer.SEED_CONTACTS);
         if (options.security() != null) {
@@ -392,6 +398,11 @@ public final class TcpHost implements NodeLoop {
     /// [RumorException].
     public CompletableFuture<Void> ended() {
         return ended.copy();
+    }
+
+    /// Whether this node serves no requests, because another one has the same identity.
+    public boolean isDuplicate() {
+        return !refusal.isEmpty();
     }
 
     /// How often the host has refused or closed a connection for this reason.
@@ -549,7 +560,8 @@ public final class TcpHost implements NodeLoop {
             case Effect.Warn warn -> warnings.log(warn.text());
             case Effect.Send send -> peerConnections.send(send.links(), send.message());
             case Effect.SendRuns send -> sendRuns(send);
-            case Effect.Accept accept -> peers.accept(accept);
+            case Effect.Accept accept -> accept(accept);
+            case Effect.RefuseIdentity refuse -> refuse(refuse);
             case Effect.Close close -> peers.close(close);
             case Effect.Connect connect -> peers.connect(connect);
             case Effect.Disconnect disconnect -> peers.disconnect(disconnect);
@@ -588,6 +600,24 @@ public final class TcpHost implements NodeLoop {
             case Effect.Complete complete -> requests.complete(complete);
             case Effect.ReceiveState _, Effect.Trim _ -> {}
         }
+    }
+
+    private void accept(Effect.Accept effect) {
+        peers.accept(effect);
+        identity.accepted();
+    }
+
+    /// The keys and services of a duplicate would never change again, so its clients must use another node.
+    private void refuse(Effect.RefuseIdentity effect) {
+        refusal = effect.reason();
+        log.error("{}", refusal);
+        identity.refused(effect.holder());
+        RumorException reason = RumorException.of(ErrorCode.NOT_READY, refusal);
+        post(() -> {
+            closeRequests(reason);
+            keys.refuse(refusal);
+            ready.completeExceptionally(reason);
+        });
     }
 
     private void completeReadyWithKeys(Origin origin) {
@@ -829,7 +859,9 @@ public final class TcpHost implements NodeLoop {
     private void closeRequests(RumorException reason) {
         requests.close(reason.getMessage());
         keys.close(reason.getMessage(), !hasInternalError);
-        doctor.close(reason.getMessage());
+        if (stopping) {
+            doctor.close(reason.getMessage());
+        }
         rollouts.close(reason.getMessage());
         api.services().close(reason.getMessage());
         subscriptions.close();
@@ -846,6 +878,7 @@ public final class TcpHost implements NodeLoop {
             // Closing the store waits for the disk, which must not block the event loop.
             Thread.ofVirtual().name("rumor-close").start(() -> {
                 api.services().awaitEnd();
+                identity.awaitEnd();
                 keys.awaitEnd(); // the store unlocks the directory
                 store.close();
                 EventLoops.release();

@@ -90,6 +90,7 @@ final class PeerDecoder {
                         position(frame.getDirectoryStatus().getStored()),
                         frame.getDirectoryStatus().getRemoved());
             case HELLO -> hello(frame.getHello());
+            case CLAIM -> ClaimCodec.decode(frame.getClaim(), this);
             case REFUSAL -> refusal(frame.getRefusal());
             case PING -> new Message.Ping(frame.getPing().getNumber());
             case PONG -> new Message.Pong(frame.getPong().getNumber());
@@ -140,7 +141,8 @@ final class PeerDecoder {
         return new Message.DirectoryQuery(
                 checkName("a cluster name", message.getCluster()),
                 checkProtocol(message.getProtocol()),
-                origin(message.getOrigin()));
+                origin(message.getOrigin()),
+                message.hasClaim() ? ClaimCodec.decode(message.getClaim(), this) : null);
     }
 
     private Message hello(Hello message) throws MalformedException {
@@ -153,7 +155,8 @@ final class PeerDecoder {
                 message.getAccepted(),
                 message.getEntries(),
                 checkText("a software version", message.getSoftware(), MAX_SOFTWARE_CHARACTERS),
-                clusterVersion(message.getClusterVersion()));
+                clusterVersion(message.getClusterVersion()),
+                message.hasClaim() ? ClaimCodec.decode(message.getClaim(), this) : null);
     }
 
     private static ClusterVersion clusterVersion(String text) throws MalformedException {
@@ -409,7 +412,7 @@ final class PeerDecoder {
         return text;
     }
 
-    private static String checkText(String subject, String text, int maxCharacters) throws MalformedException {
+    static String checkText(String subject, String text, int maxCharacters) throws MalformedException {
         MalformedException.check(
                 text.codePointCount(0, text.length()) <= maxCharacters,
                 subject + " must have at most " + maxCharacters + " characters",

@@ -66,6 +66,7 @@ final class PeerEncoder {
             case Message.DirectoryQuery message -> frame.setDirectoryQuery(directoryQuery(message));
             case Message.DirectoryStatus message -> frame.setDirectoryStatus(directoryStatus(message));
             case Message.Hello message -> frame.setHello(hello(message));
+            case Message.Claim message -> frame.setClaim(ClaimCodec.encode(message, this));
             case Message.Refusal message -> frame.setRefusal(refusal(message));
             case Message.Ping message -> frame.setPing(Ping.newBuilder().setNumber(message.number()));
             case Message.Pong message -> frame.setPong(Pong.newBuilder().setNumber(message.number()));
@@ -131,10 +132,11 @@ final class PeerEncoder {
     // --- new connections
 
     private DirectoryQuery.Builder directoryQuery(Message.DirectoryQuery message) {
-        return DirectoryQuery.newBuilder()
+        DirectoryQuery.Builder query = DirectoryQuery.newBuilder()
                 .setCluster(message.cluster())
                 .setProtocol(message.protocol())
                 .setOrigin(index(message.origin()));
+        return message.claim() == null ? query : query.setClaim(ClaimCodec.encode(message.claim(), this));
     }
 
     private static DirectoryStatus.Builder directoryStatus(Message.DirectoryStatus message) {
@@ -144,7 +146,7 @@ final class PeerEncoder {
     }
 
     private Hello.Builder hello(Message.Hello message) {
-        return Hello.newBuilder()
+        Hello.Builder hello = Hello.newBuilder()
                 .setCluster(message.cluster())
                 .setProtocol(message.protocol())
                 .setOrigin(index(message.origin()))
@@ -157,6 +159,7 @@ final class PeerEncoder {
                                 : "")
                 .setEntries(message.entries())
                 .setSoftware(message.software());
+        return message.claim() == null ? hello : hello.setClaim(ClaimCodec.encode(message.claim(), this));
     }
 
     private static Refusal.Builder refusal(Message.Refusal message) {

@@ -16,6 +16,7 @@ public final class TestKeys {
             false,
             Duration.ofSeconds(30),
             false,
+            false,
             new HistoryOptions(Optional.empty(), 10, 1 << 20, false, LoggerFactory.getLogger("rumor")));
 
     private TestKeys() {}

@@ -112,7 +112,8 @@ public final class SimulatedHost implements Endpoint {
     }
 
     private void startNode(List<String> seeds) {
-        settings = simulation.settings(name, !seeds.isEmpty(), software);
+        settings = simulation.settings(
+                name, simulation.host(number) == this ? name : name + "-clone", !seeds.isEmpty(), software);
         node = new Node(
                 settings, simulation.random().split(), simulation.hasSecurity() ? new SimulatedSignatures(name) : null);
         start(runsRelease02() ? Release02.wrap(node::handle) : node::handle, seeds);
@@ -142,6 +143,10 @@ public final class SimulatedHost implements Endpoint {
     /// The processes that start from now on are transient members, which leave the cluster when they stop.
     public void makeTransient() {
         isTransient = true;
+    }
+
+    boolean isTransient() {
+        return isTransient && !runsRelease02();
     }
 
     /// The processes that start from now on have this value in the tag `zone`, instead of the one from
@@ -268,6 +273,21 @@ public final class SimulatedHost implements Endpoint {
             clone.startNode(simulation.seedHosts(this));
         }
         return clone;
+    }
+
+    /// Whether the data directory is refused, because another process has run with a copy of it.
+    public boolean isDuplicate() {
+        return disk.identity().filter(each -> !each.holder().isEmpty()).isPresent();
+    }
+
+    /// Restarts the process after `rumor data take-over`.
+    public void takeOver() {
+        reportFault(this + " takes over");
+        if (process != null) {
+            endCleanly(process, "stopped");
+        }
+        disk.setIdentity(new Event.IdentityLoaded("", wallMillis()));
+        start();
     }
 
     SimulatedHost createClone() {

@@ -157,6 +157,8 @@ final class SimulatedProcess implements SimulatedStore.Listener {
                 }
             }
             case Effect.Ready ready -> origin = ready.origin();
+            case Effect.RefuseIdentity refusal ->
+                host.disk().setIdentity(new Event.IdentityLoaded(refusal.holder(), 0));
             case Effect.Stop stop -> endSoon(stop.reason());
             case Effect.Accept accept -> accept(accept);
             case Effect.Close close -> close(close);
@@ -271,9 +273,13 @@ final class SimulatedProcess implements SimulatedStore.Listener {
     void connected(SimulatedConnection connection, boolean isDialler) {
         connections.put(connection.number(), connection);
         handle(new Event.Connected(connection.number(), isDialler));
+        if (simulation.hasSecurity()) {
+            handle(new Event.Authenticated(connection.number(), ((SimulatedHost) connection.peer(host)).name()));
+        }
     }
 
     private void accept(Effect.Accept accept) {
+        host.disk().setIdentity(null);
         if (connections.containsKey(accept.link())) {
             connections.get(accept.link()).accept(host);
             memberByLink.put(accept.link(), accept.name());
@@ -325,6 +331,7 @@ final class SimulatedProcess implements SimulatedStore.Listener {
         seedNames = List.copyOf(seeds);
         unreachedSeeds.addAll(seeds);
         handle(started);
+        host.disk().identity().ifPresent(this::handle);
         if (!hasEnded) {
             seeds.forEach(dialer::addSeed);
         }

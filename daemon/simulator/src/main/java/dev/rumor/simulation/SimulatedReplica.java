@@ -69,6 +69,7 @@ public final class SimulatedReplica implements ReplicaInputs, RolloutHost {
                 host.keyLimits(),
                 HIDE_AFTER,
                 host.settings().hasSeeds() && !host.runsRelease02(),
+                host.isTransient(),
                 simulation.hasSecurity(),
                 simulation.keptRemovals(),
                 true,

@@ -365,8 +365,12 @@ public final class Simulation {
 
     /// @param hasSeeds whether the node joins an existing cluster
     Settings settings(String name, boolean hasSeeds, String software) {
+        return settings(name, name, hasSeeds, software);
+    }
+
+    Settings settings(String name, String hostName, boolean hasSeeds, String software) {
         Settings settings =
-                options.configure().apply(Settings.of(name, CLUSTER, List.of(name + ":7400"), hasSeeds, software));
+                options.configure().apply(Settings.of(name, CLUSTER, List.of(hostName + ":7400"), hasSeeds, software));
         return options.usesConnections() ? settings : settings.withFixedMembers(names);
     }
 

@@ -269,6 +269,10 @@ public final class Replica {
         contact.eventOccurred(event);
         switch (event) {
             case Event.Started started -> start(started);
+            case Event.LeaveRequested leave -> {
+                returning.leaveRequested(leave);
+                contact.saveOrigins();
+            }
             case Event.Stored stored -> pending.stored(stored);
             case Event.Disconnected(long link) -> {
                 catchUp.copier().unlinked(link);
@@ -284,6 +288,11 @@ public final class Replica {
         switch (effect) {
             case Effect.Ready ready -> open(ready.origin());
             case Effect.Accept accept -> catchUp.linked(accept.link(), accept.name());
+
+            case Effect.Complete complete -> {
+                returning.completed(complete.request());
+                contact.saveOrigins();
+            }
             case Effect.Deliver deliver -> follower.extended(deliver.origin(), deliver.upTo());
             case Effect.Skip skip -> {
                 pending.skipped(skip.origin(), skip.gap());

@@ -47,6 +47,7 @@ public sealed interface ReplicaEvent {
     static boolean concerns(Event event) {
         return switch (event) {
             case Event.Started _, Event.Stored _, Event.Disconnected _, Event.SeedsReached _ -> true;
+            case Event.LeaveRequested _ -> true;
             case Event.Received received ->
                 received.message() instanceof Message.Hello || received.message() instanceof Message.Refusal;
             default -> false;
@@ -58,6 +59,7 @@ public sealed interface ReplicaEvent {
         return switch (effect) {
             case Effect.Ready _, Effect.Accept _, Effect.Deliver _, Effect.Skip _, Effect.Trim _ -> true;
             case Effect.MoveRecords _, Effect.Forget _, Effect.SaveEntry _, Effect.ReceiveState _ -> true;
+            case Effect.Complete _ -> true;
             default -> false;
         };
     }

@@ -20,7 +20,13 @@ public sealed interface Message {
     // --- new connections
 
     /// A starting node asks what the cluster knows about its data directory, before it writes records.
-    record DirectoryQuery(String cluster, int protocol, Origin origin) implements Message {}
+    ///
+    /// @param claim as in a [Hello]. A refused process sends this message instead of a hello
+    record DirectoryQuery(String cluster, int protocol, Origin origin, Claim claim) implements Message {
+        public DirectoryQuery(String cluster, int protocol, Origin origin) {
+            this(cluster, protocol, origin, null);
+        }
+    }
 
     /// @param stored the last record of the directory that the peer has stored; [Position#START] if it has none
     /// @param isRemoved whether the directory was removed from the cluster
@@ -33,6 +39,7 @@ public sealed interface Message {
     /// @param version version of the sender's entry in the member list, which increases with each start
     /// @param wasAccepted whether any peer has accepted this process before
     /// @param entries hash of the sender's member list
+    /// @param claim null if the sender runs a release before 0.4, which must not receive a [Claim]
     record Hello(
             String cluster,
             int protocol,
@@ -42,7 +49,8 @@ public sealed interface Message {
             boolean wasAccepted,
             long entries,
             String software,
-            ClusterVersion clusterVersion)
+            ClusterVersion clusterVersion,
+            Claim claim)
             implements Message {
 
         public Hello(
@@ -54,11 +62,79 @@ public sealed interface Message {
                 boolean wasAccepted,
                 long entries,
                 String software) {
-            this(cluster, protocol, origin, process, version, wasAccepted, entries, software, ClusterVersion.V0_2);
+            this(
+                    cluster,
+                    protocol,
+                    origin,
+                    process,
+                    version,
+                    wasAccepted,
+                    entries,
+                    software,
+                    ClusterVersion.V0_2,
+                    null);
         }
 
         public Hello with(ClusterVersion newVersion) {
-            return new Hello(cluster, protocol, origin, process, version, wasAccepted, entries, software, newVersion);
+            return new Hello(
+                    cluster, protocol, origin, process, version, wasAccepted, entries, software, newVersion, claim);
+        }
+    }
+
+    /// A process that uses the name of a member.
+    ///
+    /// @param firstTag the tag that its data directory had when it started
+    /// @param address where it listens, for messages to users
+    /// @param takeoverMillis when an admin has let it take over, or 0
+    /// @param sinceMillis when a peer has first accepted it, or else when it started
+    /// @param isRefused whether it has given up the name
+    record Claimant(
+            Origin origin,
+            int firstTag,
+            long process,
+            String address,
+            long takeoverMillis,
+            boolean wasAccepted,
+            long sinceMillis,
+            boolean isRefused) {
+
+        /// Together with a name, the address fits into a detail of a member.
+        public static final int MAX_ADDRESS_CHARACTERS = 160;
+
+        public String name() {
+            return origin.name();
+        }
+
+        /// Without security: whether two processes with the same name have copies of one directory, or one of them
+        /// is about to take over.
+        public boolean competesWith(Claimant other) {
+            return hasUsed(other.firstTag) || hasUsed(other.origin.tag()) || takesOver() || other.takesOver();
+        }
+
+        private boolean hasUsed(int tag) {
+            return firstTag == tag || origin.tag() == tag;
+        }
+
+        private boolean takesOver() {
+            return takeoverMillis > 0 && !wasAccepted;
+        }
+    }
+
+    /// Shows other processes with the same name that this one runs.
+    ///
+    /// @param number distinguishes the questions of a process; an answer repeats it
+    /// @param answered the process whose claim this one answers; 0 in a question
+    /// @param signature of [#statement], in Base64; empty in a question, and without security
+    record Claim(Claimant claimant, long number, long answered, String signature) implements Message {
+
+        public Claim withSignature(String newSignature) {
+            return new Claim(claimant, number, answered, newSignature);
+        }
+
+        public String statement(String cluster) {
+            return "claim " + cluster + " " + claimant.origin + " " + claimant.firstTag + " " + claimant.process + " "
+                    + claimant.takeoverMillis + " " + claimant.wasAccepted + " " + claimant.sinceMillis + " "
+                    + claimant.isRefused + " " + number + " " + answered + " " + claimant.address;
         }
     }
 

@@ -55,6 +55,7 @@ public final class KeyValues {
             boolean isEphemeral,
             Duration hideAfter,
             boolean mustJoin,
+            boolean isTransient,
             HistoryOptions history) {}
 
     /// What this class needs from its node.
@@ -114,6 +115,7 @@ public final class KeyValues {
 
     private StagedValues announced = StagedValues.NONE;
     private String closeReason = "";
+    private boolean isRefused;
 
     /// Loads the saved map, so this can take some seconds. Do not call it on the event loop.
     ///
@@ -206,7 +208,7 @@ public final class KeyValues {
     }
 
     public Health.Keys usage(String name) {
-        return KeyMapper.usage(replica.usage(), name, options.isEphemeral());
+        return KeyMapper.usage(replica.usage(), name, options.isEphemeral(), refusal());
     }
 
     /// Whether the host should stop reading from its clients, so that their writes are not refused.
@@ -396,6 +398,17 @@ public final class KeyValues {
         watchers.close();
         history.close();
         eraser.close();
+    }
+
+    /// After [#close]: the node continues to run, and gives its clients this reason.
+    public void refuse(String reason) {
+        isRefused = true;
+        readiness = new KeyReadiness(false, false, reason, false, readiness.outOfContactSince());
+    }
+
+    /// The reason from [#refuse].
+    public Optional<String> refusal() {
+        return isRefused ? Optional.of(closeReason) : Optional.empty();
     }
 
     /// Waits for the last commit. Do not call it on the event loop.

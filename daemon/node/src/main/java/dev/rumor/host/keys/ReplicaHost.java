@@ -102,6 +102,7 @@ final class ReplicaHost implements ReplicaInputs {
                 options.limits(),
                 options.hideAfter(),
                 options.mustJoin(),
+                options.isTransient(),
                 node.isSecure(),
                 Removal.MAX_KEPT,
                 history.directory().isPresent(),

@@ -83,6 +83,7 @@ final class StabilityCheck {
                     Message.Checkpoint _,
                     Message.CheckpointReceipts _,
                     Message.DirectoryStatus _,
+                    Message.Claim _,
                     Message.Fetch _,
                     Message.History _,
                     Message.Receipts _,

@@ -54,6 +54,7 @@ public final class SimulatedDisk {
     /// Null if the disk is empty.
     private Origin origin;
 
+    private Event.IdentityLoaded identity;
     private ClusterVersion clusterVersion = ClusterVersion.V0_2;
     private long lastClock;
     private long bytes;
@@ -448,6 +449,15 @@ public final class SimulatedDisk {
         }
         return new Event.Started(
                 Optional.ofNullable(origin), lastClock, stored, bytes, entries(), wallMillis, clusterVersion);
+    }
+
+    /// Empty unless the directory is refused as a duplicate, or may take over.
+    public Optional<Event.IdentityLoaded> identity() {
+        return Optional.ofNullable(identity);
+    }
+
+    public void setIdentity(Event.IdentityLoaded saved) {
+        identity = saved;
     }
 
     public ClusterVersion clusterVersion() {

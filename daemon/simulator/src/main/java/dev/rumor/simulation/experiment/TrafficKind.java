@@ -38,6 +38,7 @@ public enum TrafficKind {
                     Message.Subscribe _,
                     Message.DirectoryQuery _,
                     Message.DirectoryStatus _,
+                    Message.Claim _,
                     Message.Hello _,
                     Message.Refusal _,
                     Message.Heartbeat _,

@@ -24,8 +24,11 @@ final class MessageLimits {
 
     private static int maxBytes(Message message) {
         return switch (message) {
-            case Message.DirectoryQuery _, Message.DirectoryStatus _, Message.Hello _, Message.Refusal _ ->
-                MAX_BYTES_BEFORE_HELLO;
+            case Message.DirectoryQuery _,
+                    Message.DirectoryStatus _,
+                    Message.Claim _,
+                    Message.Hello _,
+                    Message.Refusal _ -> MAX_BYTES_BEFORE_HELLO;
             default -> MAX_BYTES;
         };
     }
@@ -56,6 +59,7 @@ final class MessageLimits {
                     Message.InTransit _,
                     Message.DoctorQuery _,
                     Message.DoctorAnswer _,
+                    Message.Claim _,
                     Message.DirectoryQuery _,
                     Message.DirectoryStatus _,
                     Message.Hello _,

@@ -26,6 +26,7 @@ final class MessageVersions {
                     Message.InTransit _,
                     Message.DoctorQuery _,
                     Message.DoctorAnswer _,
+                    Message.Claim _,
                     Message.Relayed _,
                     Message.Checkpoint _,
                     Message.CheckpointReceipts _,

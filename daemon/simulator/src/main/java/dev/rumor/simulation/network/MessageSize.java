@@ -49,12 +49,25 @@ public final class MessageSize {
         return MESSAGE + body(message);
     }
 
+    private static int claim(Message.Claim claim) {
+        return claim == null
+                ? 0
+                : 2 * NESTED
+                        + FIXED32
+                        + BOOL
+                        + 3 * FIXED64
+                        + claim.claimant().address().length()
+                        + claim.signature().length();
+    }
+
     private static int body(Message message) {
         return switch (message) {
-            case Message.DirectoryQuery it -> NESTED + it.cluster().length() + 2 + origin(it.origin());
+            case Message.DirectoryQuery it ->
+                claim(it.claim()) + NESTED + it.cluster().length() + 2 + origin(it.origin());
             case Message.DirectoryStatus _ -> POSITION + BOOL;
             case Message.Hello it ->
-                2 * NESTED
+                claim(it.claim())
+                        + 2 * NESTED
                         + it.cluster().length()
                         + it.software().length()
                         + 2
@@ -64,6 +77,8 @@ public final class MessageSize {
                         + BOOL;
             case Message.Refusal it ->
                 2 * NESTED + it.text().length() + it.name().length() + 2;
+            case Message.Claim it ->
+                claim(it) + FIXED64 + ORIGIN_OVERHEAD + it.claimant().name().length();
             case Message.Ping _, Message.Pong _, Message.Attach _, Message.InTransit _ -> 2;
             case Message.Subscribe _,
                     Message.Relayed _,

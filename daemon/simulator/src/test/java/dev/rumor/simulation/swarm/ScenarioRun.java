@@ -37,7 +37,7 @@ final class ScenarioRun {
     private final SplittableRandom random;
     private final Simulation simulation;
     private final InvariantChecker checker;
-    private final List<SimulatedHost> clones = new ArrayList<>();
+    private final Clones clones;
     private final List<RoamingReader> readers = new ArrayList<>();
 
     private final StatusRequests statusRequests;
@@ -75,6 +75,7 @@ final class ScenarioRun {
         observers.apply(simulation).forEach(simulation::observe);
         this.checker = InvariantChecker.of(simulation);
         simulation.observe(new ReceiptChecker());
+        this.clones = new Clones(simulation);
         this.detectorChecker = scenario.usesConnections() ? DetectorChecker.of(simulation) : null;
         this.outageRandom = new SplittableRandom(Long.rotateLeft(~scenario.seed(), 16));
         this.outages = new Outages(simulation, outageRandom.split());
@@ -254,7 +255,7 @@ final class ScenarioRun {
                 replaceDisk(host, host.disk().copy(random.nextDouble(), true), "an older copy, which the node detects");
             case CLONE -> {
                 if (host.settings() == null || !host.settings().isEphemeral()) {
-                    clones.add(host.startClone());
+                    clones.start(host);
                 }
             }
             case LEAVE -> host.leave(Duration.ofMillis(random.nextInt(2_000)));
@@ -342,7 +343,7 @@ final class ScenarioRun {
     private void repairEverything() {
         simulation.changeNetwork(NetworkConditions.GOOD);
         outages.repair();
-        clones.stream().filter(SimulatedHost::isUp).forEach(SimulatedHost::kill);
+        clones.repair();
         simulation.hosts().stream().filter(SimulatedHost::isPaused).forEach(SimulatedHost::resume);
         simulation.hosts().forEach(SimulatedHost::freeDisk);
         simulation.run(Duration.ofMillis(1));

@@ -10,6 +10,7 @@ import org.jspecify.annotations.NullMarked;
 /// @param hideAfter values with the lifetime [Lifetime#WHILE_UP] are hidden when their writer is unreachable for
 ///     this time
 /// @param mustJoin whether the node has seeds, and is not declared the first of its cluster
+/// @param isTransient whether the node leaves the cluster whenever it stops
 /// @param verifiesCopies whether a second member must confirm a copied map. This requires that the names of members
 ///     are authenticated
 /// @param keptRemovals the map keeps the progress of this many removed origins, and of those that have a log
@@ -20,6 +21,7 @@ public record ReplicaOptions(
         Limits limits,
         Duration hideAfter,
         boolean mustJoin,
+        boolean isTransient,
         boolean verifiesCopies,
         int keptRemovals,
         boolean isDurable,

@@ -306,6 +306,13 @@ public final class Contact {
         }
     }
 
+    /// The node may stop before the next [#update].
+    public void saveOrigins() {
+        if (!returning.origins().equals(saved.origins())) {
+            save();
+        }
+    }
+
     public void valuesExpired() {
         if (clock.correction() != saved.clockCorrectionMillis() || clock.isOutdated(saved.reachedMillis())) {
             save();

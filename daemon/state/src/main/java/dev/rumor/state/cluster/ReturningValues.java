@@ -31,6 +31,7 @@ import org.jspecify.annotations.NullMarked;
 public final class ReturningValues {
 
     private static final long RESTORE_NANOS = Duration.ofSeconds(5).toNanos();
+    private static final int MAX_LEAVE_REQUESTS = 1_024;
 
     private final ReplicaContext context;
     private final LogFollower follower;
@@ -41,6 +42,12 @@ public final class ReturningValues {
     /// The members whose removal this node has undone, until it has written their [#noticeKey].
     private final SortedSet<Origin> readmitted = new TreeSet<>();
 
+    /// The origins with which a transient node has stopped. Only the entries of the member itself return from them.
+    private final SortedSet<Origin> stopped = new TreeSet<>();
+
+    /// The last requests with which an admin removes this node.
+    private final SortedSet<Long> leaveRequests = new TreeSet<>();
+
     private long nextRestore;
 
     /// @param saved the result of [#origins] before the restart
@@ -48,11 +55,33 @@ public final class ReturningValues {
         this.context = context;
         this.follower = follower;
         this.origins = new TreeSet<>(saved);
-        context.map().lifetimes().keepValuesOf(origins::contains);
+        context.map().lifetimes().keepValues(this::returns);
     }
 
-    /// A node that has left on purpose does not get its values back.
+    private boolean returns(KeyEntry entry) {
+        return origins.contains(entry.writer())
+                && (SystemKeys.isOwned(entry.key()) || !stopped.contains(entry.writer()));
+    }
+
+    public void leaveRequested(Event.LeaveRequested leave) {
+        if (!leave.isStopping()) {
+            leaveRequests.add(leave.request());
+        }
+        if (leaveRequests.size() > MAX_LEAVE_REQUESTS) {
+            leaveRequests.removeFirst();
+        }
+    }
+
+    public void completed(long request) {
+        if (leaveRequests.contains(request)) {
+            origins.clear();
+        }
+    }
+
+    /// A node that has left on purpose does not get its values back. A transient node also leaves when it only stops,
+    /// but it has then kept its saved origins.
     public void start(Event.Started started) {
+        boolean mayHaveStopped = context.options().isTransient() && !origins.isEmpty();
         boolean hasMissedRejoin =
                 !origins.isEmpty() && started.origin().filter(origins::contains).isEmpty();
         started.origin().ifPresent(origins::add);
@@ -62,12 +91,20 @@ public final class ReturningValues {
             } else if (hasMissedRejoin && entry instanceof Removal removal && isUnsaved(removal, started)) {
                 origins.add(removal.origin());
             }
+            if (mayHaveStopped
+                    && entry instanceof Removal removal
+                    && removal.reason() == Removal.Reason.LEFT
+                    && origins.contains(removal.origin())) {
+                stopped.add(removal.origin());
+            }
         }
         boolean hasLeft = started.entries().stream()
                 .anyMatch(entry -> entry instanceof Removal removal
                         && removal.reason() == Removal.Reason.LEFT
                         && started.origin().filter(removal.origin()::equals).isPresent());
-        if (hasLeft) {
+        if (hasLeft && mayHaveStopped) {
+            stopped.addAll(origins);
+        } else if (hasLeft) {
             origins.clear();
         }
     }
@@ -95,8 +132,9 @@ public final class ReturningValues {
     private void readCopiedValuesAgain(Origin own) {
         context.map().entries().stream("")
                 .filter(entry -> entry.isTombstone() && entry.lifetime().equals(Lifetime.WHILE_UP))
+                .filter(this::returns)
                 .map(KeyEntry::id)
-                .filter(id -> origins.contains(id.origin()) && !id.origin().equals(own))
+                .filter(id -> !id.origin().equals(own))
                 .forEach(follower::rewindTo);
     }
 
@@ -166,6 +204,7 @@ public final class ReturningValues {
         return origins.stream()
                 .filter(origin -> !origin.equals(own))
                 .flatMap(origin -> context.map().whileUpValues(origin).stream())
+                .filter(this::returns)
                 .map(Draft::repeat)
                 .toList();
     }

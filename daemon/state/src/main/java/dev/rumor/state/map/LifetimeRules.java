@@ -18,8 +18,8 @@ public final class LifetimeRules {
     private final TreeMap<Origin, WriterState> presences = new TreeMap<>();
     private ExpiryTime time = ExpiryTime.confirmed(0);
 
-    /// See [#keepValuesOf].
-    private Predicate<Origin> isOwn = origin -> false;
+    /// See [#keepValues].
+    private Predicate<KeyEntry> isOwn = entry -> false;
 
     KeyEntry apply(KeyEntry entry) {
         Lifetime lifetime = entry.lifetime();
@@ -88,13 +88,13 @@ public final class LifetimeRules {
         return complete;
     }
 
-    /// The values of these origins do not end when their writer is removed, see [ReturningValues].
-    public void keepValuesOf(Predicate<Origin> isOwnOrigin) {
-        isOwn = isOwnOrigin;
+    /// These values do not end when their writer is removed, see [ReturningValues].
+    public void keepValues(Predicate<KeyEntry> isOwnValue) {
+        isOwn = isOwnValue;
     }
 
     boolean isKept(KeyEntry entry) {
-        return entry.lifetime().isWhileUp() && isOwn.test(entry.writer());
+        return entry.lifetime().isWhileUp() && isOwn.test(entry);
     }
 
     /// Whether other members can have deleted this value of this node only because they have removed its origin.
