@@ -5,6 +5,7 @@ import dev.rumor.api.NodeException;
 import dev.rumor.api.Principal;
 import dev.rumor.api.Services;
 import dev.rumor.client.security.Rights;
+import dev.rumor.consul.JsonFields;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -52,8 +53,15 @@ final class ServiceDirectory implements AutoCloseable {
     ServiceDirectory(Path directory, Logger log) throws IOException {
         this.directory = directory;
         this.log = log;
-        if (!Files.notExists(directory)) {
-            ServiceFile.merge(read());
+        try {
+            if (!Files.notExists(directory)) {
+                ServiceFile.merge(read());
+            }
+        } catch (IOException failed) {
+            // Valid files that do not fit must not stop the daemon. The first load reports them.
+            if (!(failed.getCause() instanceof JsonFields.TooLargeException)) {
+                throw failed;
+            }
         }
     }
 
@@ -133,7 +141,7 @@ final class ServiceDirectory implements AutoCloseable {
         Map<Path, ServiceFile> files = new TreeMap<>();
         for (Path file : list()) {
             try {
-                files.put(file, ServiceFile.read(file));
+                files.put(file, ServiceFile.read(file, files.values()));
             } catch (IOException invalid) {
                 if (before == null) {
                     throw invalid;

@@ -1,54 +1,92 @@
 package dev.rumor;
 
+import dev.rumor.api.ServiceMemory;
 import dev.rumor.client.CheckDefinition;
 import dev.rumor.client.ServiceDefinition;
+import dev.rumor.client.ServiceLimits;
 import dev.rumor.client.text.SmallFiles;
 import dev.rumor.consul.DefinitionJson;
 import dev.rumor.consul.JsonFields;
+import dev.rumor.consul.JsonFields.TooLargeException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
 /// The definitions in a JSON file in the format of Consul.
+///
+/// @param memory see [ServiceMemory#running]
 @NullMarked
-record ServiceFile(List<ServiceDefinition> services, List<CheckDefinition> checks) {
+record ServiceFile(List<ServiceDefinition> services, List<CheckDefinition> checks, long memory) {
 
     /// Editors and Kubernetes keep their own files under names that begin with a dot, or have another ending.
     static boolean hasMatchingName(Path file) {
         return String.valueOf(file.getFileName()).matches("(?i)[^.].*\\.(json|hcl)");
     }
 
+    /// @param others the files that were read before
     /// @throws IOException with a sentence for the user that names the file
-    static ServiceFile read(Path file) throws IOException {
+    static ServiceFile read(Path file, Collection<ServiceFile> others) throws IOException {
         try {
             if (file.toString().toLowerCase(Locale.ROOT).endsWith(".hcl")) {
                 throw new IOException("HCL is not supported; convert the file to JSON");
             } else if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
                 throw new IOException("it is not a regular file that the user of the daemon may read");
             }
-            return parse(JsonFields.parseFile(SmallFiles.read(file)));
+            return parse(JsonFields.parseFile(SmallFiles.read(file), Set.of("services", "checks")), others);
         } catch (IOException | IllegalArgumentException invalid) {
             throw new IOException("cannot load the service file " + file + ": " + invalid.getMessage(), invalid);
         }
     }
 
-    private static ServiceFile parse(JsonFields json) {
-        ServiceFile file = new ServiceFile(
-                all(json, "service").map(DefinitionJson::service).toList(),
-                all(json, "check").map(DefinitionJson::check).toList());
+    /// Stops at the first definition that exceeds a limit, because the rest of the file could fill the heap.
+    private static ServiceFile parse(JsonFields json, Collection<ServiceFile> others) {
+        int otherInstances =
+                others.stream().mapToInt(each -> each.services().size()).sum();
+        long otherMemory = memoryOf(others);
+        AtomicLong memory = new AtomicLong(otherMemory);
+        List<ServiceDefinition> services = new ArrayList<>();
+        List<CheckDefinition> checks = new ArrayList<>();
+        forEach(json, "service", each -> {
+            services.add(DefinitionJson.service(each));
+            if (otherInstances + services.size() > ServiceLimits.MAX_INSTANCES) {
+                throw new TooLargeException(
+                        "the files exceed the limit of " + ServiceLimits.MAX_INSTANCES + " instances of services");
+            }
+            requireMemory(memory.addAndGet(ServiceMemory.running(services.getLast())));
+        });
+        forEach(json, "check", each -> {
+            checks.add(DefinitionJson.check(each));
+            requireMemory(memory.addAndGet(ServiceMemory.running(checks.getLast())));
+        });
         json.refuseOthers("a service file has the fields service, services, check and checks");
-        return file;
+        return new ServiceFile(services, checks, memory.get() - otherMemory);
     }
 
-    private static Stream<JsonFields> all(JsonFields json, String singular) {
-        Stream<JsonFields> one = json.has(singular) ? Stream.of(json.object(singular)) : Stream.empty();
-        return Stream.concat(one, json.objects(singular + "s").stream());
+    private static void forEach(JsonFields json, String singular, Consumer<JsonFields> action) {
+        if (json.has(singular)) {
+            action.accept(json.object(singular));
+        }
+        json.forEachObject(singular + "s", action);
+    }
+
+    private static void requireMemory(long memory) {
+        if (memory > ServiceMemory.MAX_FROM_FILES) {
+            throw new TooLargeException(ServiceMemory.describeExcess(ServiceMemory.MAX_FROM_FILES));
+        }
+    }
+
+    private static long memoryOf(Collection<ServiceFile> files) {
+        return files.stream().mapToLong(ServiceFile::memory).sum();
     }
 
     /// @throws IOException if two instances have the same id
@@ -67,6 +105,7 @@ record ServiceFile(List<ServiceDefinition> services, List<CheckDefinition> check
                 files.values().stream()
                         .flatMap(each -> each.services().stream())
                         .toList(),
-                files.values().stream().flatMap(each -> each.checks().stream()).toList());
+                files.values().stream().flatMap(each -> each.checks().stream()).toList(),
+                memoryOf(files.values()));
     }
 }

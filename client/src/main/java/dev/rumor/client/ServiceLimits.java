@@ -136,7 +136,7 @@ public final class ServiceLimits {
             total += line("a tag", tag, MAX_TAG).length();
         }
         atMost("characters in all tags", total, MAX_TOTAL);
-        return List.copyOf(tags);
+        return PackedTexts.copyOf(tags);
     }
 
     static Map<String, String> pairs(String subject, Map<String, String> pairs) {
@@ -148,7 +148,7 @@ public final class ServiceLimits {
                     .length();
         }
         atMost("characters in the " + subject, total, MAX_TOTAL);
-        return pairs.isEmpty() ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(pairs));
+        return PackedTexts.copyOf(pairs);
     }
 
     static Map<String, List<String>> headers(Map<String, List<String>> headers) {
@@ -161,10 +161,10 @@ public final class ServiceLimits {
                 total += header.getKey().length()
                         + line("a header", value, MAX_TOTAL).length();
             }
-            copy.put(header.getKey(), List.copyOf(header.getValue()));
+            copy.put(header.getKey(), PackedTexts.copyOf(header.getValue()));
         }
         atMost("characters in all headers", total, MAX_TOTAL);
-        return Collections.unmodifiableMap(copy);
+        return copy.isEmpty() ? Map.of() : Collections.unmodifiableMap(copy);
     }
 
     static int unsignedShort(String subject, int value, int min) {

@@ -33,14 +33,14 @@ record AgentReads(String node, Services.Local local, RowSelection selection) {
     static ApiResponse read(ConsulRequest request, Function<AgentReads, ApiResponse> answer) {
         Services services = request.session().services();
         RowSelection selection = RowSelection.of(request);
-        return ApiResponse.after(
-                services.catalog(),
-                catalog -> ApiResponse.after(
-                        services.local(),
-                        local -> selection
-                                .worker()
-                                .respond(() -> answer.apply(
-                                        new AgentReads(catalog.self().name(), local, selection)))));
+        // The worker requests the list, so that the waiting requests do not hold one list each.
+        return ApiResponse.after(services.catalog(), catalog -> {
+            String node = catalog.self().name();
+            return selection
+                    .worker()
+                    .respond(() ->
+                            answer.apply(new AgentReads(node, services.local().join(), selection)));
+        });
     }
 
     private ApiResponse services() {

@@ -23,6 +23,9 @@ record CatalogQuery(Catalog catalog, RowSelection selection, CatalogShapes shape
     private static final Comparator<ServiceInstance> BY_ID =
             Comparator.comparing(ServiceInstance::id, String.CASE_INSENSITIVE_ORDER);
 
+    /// The limit of a response allows for three times its size, and a tag in a set needs about 90 bytes.
+    private static final int TAG_BYTES = 30;
+
     QueryResult health() {
         boolean onlyPassing = selection.wantsOnlyPassing();
         Stream<ServiceInstance> rows = instances().filter(each -> !onlyPassing || each.status() == CheckStatus.PASSING);
@@ -61,9 +64,13 @@ record CatalogQuery(Catalog catalog, RowSelection selection, CatalogShapes shape
     QueryResult services() {
         Map<String, Set<String>> tags = new HashMap<>();
         long hash = 0;
+        long bytes = 0;
         for (ServiceInstance each : selection.filtered(shapes.flat, allInstances())) {
-            tags.computeIfAbsent(each.name(), _ -> new TreeSet<>())
-                    .addAll(each.definition().tags());
+            Set<String> ofService = tags.computeIfAbsent(each.name(), _ -> new TreeSet<>());
+            for (String tag : each.definition().tags()) {
+                bytes += ofService.add(tag) ? TAG_BYTES + tag.length() : 0;
+            }
+            JsonBytes.checkSize(bytes);
             hash = ConsulIndex.hash(hash, each.member().name() + " " + each.address() + " " + each.definition());
         }
         Map<String, List<String>> lists = new HashMap<>();

@@ -19,6 +19,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -36,6 +37,22 @@ public final class JsonFields {
             .enable(JsonReadFeature.ALLOW_TRAILING_COMMA)
             .build();
 
+    /// A value of three bytes can need fifty times as much heap. The largest registration has about 65,000 values.
+    private static final int MAX_VALUES = 80_000;
+
+    /// The input may be valid, but this node lacks the memory for it.
+    public static final class TooLargeException extends IllegalArgumentException {
+
+        private static final long serialVersionUID = 1;
+
+        public TooLargeException(String message) {
+            super(message);
+        }
+    }
+
+    /// An array in a file that was skipped, and the number of fields before it.
+    private record UnreadArray(byte[] file, int position) {}
+
     private final Map<String, Object> values = new LinkedHashMap<>();
     private final Map<String, String> spellings = new HashMap<>();
     private final Set<String> used = new TreeSet<>();
@@ -43,72 +60,105 @@ public final class JsonFields {
     private JsonFields() {}
 
     public static JsonFields parse(byte[] bytes) {
-        return parse(JsonBytes.JSON, bytes);
+        return (JsonFields) parse(JsonBytes.JSON, bytes, JsonToken.START_OBJECT, new Reader(MAX_VALUES));
     }
 
     public static JsonFields parse(JsonFactory syntax, byte[] bytes) {
-        return (JsonFields) parse(syntax, bytes, JsonToken.START_OBJECT, "object");
+        return (JsonFields) parse(syntax, bytes, JsonToken.START_OBJECT, new Reader(Integer.MAX_VALUE));
     }
 
     /// Also accepts comments and trailing commas, because people write these files.
-    public static JsonFields parseFile(byte[] bytes) {
-        return parse(FILES, bytes);
+    ///
+    /// @param largeArrays the fields that only [#forEachObject] can read, in lower case
+    public static JsonFields parseFile(byte[] bytes, Set<String> largeArrays) {
+        return (JsonFields) parse(FILES, bytes, JsonToken.START_OBJECT, new Reader(MAX_VALUES, bytes, largeArrays));
     }
 
     static List<JsonFields> parseArray(byte[] bytes) {
-        Object array = parse(JsonBytes.JSON, bytes, JsonToken.START_ARRAY, "array");
+        Object array = parse(JsonBytes.JSON, bytes, JsonToken.START_ARRAY, new Reader(Integer.MAX_VALUE));
         return asList(JsonFields.class, array, "body", "an array of objects");
     }
 
-    private static Object parse(JsonFactory syntax, byte[] bytes, JsonToken start, String kind) {
+    private static Object parse(JsonFactory syntax, byte[] bytes, JsonToken start, Reader reader) {
         try (JsonParser parser = syntax.createParser(bytes)) {
             if (parser.nextToken() == start) {
-                Object value = read(parser, 0);
+                Object value = reader.read(parser, 0);
                 if (parser.nextToken() == null) {
                     return value;
                 }
             }
-            throw new IllegalArgumentException("expected exactly one JSON " + kind);
-        } catch (StreamConstraintsException e) {
-            throw new IllegalArgumentException("invalid JSON: " + e.getOriginalMessage(), e);
+            throw new IllegalArgumentException(
+                    "expected exactly one JSON " + (start == JsonToken.START_ARRAY ? "array" : "object"));
         } catch (IOException e) {
-            JsonLocation at = e instanceof JsonProcessingException invalid ? invalid.getLocation() : null;
-            String place = at == null ? "" : " in line " + at.getLineNr() + ", column " + at.getColumnNr();
-            throw new IllegalArgumentException("invalid JSON" + place, e);
+            throw invalidJson(e);
         }
     }
 
-    private static JsonFields readObject(JsonParser parser, int depth) throws IOException {
-        JsonFields fields = new JsonFields();
-        for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
-            if (parser.nextToken() != JsonToken.VALUE_NULL) {
-                fields.values.put(name, read(parser, depth + 1));
-                fields.spellings.put(normal(name), name);
-            }
+    private static IllegalArgumentException invalidJson(IOException e) {
+        if (e instanceof StreamConstraintsException limit) {
+            return new IllegalArgumentException("invalid JSON: " + limit.getOriginalMessage(), e);
         }
-        return fields;
+        JsonLocation at = e instanceof JsonProcessingException invalid ? invalid.getLocation() : null;
+        String place = at == null ? "" : " in line " + at.getLineNr() + ", column " + at.getColumnNr();
+        return new IllegalArgumentException("invalid JSON" + place, e);
     }
 
-    private static Object read(JsonParser parser, int depth) throws IOException {
-        if (depth > MAX_DEPTH) {
-            throw new IllegalArgumentException("the JSON has more than " + MAX_DEPTH + " levels of nesting");
+    private static final class Reader {
+
+        private final int maxValues;
+        private final byte[] file;
+        private final Set<String> largeArrays;
+        private int count;
+
+        Reader(int maxValues) {
+            this(maxValues, new byte[0], Set.of());
         }
-        return switch (parser.currentToken()) {
-            case START_OBJECT -> readObject(parser, depth);
-            case START_ARRAY -> {
-                List<Object> elements = new ArrayList<>();
-                while (parser.nextToken() != JsonToken.END_ARRAY) {
-                    if (!parser.hasToken(JsonToken.VALUE_NULL)) {
-                        elements.add(read(parser, depth + 1));
-                    }
+
+        Reader(int maxValues, byte[] file, Set<String> largeArrays) {
+            this.maxValues = maxValues;
+            this.file = file;
+            this.largeArrays = largeArrays;
+        }
+
+        private JsonFields readObject(JsonParser parser, int depth) throws IOException {
+            JsonFields fields = new JsonFields();
+            int position = 0;
+            for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName(), position++) {
+                if (parser.nextToken() != JsonToken.VALUE_NULL) {
+                    boolean skips =
+                            depth == 0 && parser.isExpectedStartArrayToken() && largeArrays.contains(normal(name));
+                    fields.values.put(name, skips ? new UnreadArray(file, position) : read(parser, depth + 1));
+                    fields.spellings.put(normal(name), name);
+                    parser.skipChildren();
                 }
-                yield elements;
             }
-            case VALUE_NUMBER_INT -> parser.getBigIntegerValue();
-            case VALUE_NUMBER_FLOAT -> parser.getDoubleValue();
-            case VALUE_TRUE, VALUE_FALSE -> parser.getBooleanValue();
-            default -> parser.getText();
-        };
+            return fields;
+        }
+
+        Object read(JsonParser parser, int depth) throws IOException {
+            if (++count > maxValues) {
+                throw new TooLargeException("a JSON object has more than " + maxValues + " values");
+            }
+            if (depth > MAX_DEPTH) {
+                throw new IllegalArgumentException("the JSON has more than " + MAX_DEPTH + " levels of nesting");
+            }
+            return switch (parser.currentToken()) {
+                case START_OBJECT -> readObject(parser, depth);
+                case START_ARRAY -> {
+                    List<Object> elements = new ArrayList<>();
+                    while (parser.nextToken() != JsonToken.END_ARRAY) {
+                        if (!parser.hasToken(JsonToken.VALUE_NULL)) {
+                            elements.add(read(parser, depth + 1));
+                        }
+                    }
+                    yield elements;
+                }
+                case VALUE_NUMBER_INT -> parser.getBigIntegerValue();
+                case VALUE_NUMBER_FLOAT -> parser.getDoubleValue();
+                case VALUE_TRUE, VALUE_FALSE -> parser.getBooleanValue();
+                default -> parser.getText();
+            };
+        }
     }
 
     public boolean has(String name) {
@@ -164,6 +214,30 @@ public final class JsonFields {
 
     public List<JsonFields> objects(String name) {
         return asList(JsonFields.class, take(name, List.of()), name, "an array of objects");
+    }
+
+    /// Holds only one element of a [large array][#parseFile] in memory.
+    public void forEachObject(String name, Consumer<JsonFields> action) {
+        if (!(take(name, List.of()) instanceof UnreadArray array)) {
+            objects(name).forEach(action);
+            return;
+        }
+        try (JsonParser parser = FILES.createParser(array.file())) {
+            parser.nextToken();
+            for (int k = 0; k < array.position(); k++) {
+                parser.nextValue();
+                parser.skipChildren();
+            }
+            parser.nextValue();
+            while (parser.nextToken() != JsonToken.END_ARRAY) {
+                if (!parser.hasToken(JsonToken.VALUE_NULL)) {
+                    action.accept(
+                            as(JsonFields.class, new Reader(MAX_VALUES).read(parser, 2), name, "an array of objects"));
+                }
+            }
+        } catch (IOException e) {
+            throw invalidJson(e);
+        }
     }
 
     public List<String> texts(String name) {

@@ -1,15 +1,14 @@
 package dev.rumor.dns;
 
 import dev.rumor.api.Catalog;
+import dev.rumor.api.ServiceTags;
 import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceInstance;
 import io.netty.handler.codec.dns.DnsRecordType;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -22,45 +21,53 @@ final class ServiceRecords {
     private static final Set<DnsRecordType> TYPES =
             Set.of(DnsRecordType.A, DnsRecordType.AAAA, DnsRecordType.ANY, DnsRecordType.CNAME, DnsRecordType.SRV);
     private static final int MAX_CACHED = 64;
+    private static final int MAX_CACHED_RECORDS = 20_000;
 
     private final String datacenter;
     private final Predicate<ServiceInstance> isPreferred;
 
-    /// The empty tag stands for all instances.
-    private final Map<String, List<ServiceInstance>> byTag = new HashMap<>();
+    private final List<ServiceInstance> healthy;
+    private final ServiceTags tags;
 
     private final Map<Selection, List<ZoneRecord>> cache = new HashMap<>();
+    private int cachedRecords;
 
     ServiceRecords(Catalog.Service service, String datacenter, Predicate<ServiceInstance> isPreferred) {
         this.datacenter = datacenter;
         this.isPreferred = isPreferred;
-        for (ServiceInstance each : service.healthy()) {
-            add("", each);
-            each.definition().tags().forEach(tag -> add(tag.toLowerCase(Locale.ROOT), each));
-        }
+        this.healthy = service.healthy();
+        this.tags = new ServiceTags(healthy);
     }
 
-    private void add(String tag, ServiceInstance instance) {
-        byTag.computeIfAbsent(tag, _ -> new ArrayList<>()).add(instance);
+    ServiceTags tags() {
+        return tags;
     }
 
-    /// In lower case, including the empty tag if any instance is healthy.
-    Set<String> tags() {
-        return byTag.keySet();
+    /// @param tag in lower case; empty for any instance
+    boolean hasInstance(String tag) {
+        return tag.isEmpty() ? !healthy.isEmpty() : tags.contains(tag);
     }
 
     List<ZoneRecord> select(String tag, DnsRecordType type, String domain) {
-        if (cache.size() > MAX_CACHED) {
-            cache.clear();
+        Selection selection = new Selection(tag, type, domain);
+        List<ZoneRecord> records = TYPES.contains(type) ? cache.get(selection) : List.of();
+        if (records == null) {
+            if (cache.size() > MAX_CACHED || cachedRecords > MAX_CACHED_RECORDS) {
+                cache.clear();
+                cachedRecords = 0;
+            }
+            records = compute(selection);
+            cache.put(selection, records);
+            cachedRecords += records.size();
         }
-        return TYPES.contains(type)
-                ? cache.computeIfAbsent(new Selection(tag, type, domain), this::compute)
-                : List.of();
+        return records;
     }
 
     /// A preference never makes an answer empty, so it applies to each tag and each type separately.
     private List<ZoneRecord> compute(Selection selection) {
-        List<ServiceInstance> instances = byTag.getOrDefault(selection.tag(), List.of());
+        List<ServiceInstance> instances = healthy.stream()
+                .filter(each -> selection.tag().isEmpty() || ServiceTags.has(each, selection.tag()::equals))
+                .toList();
         List<ZoneRecord> preferred =
                 records(instances.stream().filter(isPreferred).toList(), selection);
         return preferred.isEmpty() ? records(instances, selection) : preferred;

@@ -122,7 +122,7 @@ final class Zone {
         Optional<Reading> chosen = ServiceNames.choose(readings);
         if (chosen.isPresent()) {
             ServiceRecords records = records(chosen.get());
-            if (records.tags().contains(chosen.get().tag())) {
+            if (records.hasInstance(chosen.get().tag())) {
                 return ZoneAnswer.of(
                         records.select(chosen.get().tag(), lookup.type(), lookup.domain()), lookup.domain());
             }
@@ -130,7 +130,7 @@ final class Zone {
         // _TAG is the parent of _NAME._TAG.
         boolean hasChildren = subject.startsWith("_") && !subject.contains("._");
         for (Reading reading : readings) {
-            hasChildren |= records(reading).tags().stream().anyMatch(each -> isBelow(each, reading.tag()));
+            hasChildren |= records(reading).tags().anyMatch(each -> isBelow(each, reading.tag()));
         }
         int tag = subject.indexOf("._");
         String parent = tag < 0 ? subject : subject.substring(0, tag);

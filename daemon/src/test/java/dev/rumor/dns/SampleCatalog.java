@@ -29,13 +29,6 @@ record SampleCatalog(
         }
 
         @Override
-        public List<String> tags() {
-            return instances.stream()
-                    .flatMap(each -> each.definition().tags().stream())
-                    .toList();
-        }
-
-        @Override
         @SuppressWarnings("unchecked")
         public <T> T cached(Object key, Function<Catalog.Service, T> compute) {
             return (T) cache.computeIfAbsent(key, _ -> compute.apply(this));

@@ -24,13 +24,15 @@ public interface Catalog {
         /// The instances that are not critical.
         List<ServiceInstance> healthy();
 
-        /// The tags of all instances, sorted.
-        List<String> tags();
+        /// The tags of all instances.
+        default ServiceTags tags() {
+            return cached(ServiceTags.class, service -> new ServiceTags(service.instances()));
+        }
 
         /// The newest write of the instances and their members.
         Instant written();
 
-        /// Computes a value once for each key, and keeps it as long as this object. Only the first few keys are
+        /// Computes a value once for each key, and keeps it while the heap has room. Only the first few keys are
         /// kept, so a key can contain parameters of a request. Equal keys must have values of the same type.
         <T> T cached(Object key, Function<Service, T> compute);
     }

@@ -19,7 +19,7 @@ public final class ServiceNames {
 
         /// Critical instances count, because their failure must not send their clients to another service.
         private boolean isRegistered() {
-            return tag.isEmpty() || service.tags().stream().anyMatch(tag::equalsIgnoreCase);
+            return tag.isEmpty() || service.tags().contains(tag);
         }
     }
 

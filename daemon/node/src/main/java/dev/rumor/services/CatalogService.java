@@ -2,11 +2,10 @@ package dev.rumor.services;
 
 import dev.rumor.api.Catalog;
 import dev.rumor.client.ServiceInstance;
+import java.lang.ref.SoftReference;
 import java.time.Instant;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
@@ -15,12 +14,13 @@ final class CatalogService implements Catalog.Service {
 
     private static final int MAX_CACHED = 16;
 
-    private record Content(
-            List<ServiceInstance> instances, List<ServiceInstance> healthy, List<String> tags, Instant written) {}
+    private record Content(List<ServiceInstance> instances, List<ServiceInstance> healthy, Instant written) {}
 
     private final SortedTree<?, ServiceInstance> tree;
     private final Lazy<Content> content;
-    private final Map<Object, Object> cache = new ConcurrentHashMap<>();
+
+    /// The size of the answers depends on the questions of clients, so no capacity counts them.
+    private volatile SoftReference<Map<Object, Object>> answers = new SoftReference<>(null);
 
     CatalogService(SortedTree<?, ServiceInstance> tree) {
         this.tree = tree;
@@ -28,15 +28,15 @@ final class CatalogService implements Catalog.Service {
     }
 
     private static Content summarise(List<ServiceInstance> instances) {
-        Set<String> allTags = new HashSet<>();
+
         Instant newest = Instant.EPOCH;
         for (ServiceInstance instance : instances) {
-            allTags.addAll(instance.definition().tags());
+
             newest = newer(newest, newer(instance.written(), instance.member().written()));
         }
         List<ServiceInstance> healthy =
                 instances.stream().filter(ServiceInstance::isHealthy).toList();
-        return new Content(instances, healthy, allTags.stream().sorted().toList(), newest);
+        return new Content(instances, healthy, newest);
     }
 
     static Instant newer(Instant one, Instant other) {
@@ -59,11 +59,6 @@ final class CatalogService implements Catalog.Service {
     }
 
     @Override
-    public List<String> tags() {
-        return content.get().tags();
-    }
-
-    @Override
     public Instant written() {
         return content.get().written();
     }
@@ -71,6 +66,11 @@ final class CatalogService implements Catalog.Service {
     @Override
     @SuppressWarnings("unchecked") // equal keys have values of the same type
     public <T> T cached(Object key, Function<Catalog.Service, T> compute) {
+        Map<Object, Object> cache = answers.get();
+        if (cache == null) {
+            cache = new ConcurrentHashMap<>();
+            answers = new SoftReference<>(cache);
+        }
         Object known = cache.get(key);
         if (known != null) {
             return (T) known;

@@ -137,6 +137,10 @@ final class CheckRunner {
         }
     }
 
+    void compareAll() {
+        running.values().forEach(Running::compare);
+    }
+
     void close() {
         List.copyOf(running.values()).forEach(Running::stop);
     }

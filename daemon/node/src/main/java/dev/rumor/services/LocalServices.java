@@ -1,5 +1,6 @@
 package dev.rumor.services;
 
+import dev.rumor.api.ServiceMemory;
 import dev.rumor.api.Services;
 import dev.rumor.client.CheckDefinition;
 import dev.rumor.client.CheckState;
@@ -37,6 +38,7 @@ public final class LocalServices {
     private final Withdrawals withdrawals;
     private final HealthRequests requests;
     private final CheckRunner runner;
+    private final CheckSuspension suspension;
     private final ConfiguredEntries configured;
     private final List<Consumer<CheckState>> listeners = new CopyOnWriteArrayList<>();
     private boolean isClosed;
@@ -65,6 +67,7 @@ public final class LocalServices {
                 health,
                 results::request,
                 state -> listeners.forEach(listener -> listener.accept(state)));
+        this.suspension = new CheckSuspension(health, runner, log);
         this.withdrawals = new Withdrawals(store.stored(), health, results::request);
         this.requests = new HealthRequests(store, policy, runner, withdrawals, health, timers);
         this.configured = new ConfiguredEntries(store, policy, options.tags(), timers, log);
@@ -91,7 +94,8 @@ public final class LocalServices {
         if (isClosed) {
             return;
         }
-        runner.stored(checks(before), checks(own));
+        runner.stored(checks(before), checks(own.flatMap(each -> store.stored().get(each.id()))));
+        suspension.update(store.hasSuspendedChecks());
         if (before.isEmpty() && own.isPresent()) {
             resumeRequest(own.get().id(), written);
         }
@@ -158,11 +162,13 @@ public final class LocalServices {
     }
 
     public CompletableFuture<Void> register(Rights rights, ServiceDefinition service, Services.OtherChecks others) {
-        return onExecutor(() -> edit(rights, true, editor -> editor.register(service, others))
-                .thenRun(withdrawals.cancellation(
-                        service.id(),
-                        state -> state == HealthNotice.State.REMOVED || others == Services.OtherChecks.REMOVE))
-                .thenRun(() -> registered(service.id())));
+        return store.admit(
+                ServiceMemory.waiting(service),
+                () -> edit(rights, true, editor -> editor.register(service, others))
+                        .thenRun(withdrawals.cancellation(
+                                service.id(),
+                                state -> state == HealthNotice.State.REMOVED || others == Services.OtherChecks.REMOVE))
+                        .thenRun(() -> registered(service.id())));
     }
 
     private void registered(String id) {
@@ -175,7 +181,8 @@ public final class LocalServices {
     }
 
     public CompletableFuture<Void> addCheck(Rights rights, CheckDefinition check) {
-        return onExecutor(
+        return store.admit(
+                ServiceMemory.waiting(check),
                 () -> edit(rights, true, editor -> editor.addCheck(check)).thenRun(health::publishIfOutdated));
     }
 

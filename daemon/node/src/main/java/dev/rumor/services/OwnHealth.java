@@ -37,6 +37,8 @@ final class OwnHealth {
     private boolean isOutdated;
     private boolean isSaving;
     private boolean hasChecks;
+    private boolean hasAllEntries;
+    private boolean isSuspended;
 
     /// @param receiver gets each notice after that of the evidence
     OwnHealth(CheckEvidence former, EvidenceStore file, Timers timers, Consumer<HealthNotice> receiver) {
@@ -89,8 +91,22 @@ final class OwnHealth {
 
     void allChecksRun() {
         former = CheckEvidence.NONE;
-        announcer.allChecksRun(System.nanoTime());
+        hasAllEntries = true;
+        if (!isSuspended) {
+            announcer.allChecksRun(System.nanoTime());
+        }
         publish();
+    }
+
+    /// See [CheckSuspension].
+    void setSuspended(boolean hasSuspendedChecks) {
+        isSuspended = hasSuspendedChecks;
+        if (isSuspended) {
+            mayLackChecks();
+        } else if (hasAllEntries) {
+            announcer.allChecksRun(System.nanoTime());
+            changed(true);
+        }
     }
 
     // --- changes

@@ -48,6 +48,7 @@ record RegistrationEditor(Registrations draft, Rights rights, TargetPolicy polic
             requireOnce(ids.add(id), "check", id);
             putCheck(check.withId(id).withName(name).withServiceId(service.id()), false, isFromFile, previous);
         }
+        draft.requireMemory(isFromFile);
     }
 
     private static boolean remains(Check check, OtherChecks others) {
@@ -64,6 +65,7 @@ record RegistrationEditor(Registrations draft, Rights rights, TargetPolicy polic
 
     void addCheck(CheckDefinition check) {
         putCheck(withIdAndName(check), true, false, draft.get(check.serviceId()));
+        draft.requireMemory(false);
     }
 
     private static CheckDefinition withIdAndName(CheckDefinition check) {
@@ -174,6 +176,7 @@ record RegistrationEditor(Registrations draft, Rights rights, TargetPolicy polic
                         + "', which no service file defines");
             }
             putCheck(check, true, true, previous.get(check.serviceId()));
+            draft.requireMemory(true);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.rumor.services;
 
 import dev.rumor.api.NodeException;
+import dev.rumor.api.ServiceMemory;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.ServiceLimits;
 import dev.rumor.host.keys.OwnedEntries;
@@ -23,7 +24,9 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /// Keeps the registrations of this member in the replicated map. One write is open at a time, and the requests that
 /// arrive meanwhile share the next one.
@@ -49,6 +52,11 @@ final class RegistrationStore {
     /// them even if it changes nothing.
     private final Set<String> inherited = new HashSet<>();
 
+    /// The ids whose checks exceed [ServiceMemory#MAX_RUNNING]. Their entries have these checks, but [#stored] does
+    /// not.
+    private final Set<String> suspended = new HashSet<>();
+
+    private final AtomicLong waitingMemory = new AtomicLong();
     private final Queue<Request> queue = new ArrayDeque<>();
     private boolean isBusy;
 
@@ -79,20 +87,51 @@ final class RegistrationStore {
     /// Follows a change of the map, and returns the previous entry.
     Optional<Registration> entryChanged(String path, Optional<Registration> after, boolean isInherited) {
         Optional<Registration> before = Optional.empty();
+        long memoryBefore = stored.memory();
         String id = idsByPath.remove(path);
         if (id != null) {
             before = stored.get(id);
             stored.remove(id);
             inherited.remove(id);
+            suspended.remove(id);
         }
         after.ifPresent(registration -> {
             idsByPath.put(path, registration.id());
             stored.put(registration);
+            if (stored.memory() > Math.max(ServiceMemory.MAX_RUNNING, memoryBefore)) {
+                suspend(registration);
+            }
             if (isInherited) {
                 inherited.add(registration.id());
             }
         });
         return before;
+    }
+
+    private void suspend(Registration registration) {
+        Registration unchecked = registration.without(check -> !check.state().isMaintenance());
+        if (registration.service() != null && !unchecked.equals(registration)) {
+            stored.put(unchecked);
+            suspended.add(registration.id());
+        }
+    }
+
+    boolean hasSuspendedChecks() {
+        return !suspended.isEmpty();
+    }
+
+    /// Limits the memory of the requests that wait. Any thread can call this method.
+    <T> CompletableFuture<T> admit(long memory, Supplier<CompletableFuture<T>> request) {
+        if (waitingMemory.addAndGet(memory) > ServiceMemory.MAX_WAITING) {
+            waitingMemory.addAndGet(-memory);
+            return CompletableFuture.failedFuture(new NodeException(
+                    ErrorCode.OVERLOADED,
+                    "too many registrations are waiting: the limit is " + ServiceMemory.MAX_WAITING
+                            + " bytes; try again"));
+        }
+        return CompletableFuture.supplyAsync(request, executor)
+                .thenCompose(result -> result)
+                .whenComplete((_, _) -> waitingMemory.addAndGet(-memory));
     }
 
     /// The future completes on the executor, before the next write begins.
@@ -161,7 +200,7 @@ final class RegistrationStore {
             try {
                 request.change().accept(draft);
                 draft.changes().forEach((id, after) -> {
-                    if (!after.equals(result.get(id)) || inherited.contains(id)) {
+                    if (mustWrite(id, after)) {
                         encoded.put(path(id), after.flatMap(this::encode));
                     }
                 });
@@ -172,6 +211,20 @@ final class RegistrationStore {
             draft.changes().forEach(result::set);
             values.putAll(encoded);
             requests.add(request);
+        }
+
+        /// Only a removal or a new definition replaces an entry with suspended checks, because each write deletes them.
+        /// Its maintenance remains in the health notice.
+        private boolean mustWrite(String id, Optional<Registration> after) {
+            if (!suspended.contains(id)) {
+                return !after.equals(result.get(id)) || inherited.contains(id);
+            }
+            boolean isReplaced = after.isEmpty()
+                    || after.get().service() != stored.get(id).orElseThrow().service();
+            if (!isReplaced && isLimited) {
+                throw new NodeException(ErrorCode.QUOTA, ServiceMemory.describeExcess(ServiceMemory.MAX_RUNNING));
+            }
+            return isReplaced;
         }
 
         private Optional<byte[]> encode(Registration registration) {

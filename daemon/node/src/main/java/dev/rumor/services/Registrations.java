@@ -1,6 +1,10 @@
 package dev.rumor.services;
 
+import dev.rumor.api.NodeException;
+import dev.rumor.api.ServiceMemory;
+import dev.rumor.client.CheckDefinition;
 import dev.rumor.client.CheckStatus;
+import dev.rumor.client.ErrorCode;
 import dev.rumor.wire.Registration;
 import dev.rumor.wire.Registration.Check;
 import java.util.ArrayList;
@@ -25,6 +29,7 @@ final class Registrations {
     private final Map<String, String> owners = new HashMap<>();
 
     private int instanceCount;
+    private long memory;
 
     Registrations() {
         base = null;
@@ -34,6 +39,7 @@ final class Registrations {
     private Registrations(Registrations base) {
         this.base = base;
         instanceCount = base.instanceCount;
+        memory = base.memory;
     }
 
     Registrations draft() {
@@ -60,6 +66,28 @@ final class Registrations {
         return instanceCount;
     }
 
+    /// See [ServiceMemory].
+    long memory() {
+        return memory;
+    }
+
+    private static long memoryOf(Optional<Registration> registration) {
+        long bytes = registration.map(Registration::service).isPresent() ? ServiceMemory.INSTANCE_BYTES : 0;
+        for (Check check : registration.map(Registration::checks).orElse(List.of())) {
+            CheckDefinition definition = check.definition();
+            bytes += definition == null ? 0 : ServiceMemory.running(definition);
+        }
+        return bytes;
+    }
+
+    /// A draft that needs no more than its base always passes, so an application can repeat its registration.
+    void requireMemory(boolean isFromFile) {
+        long limit = isFromFile ? ServiceMemory.MAX_FROM_FILES : ServiceMemory.MAX_REQUESTED;
+        if (memory > limit && base != null && memory > base.memory) {
+            throw new NodeException(ErrorCode.QUOTA, ServiceMemory.describeExcess(limit));
+        }
+    }
+
     Optional<Registration> ownerOf(String checkId) {
         String id = owners.get(checkId);
         if (id != null) {
@@ -82,6 +110,7 @@ final class Registrations {
 
     void set(String id, Optional<Registration> after) {
         Optional<Registration> before = get(id);
+        memory += memoryOf(after) - memoryOf(before);
         instanceCount += (after.isPresent() ? 1 : 0) - (before.isPresent() ? 1 : 0);
         before.ifPresent(each -> each.checks().forEach(check -> owners.remove(check.id(), id)));
         after.ifPresent(each -> each.checks().forEach(check -> owners.put(check.id(), id)));

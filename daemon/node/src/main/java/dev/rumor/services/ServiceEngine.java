@@ -52,6 +52,8 @@ public final class ServiceEngine {
     /// Changes that arrive while the executor is busy share one new catalogue.
     private final Queue<Runnable> changes = new ConcurrentLinkedQueue<>();
 
+    private final PendingEntries pending = new PendingEntries(this::post, this::apply);
+
     /// The paths of the existing entries of each member.
     private final Map<String, Set<String>> paths = new HashMap<>();
 
@@ -145,12 +147,14 @@ public final class ServiceEngine {
 
         @Override
         public void entriesChanged(List<Value> entries, boolean isComplete) {
+            if (!isComplete) {
+                pending.add(entries);
+                return;
+            }
             post(() -> {
-                if (isComplete) {
-                    removeAllExcept(entries);
-                }
+                removeAllExcept(entries);
                 entries.forEach(ServiceEngine.this::apply);
-                if (isComplete && !hasEntries) {
+                if (!hasEntries) {
                     local.loaded();
                     health.allChecksRun();
                     hasEntries = true;
@@ -171,6 +175,7 @@ public final class ServiceEngine {
     }
 
     private void post(Runnable change) {
+        pending.endBatch();
         changes.add(change);
         executor.execute(this::applyChanges);
     }

@@ -1,5 +1,6 @@
 package dev.rumor.http.api;
 
+import dev.rumor.api.Reclaimable;
 import dev.rumor.client.text.JsonObject;
 import dev.rumor.http.ApiResponse;
 import dev.rumor.http.StreamedBody;
@@ -28,12 +29,15 @@ final class JsonArrays {
 
     private static <T> StreamedBody.Part part(
             String start, List<T> elements, Function<T, JsonObject> encoder, String end, boolean isLast) {
-        Iterable<StreamedBody.Piece> pieces = () -> IntStream.rangeClosed(-1, elements.size())
+        Reclaimable<List<T>> held = new Reclaimable<>(elements);
+        int size = elements.size();
+        Iterable<StreamedBody.Piece> pieces = () -> IntStream.rangeClosed(-1, size)
                 .mapToObj(index -> {
-                    if (index < 0 || index == elements.size()) {
+                    if (index < 0 || index == size) {
                         return StreamedBody.Piece.of(index < 0 ? start : end);
                     }
-                    return StreamedBody.Piece.of((index == 0 ? "" : ",") + encoder.apply(elements.get(index)));
+                    return StreamedBody.Piece.of(
+                            (index == 0 ? "" : ",") + encoder.apply(held.get().get(index)));
                 })
                 .iterator();
         return new StreamedBody.Part(pieces, ELEMENT_BYTES * elements.size(), isLast);

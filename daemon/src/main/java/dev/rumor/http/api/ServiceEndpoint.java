@@ -2,6 +2,7 @@ package dev.rumor.http.api;
 
 import dev.rumor.api.Catalog;
 import dev.rumor.api.NodeException;
+import dev.rumor.api.Reclaimable;
 import dev.rumor.api.Services;
 import dev.rumor.client.ServiceInstance;
 import dev.rumor.client.text.ServiceJson;
@@ -53,8 +54,13 @@ final class ServiceEndpoint {
 
         private final Services services;
         private final InstanceQuery query;
+
+        private record Sent(Catalog catalog, List<ServiceInstance> instances) {}
+
+        /// Has no catalogue while the client reads an event.
         private CompletableFuture<Catalog> latest;
-        private @Nullable List<ServiceInstance> sent;
+
+        private @Nullable Reclaimable<Sent> sent;
 
         Changes(Services services, InstanceQuery query, Catalog first) {
             this.services = services;
@@ -64,22 +70,27 @@ final class ServiceEndpoint {
 
         @Override
         public void next(Consumer<Supplier<Part>> receiver) {
-            if (sent != null) {
+            Sent last = sent == null ? null : sent.get();
+            List<ServiceInstance> known = last == null ? null : last.instances();
+            sent = null;
+            if (last != null) {
                 latest = query.service().isEmpty()
-                        ? services.awaitChange(latest.join())
-                        : services.awaitChange(latest.join(), query.service());
+                        ? services.awaitChange(last.catalog())
+                        : services.awaitChange(last.catalog(), query.service());
             }
             latest.whenComplete((catalog, failure) -> receiver.accept(() -> {
                 if (failure != null) {
                     throw NodeException.of(failure);
                 }
-                return part(query.select(catalog));
+                return part(catalog, known);
             }));
         }
 
-        private Part part(List<ServiceInstance> instances) {
-            boolean isUnchanged = instances.equals(sent);
-            sent = instances;
+        private Part part(Catalog catalog, @Nullable List<ServiceInstance> known) {
+            List<ServiceInstance> instances = query.select(catalog);
+            boolean isUnchanged = instances.equals(known);
+            sent = new Reclaimable<>(new Sent(catalog, instances));
+            latest = new CompletableFuture<>();
             // Each part delays the comment that keeps the connection open, so a part must not be empty.
             return isUnchanged
                     ? new Part(List.of(Piece.of(":\n\n")), 0, false)

@@ -35,6 +35,7 @@ public final class HealthAnnouncer {
     /// The member may have checks that it cannot read. Until [#allChecksRun], only the announced results count.
     public void mayLackChecks() {
         isUnchecked = true;
+        hasAllChecks = false;
     }
 
     /// Call this after [#set] has received the state of each check in a complete map.

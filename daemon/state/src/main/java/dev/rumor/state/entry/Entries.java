@@ -38,7 +38,7 @@ public final class Entries {
         hash = 0;
     }
 
-    private Entries(KeyEntry entry, long entryHash, Entries left, Entries right) {
+    private Entries(KeyEntry entry, long entryHash, long entryMemory, Entries left, Entries right) {
         this.entry = entry;
         this.entryHash = entryHash;
         this.left = left;
@@ -47,7 +47,7 @@ public final class Entries {
         size = left.size + right.size + 1;
         tombstones = left.tombstones + right.tombstones + (entry.isTombstone() ? 1 : 0);
         cost = left.cost + right.cost + entry.cost();
-        memory = left.memory + right.memory + entry.memory();
+        memory = left.memory + right.memory + entryMemory;
         hash = left.hash + right.hash + entryHash;
     }
 
@@ -199,17 +199,21 @@ public final class Entries {
         int middle = sorted.size() / 2;
         KeyEntry entry = sorted.get(middle);
         return new Entries(
-                entry, hash(entry), of(sorted.subList(0, middle)), of(sorted.subList(middle + 1, sorted.size())));
+                entry,
+                hash(entry),
+                entry.memory(),
+                of(sorted.subList(0, middle)),
+                of(sorted.subList(middle + 1, sorted.size())));
     }
 
     /// Adds an entry, or replaces the one with the same key.
     public Entries with(KeyEntry added) {
         if (this == EMPTY) {
-            return new Entries(added, hash(added), EMPTY, EMPTY);
+            return new Entries(added, hash(added), added.memory(), EMPTY, EMPTY);
         }
         int order = added.key().compareTo(entry.key());
         if (order == 0) {
-            return new Entries(added, hash(added), left, right);
+            return new Entries(added, hash(added), added.memory(), left, right);
         }
         return order < 0 ? balance(left.with(added), right) : balance(left, right.with(added));
     }
@@ -257,6 +261,6 @@ public final class Entries {
     }
 
     private Entries withChildren(Entries newLeft, Entries newRight) {
-        return new Entries(entry, entryHash, newLeft, newRight);
+        return new Entries(entry, entryHash, memory - left.memory - right.memory, newLeft, newRight);
     }
 }

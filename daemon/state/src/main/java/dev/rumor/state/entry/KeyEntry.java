@@ -80,7 +80,7 @@ public record KeyEntry(
                 + attributes.bytes().length;
     }
 
-    /// The heap that this entry occupies. All members compute the same value.
+    /// The heap that this entry occupies, with its [DerivedMemory]. All members compute the same value.
     public long memory() {
         return memory(key, value, attributes) + otherWriters() * WRITER_BYTES;
     }
@@ -91,7 +91,9 @@ public record KeyEntry(
 
     /// The heap for an entry with one writer.
     public static long memory(String key, byte[] value, Attributes attributes) {
-        return cost(key, value, attributes) + (value == null ? 0 : unusedBytes(value.length));
+        return cost(key, value, attributes)
+                + (value == null ? 0 : unusedBytes(value.length))
+                + DerivedMemory.of(key, value);
     }
 
     /// @param value null for a deleted key

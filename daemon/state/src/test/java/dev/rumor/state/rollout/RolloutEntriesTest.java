@@ -10,10 +10,12 @@ import dev.rumor.state.TestNode;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.InvalidStateException;
+import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.Rank;
 import dev.rumor.state.entry.RolloutKeys;
 import dev.rumor.state.entry.StateRecordId;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -56,6 +58,22 @@ class RolloutEntriesTest {
         byte[] notes = RolloutNote.encode(new TreeMap<>(Map.of(ID, RolloutNote.of(RolloutNote.Step.HEALTHY, ""))));
         TestNode.Logged report = target.write(Draft.put(RolloutKeys.reports(from.name()), notes));
         starter.map.apply(new StateRecordId(from, report.id().number()), report.clock(), report.record());
+    }
+
+    @Test
+    void the_memory_of_a_definition_includes_its_decoded_values_and_members() {
+        target.receive(base);
+        RolloutDefinition.Item item =
+                new RolloutDefinition.Item(target.map.find("k"), new byte[1_000], Attributes.NONE);
+        List<RolloutDefinition.Target> targets =
+                Collections.nCopies(1_000, new RolloutDefinition.Target(target.origin, 0, false));
+        byte[] value = new RolloutDefinition(
+                        "starter", Collections.nCopies(100, item), List.of("all"), targets, Duration.ZERO, 0)
+                .encode();
+
+        long decoded = KeyEntry.memory(RolloutKeys.definition(ID), value, Attributes.NONE) - KeyEntry.memory(value);
+
+        assertThat(decoded).isBetween(250_000L, 252_000L);
     }
 
     @Test

@@ -1,0 +1,26 @@
+package dev.rumor.services;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rumor.api.NodeException;
+import dev.rumor.api.ServiceMemory;
+import dev.rumor.client.ErrorCode;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+class RegistrationStoreTest {
+
+    @Test
+    void waitingRegistrationsHaveLimitedMemory() {
+        RegistrationStore store = new RegistrationStore("n1", null, null, Runnable::run);
+        CompletableFuture<Void> disk = new CompletableFuture<>();
+        assertThat(store.admit(ServiceMemory.MAX_WAITING, () -> disk)).isNotDone();
+
+        assertThat(NodeException.of(store.admit(1, () -> disk).exceptionNow()).code())
+                .isEqualTo(ErrorCode.OVERLOADED);
+
+        disk.completeExceptionally(NodeException.stopped());
+        assertThat(store.admit(ServiceMemory.MAX_WAITING, CompletableFuture::allOf))
+                .isCompleted();
+    }
+}
