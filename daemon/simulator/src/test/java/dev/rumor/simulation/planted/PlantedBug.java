@@ -92,8 +92,8 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "a node trims records that only a majority has stored",
                     11,
                     "protocol/Retention.java",
-                    "isFull ? removableWhenFull(log) : committed(log),",
-                    "isFull ? removableWhenFull(log) : log.majority,"),
+                    "trim(normal, removable(this::committed),",
+                    "trim(normal, removable(log -> log.majority),"),
             new PlantedBug(
                     "a node removes old records only once",
                     82,
@@ -177,8 +177,8 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "a member that stores records of a full log removes them before others have them",
                     53,
                     "protocol/Retention.java",
-                    "isFull ? removableWhenFull(log) : committed(log),",
-                    "isFull ? removableWhenFull(log) : logs.isFull() ? log.majority : committed(log),"),
+                    "trim(normal, removable(this::committed),",
+                    "trim(normal, removable(log -> logs.isFull() ? log.majority : committed(log)),"),
             new PlantedBug(
                     "a node considers all its records sent after it has sent a part of them",
                     5,
@@ -203,7 +203,7 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "a deleted key is forgotten before all members have sent their older writes",
                     170,
                     "state/map/StateMap.java",
-                    "long complete = lifetimes.completeTimestamp(this::timestamp);",
+                    "long complete = lifetimes.completeTimestamp(announced);",
                     // The map also keeps no tombstone for watchers, as when it is near its limits.
                     "long complete = lifetimes.completeTimestamp(_ -> Long.MAX_VALUE); keepNanos = 0; keepCount = 0;"),
             new PlantedBug(
