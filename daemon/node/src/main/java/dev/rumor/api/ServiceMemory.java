@@ -26,7 +26,7 @@ public final class ServiceMemory {
 
     public static final int INSTANCE_BYTES = 400;
 
-    /// Half of this is always in use. The rest is for the thread of an attempt, or for reported outputs.
+    /// Half of this is always in use. The rest is for its latest outputs.
     private static final int CHECK_BYTES = 4_096;
 
     private static final int HEADER_BYTES = 400;

@@ -8,12 +8,13 @@ import dev.rumor.net.CheckProbe.Result;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -35,7 +36,11 @@ final class CheckAttempts {
     private final TargetPolicy policy;
     private final CheckProbe probe;
     private final Names names;
-    private final Semaphore connections = new Semaphore(MAX_CONNECTIONS, true);
+
+    /// An attempt gets its thread only with its turn, because a waiting thread needs as much heap as the whole check.
+    private final SequencedSet<Runnable> waiting = new LinkedHashSet<>();
+
+    private int running;
 
     /// A lookup cannot be interrupted, and would block the carrier of a virtual thread.
     private final ThreadPoolExecutor resolver = new ThreadPoolExecutor(
@@ -53,19 +58,38 @@ final class CheckAttempts {
         resolver.allowCoreThreadTimeOut(true);
     }
 
-    /// Returns a task that aborts the attempt. The receiver runs on any thread.
-    Runnable start(CheckDefinition check, Consumer<Result> receiver) {
-        return Thread.ofVirtual().name("rumor-check").start(() -> receiver.accept(run(check)))::interrupt;
+    /// Returns a task that aborts the attempt. The receiver runs on any thread, and perhaps not after an abort.
+    synchronized Runnable start(CheckDefinition check, Consumer<Result> receiver) {
+        FutureTask<Boolean> attempt = new FutureTask<>(() -> receiver.accept(run(check)), true);
+        waiting.add(attempt);
+        startNext();
+        return () -> abort(attempt);
+    }
+
+    private synchronized void abort(FutureTask<?> attempt) {
+        waiting.remove(attempt);
+        attempt.cancel(true);
+    }
+
+    private void startNext() {
+        if (running < MAX_CONNECTIONS && !waiting.isEmpty()) {
+            running++;
+            Runnable attempt = waiting.removeFirst();
+            Thread.ofVirtual().name("rumor-check").start(() -> {
+                attempt.run();
+                ended();
+            });
+        }
+    }
+
+    private synchronized void ended() {
+        running--;
+        startNext();
     }
 
     private Result run(CheckDefinition check) {
         try {
-            connections.acquire();
-            try {
-                return connect(check, System.nanoTime() + check.timeout().toNanos());
-            } finally {
-                connections.release();
-            }
+            return connect(check, System.nanoTime() + check.timeout().toNanos());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return Result.critical("the check was stopped");
