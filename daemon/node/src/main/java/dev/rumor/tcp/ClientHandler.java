@@ -481,10 +481,15 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
     private void requestKeys(long id, boolean follows, Batches<KeyBatch> batches) {
         startHeartbeat(id);
         batches.next(batch -> {
-            // A complete list ends with a cursor. The client would take any other end for the last key.
-            boolean isIncomplete = !follows && batch.events().isEmpty() && batch.isLast();
+            // A complete list ends with a cursor. The client would take any other end for the last key. A watch
+            // has no end, and only a failure makes its client reconnect.
+            boolean isIncomplete = batch.events().isEmpty() && batch.isLast();
             Reply reply = isIncomplete
-                    ? failed(id, new NodeException(ErrorCode.OVERLOADED, INCOMPLETE_LIST))
+                    ? failed(
+                            id,
+                            follows
+                                    ? new NodeException(ErrorCode.STOPPED, "the node has ended the watch")
+                                    : new NodeException(ErrorCode.OVERLOADED, INCOMPLETE_LIST))
                     : new Reply.Keys(id, batch);
             byte[] frame = ClientCodec.encode(reply);
             post(() -> {

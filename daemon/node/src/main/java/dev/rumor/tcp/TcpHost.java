@@ -616,6 +616,7 @@ public final class TcpHost implements NodeLoop {
         post(() -> {
             closeRequests(reason);
             keys.refuse(refusal);
+            subscriptions.refuse(refusal);
             ready.completeExceptionally(reason);
         });
     }

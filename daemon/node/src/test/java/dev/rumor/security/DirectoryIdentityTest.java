@@ -8,6 +8,8 @@ import dev.rumor.client.CheckDefinition;
 import dev.rumor.client.CheckState;
 import dev.rumor.client.ConnectOptions;
 import dev.rumor.client.Credentials;
+import dev.rumor.client.KeyWatch;
+import dev.rumor.client.ReadEvent;
 import dev.rumor.client.ReadOptions;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.Subscription;
@@ -19,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -74,9 +77,17 @@ class DirectoryIdentityTest extends SecuredNodes {
         try (StoppedNode stopped = StoppedNode.open(file("copy"))) {
             stopped.allowTakeover();
         }
+        ConnectOptions options =
+                new ConnectOptions(TIMEOUT, Credentials.token(file("n1").resolve(Token.LOCAL_FILE)));
+        KeyWatch watch = closeLater(KeyWatch.open("", "", List.of(first.address()), options, reconnect -> {
+            throw new IllegalStateException(reconnect);
+        }));
         Rumor successor = start("n1", "copy", joining);
 
         awaitRefused(first);
+        assertThatThrownBy(() -> watch.forEachRemaining(event -> {})).hasMessageEndingWith("trying again");
+        assertThatThrownBy(() -> Subscription.open(ReadOptions.start(), List.of(first.address()), options, null))
+                .hasMessageContaining("is a duplicate");
         awaitConnected(start("n2", "n2", Map.of("seeds", TestNodes.address(successor))));
         successor.close();
         assertThat(file("copy/duplicate")).doesNotExist();
@@ -110,6 +121,22 @@ class DirectoryIdentityTest extends SecuredNodes {
         await().atMost(TIMEOUT).until(() -> n1.instances("db").size() == 1);
         assertThat(n1.instances("web")).isEmpty();
         assertThat(returned.instances("web")).isEmpty();
+    }
+
+    @Test
+    void aReaderWithLocalTokensContinuesAtTheNewDirectory() throws IOException {
+        Rumor before = start("n1", "old", Map.of()).ready().join();
+        List<Token> tokens = new ArrayList<>(List.of(Token.read(file("old").resolve(Token.LOCAL_FILE))));
+        ConnectOptions options = new ConnectOptions(TIMEOUT, Credentials.local(() -> List.copyOf(tokens)));
+        Subscription reader =
+                closeLater(Subscription.open(ReadOptions.now(), List.of(before.address()), options, null));
+        before.close();
+        start("n1", "new", Map.of("listen", TestNodes.address(before)))
+                .broadcast("news", DATA)
+                .join();
+        tokens.set(0, Token.read(file("new").resolve(Token.LOCAL_FILE)));
+
+        assertThat(reader.next()).isInstanceOf(ReadEvent.Received.class);
     }
 
     @Test

@@ -64,6 +64,7 @@ public final class Subscriptions {
     private boolean notificationScheduled;
     private boolean heartbeatScheduled;
     private boolean closed;
+    private String refusal = "";
 
     /// @param runOnLoop runs a task immediately if called on the event loop, otherwise later on the event loop
     public Subscriptions(String cluster, Store store, ScheduledExecutorService loop, Executor runOnLoop) {
@@ -102,6 +103,9 @@ public final class Subscriptions {
     /// @throws MalformedException with a sentence for the user if the cursor is invalid
     public LogReader open(String from, Optional<String> topic, long limit, boolean follow, Predicate<String> mayRead)
             throws MalformedException {
+        if (!refusal.isEmpty()) {
+            throw new NodeException(ErrorCode.NOT_READY, refusal);
+        }
         ReaderPosition position = switch (from) {
             case "", FROM_START -> new ReaderPosition(withClosedLogs(logs.begins()), false);
             case FROM_NOW -> new ReaderPosition(withClosedLogs(logs.newest()), false);
@@ -282,6 +286,11 @@ public final class Subscriptions {
     public void close() {
         closed = true;
         readers.forEach(LogReader::close);
+    }
+
+    /// After [#close]: the node continues to run, and gives new readers this reason.
+    public void refuse(String reason) {
+        refusal = reason;
     }
 
     // --- for the readers
