@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.rumor.acceptance.Program;
+import dev.rumor.client.Finding;
 import dev.rumor.node.TestTimeout;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -69,9 +70,10 @@ final class OutputNames {
                 useServices();
                 useRollouts();
             }
-            // Release 0.4 has added backups.
+            // Release 0.4 has added backups and the doctor.
             if (String.join("\n", release.run(directory, "help")).contains("  backup  ")) {
                 useBackups();
+                useDoctor();
             }
             useStatus();
             removeMembers();
@@ -187,6 +189,15 @@ final class OutputNames {
         command(n1, "restore --prefix=imported", "keys.backup", "--yes");
         run("restore --dry-run", "restore", "keys.backup", "--dry-run", "--json");
         run("restore --data-dir", "restore", "keys.backup", "--data-dir=restored", "--json");
+    }
+
+    /// The fields of a finding come from the OpenAPI document, because a finding would fail the command.
+    private void useDoctor() {
+        command(
+                n1,
+                "doctor",
+                Finding.KINDS.stream().map(kind -> "--ignore=" + kind).toArray(String[]::new));
+        request("GET /v1/doctor", "");
     }
 
     private void useServices() {
