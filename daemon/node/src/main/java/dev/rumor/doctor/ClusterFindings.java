@@ -74,12 +74,28 @@ final class ClusterFindings {
     DoctorReport report(ClockComparison clocks) {
         String self = state.settings().name();
         addAnswers();
-        if (findings.stream()
-                .anyMatch(
-                        each -> each.kind().equals("duplicate") && each.member().equals(self))) {
-            // A duplicate has no links, so all members would seem absent.
-            return new DoctorReport(findings, Math.max(1, members.size()), 1);
+        if (answers.getOrDefault(self, List.of()).stream()
+                .anyMatch(each -> each.kind().equals("duplicate"))) {
+            // A refused copy has no links, so all members look absent to it.
+            members.keySet().stream()
+                    .filter(name -> !name.equals(self))
+                    .forEach(name -> add(
+                            UNKNOWN,
+                            "unknown",
+                            name,
+                            "a refused copy cannot ask it",
+                            "run 'rumor doctor' on another host"));
+        } else {
+            addObservations(self, clocks);
         }
+        findings.sort(Comparator.comparing(Finding::severity).reversed().thenComparing(Finding::member));
+        Set<String> names = new TreeSet<>(members.keySet());
+        names.add(self);
+        return new DoctorReport(findings.stream().limit(MAX_FINDINGS).toList(), names.size(), (int)
+                names.stream().filter(answers::containsKey).count());
+    }
+
+    private void addObservations(String self, ClockComparison clocks) {
         members.values().forEach(this::addPresence);
         if (!members.containsKey(self) && !answers.containsKey(self)) {
             addSilence(self);
@@ -106,11 +122,6 @@ final class ClusterFindings {
             }
         });
         findings.addAll(clocks.findings());
-        findings.sort(Comparator.comparing(Finding::severity).reversed().thenComparing(Finding::member));
-        Set<String> names = new TreeSet<>(members.keySet());
-        names.add(self);
-        return new DoctorReport(findings.stream().limit(MAX_FINDINGS).toList(), names.size(), (int)
-                names.stream().filter(answers::containsKey).count());
     }
 
     /// A member speaks only for itself, except that it cannot notice its own flapping.

@@ -36,10 +36,10 @@ record OwnFindings(String name, KeyValues keys, Optional<NodeSecurity> security)
                 .filter(each -> each.member().equals(name))
                 .findAny();
         Optional<Finding> disk = fault.filter(each -> !each.disk().isEmpty()).map(OwnFindings::of);
-        String shortage = state.keys().orElseThrow().problem();
+        String problem = state.keys().orElseThrow().problem();
         // A fault also causes a lag, and a full disk lowers the capacity. Their remedies would mislead.
-        if (!shortage.isEmpty()) {
-            critical("capacity", shortage).ifPresent(findings::add);
+        if (!problem.isEmpty()) {
+            critical("capacity", problem).ifPresent(findings::add);
         } else if (disk.isEmpty()) {
             keyLimit(state).ifPresent(findings::add);
             readiness()

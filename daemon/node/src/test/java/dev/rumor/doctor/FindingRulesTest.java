@@ -118,6 +118,16 @@ class FindingRulesTest {
                 .isEmpty();
     }
 
+    @Test
+    void aRefusedCopyDoesNotAdviseToEvictTheOthers() {
+        List<MemberStatus> members = List.of(
+                present("a", "0.4.0"), new MemberStatus(present("b", "0.4.0").member(), Reachability.ABSENT));
+        Finding refusal = new Finding(Severity.CRITICAL, "duplicate", "a", "", "");
+
+        assertThat(findings(state(members, List.of()), Map.of("a", List.of(refusal))))
+                .containsExactly("duplicate a", "unknown b");
+    }
+
     /// The origin writes one record per second.
     private static void observe(OverdueRecords records, int second, long committed) {
         LogStatus log = new LogStatus(origin("a"), Position.START, new Position(second, 1), committed);

@@ -183,6 +183,8 @@ class DirectoryIdentityTest extends SecuredNodes {
         assertThatThrownBy(() -> node.get("key")).hasMessageContaining("is a duplicate");
         assertThatThrownBy(() -> node.set("key", DATA).join()).hasMessageContaining("is a duplicate");
         assertThat(node.doctor().findings())
+                .filteredOn(finding ->
+                        finding.member().equals(node.name()) || !finding.kind().equals("unknown"))
                 .singleElement()
                 .matches(finding -> finding.kind().equals("duplicate"));
     }

@@ -89,7 +89,7 @@ export function clusterSummary({ data, error }) {
   const lagging = cluster.members.filter(m => m.lagging && m.reachability !== "absent").map(m => m.name);
   const parts = [];
   if (absent.length) parts.push(`${list(absent)} ${absent.length === 1 ? "is" : "are"} absent`);
-  if (lagging.length) parts.push(`${list(lagging)} ${lagging.length === 1 ? "is" : "are"} catching up`);
+  if (lagging.length) parts.push(`${list(lagging)} ${lagging.length === 1 ? "is" : "are"} behind`);
   if (parts.length) return [parts.join("; ") + ".", absent.length ? "bad" : "warm"];
   if (cluster.members.length === 1) return [`${cluster.name} is the only member and has ${plural(cluster.records, "record")}.`, ""];
   return [`All ${number.format(cluster.members.length)} members are reachable. ${cluster.name} has ${plural(cluster.records, "record")}.`, ""];
@@ -98,6 +98,6 @@ export function clusterSummary({ data, error }) {
 export function describeMember(m) {
   if (m.reachability === "absent") return "absent";
   if (m.state === "joining") return "joining";
-  if (m.lagging) return "catching up";
+  if (m.lagging) return "behind";
   return { self: "this node", connected: "connected", indirect: "connected to other members" }[m.reachability];
 }

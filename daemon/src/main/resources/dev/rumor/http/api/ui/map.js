@@ -42,7 +42,7 @@ function Ring({ members, self }) {
       ${members.map(m => html`<${Node} key=${m.name} member=${m} size=${size} isCrowded=${count > 12} ...${places.get(m.name)} />`)}
     </svg>
     <ul class="legend" aria-hidden="true">
-      <li><i />connected</li><li><i class="lag" />catching up</li><li><i class="absent" />absent</li><li><i class="joining" />joining</li>
+      <li><i />connected</li><li><i class="lag" />behind</li><li><i class="absent" />absent</li><li><i class="joining" />joining</li>
       ${members.some(m => m.reachability === "indirect") && html`<li><i class="indirect" />connected to other members</li>`}
     </ul>`;
 }

@@ -11,7 +11,7 @@ const PAGE_ROWS = 100;
 const TONES = {
   passing: "good", healthy: "good", completed: "good", connected: "good", "this node": "good", heard: "good",
   running: "new", soaking: "new", staged: "new", joining: "new",
-  warning: "warm", paused: "warm", silent: "warm", "catching up": "warm", suspected: "warm", broken: "warm", unknown: "warm",
+  warning: "warm", paused: "warm", silent: "warm", behind: "warm", suspected: "warm", broken: "warm", unknown: "warm",
   critical: "bad", failed: "bad", absent: "bad", deleted: "bad", lost: "bad",
 };
 const SYMBOLS = { good: "✓", new: "◐", warm: "?", bad: "✕", soft: "○" };
