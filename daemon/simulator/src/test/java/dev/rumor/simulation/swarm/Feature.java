@@ -43,6 +43,8 @@ enum Feature {
     UNIFORM,
     /// Values reach all hosts at once. Without this feature, all clusters have connections and run rollouts.
     UNSTAGED,
+    /// Services, and one host that is sick in several ways.
+    SERVICES,
     /// Commits of the keys are slow, or fail.
     COMMITS,
     /// Members have too little memory for the keys.

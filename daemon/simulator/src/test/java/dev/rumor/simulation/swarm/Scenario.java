@@ -169,6 +169,25 @@ record Scenario(
                 || usesConnections && seed % 16 == 4 && hasDetector() && !hasUpgrades();
     }
 
+    /// Whether a second cluster with services follows, in which only one host has faults.
+    boolean hasServices() {
+        return usesConnections
+                && seed % 16 == 1
+                && hasDetector()
+                && !without.contains(Feature.SERVICES)
+                && !without.contains(Feature.FAULTS);
+    }
+
+    /// The time limits of services assume a good network, and no delay of records on purpose.
+    SimulationOptions optionsForServices() {
+        Delay delay = Delay.uniform(Duration.ZERO, Duration.ofMillis(1 + Math.floorMod(seed, 19)));
+        return SimulationOptions.of(Math.max(3, hosts), seed)
+                .withDiskHistory()
+                .withNetwork(NetworkConditions.GOOD.withDelay(delay))
+                .withDisks(delay, Delay.NONE)
+                .withSettings(settings -> settings.withTree(tree));
+    }
+
     boolean hasSmallMembers() {
         return seed % 17 < 3 && !without.contains(Feature.SMALL);
     }
@@ -263,7 +282,8 @@ record Scenario(
                         + (usesConnections ? "connections" : "datagrams") + (hasSecurity() ? ", security" : "")
                         + (hasUpgrades() ? ", upgrades" : "") + (zone(hosts - 1).isEmpty() ? "" : ", zones")
                         + (isTransient(1) ? ", transient members" : "") + (hasRollouts() ? ", rollouts" : "")
-                        + (usesKeys() && hasSmallMembers() ? ", small members" : ""),
+                        + (usesKeys() && hasSmallMembers() ? ", small members" : "")
+                        + (hasServices() ? ", services" : ""),
                 gossip + ", " + tree + ", delivery budget " + deliveryBudget + ", forget after " + forgetAfter,
                 retention.equals(Settings.Retention.DEFAULT) ? "unlimited retention" : retention.toString(),
                 network.toString(),

@@ -16,6 +16,7 @@ import dev.rumor.simulation.keys.RolloutWorkload;
 import dev.rumor.simulation.network.NetworkConditions;
 import dev.rumor.simulation.network.Partition;
 import dev.rumor.simulation.network.SimulatedConnection;
+import dev.rumor.simulation.services.SickHostRun;
 import dev.rumor.simulation.time.Delay;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,6 +35,7 @@ final class ScenarioRun {
     private static final int MAX_CLOCK_OFFSET_SECONDS = 400 * 86_400;
 
     private final Scenario scenario;
+    private final Function<Simulation, List<SimulationObserver>> observers;
     private final SplittableRandom random;
     private final Simulation simulation;
     private final InvariantChecker checker;
@@ -67,6 +69,7 @@ final class ScenarioRun {
     ///     contains the event that violates an invariant
     ScenarioRun(Scenario scenario, Function<Simulation, List<SimulationObserver>> observers) {
         this.scenario = scenario;
+        this.observers = observers;
         this.random = new SplittableRandom(~scenario.seed());
         this.simulation = new Simulation(scenario.simulationOptions());
         if (scenario.hasSecurity()) {
@@ -187,8 +190,21 @@ final class ScenarioRun {
         if (scenario.hasOutages()) {
             runOutagePhase();
         }
+        if (scenario.hasServices()) {
+            runServices();
+        }
         return new Result(
                 simulation.events(), checker.checks(), recordsRead, Duration.ofNanos(simulation.now()), outcomes);
+    }
+
+    void runServices() {
+        Simulation second = new Simulation(scenario.optionsForServices());
+        if (scenario.hasSecurity()) {
+            second.useSecurity();
+        }
+        second.hosts().forEach(host -> host.setZone(scenario.zone(host.number())));
+        observers.apply(second).forEach(second::observe);
+        new SickHostRun(second, new SplittableRandom(Long.rotateLeft(scenario.seed(), 8))).run();
     }
 
     private void runOutagePhase() {
