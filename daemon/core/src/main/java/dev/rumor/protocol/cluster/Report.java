@@ -23,7 +23,9 @@ public record Report(
         /// The process stops, but the applications on its host continue.
         RESTARTING,
         /// The host shuts down.
-        ENDING
+        ENDING,
+        /// The process runs again after a pause, and its checks need time for new results.
+        RESUMING
     }
 
     /// @param version the version of the member's report when the contact was lost, or 0

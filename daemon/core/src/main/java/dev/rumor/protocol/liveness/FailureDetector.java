@@ -4,6 +4,7 @@ import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.cluster.Report;
 import dev.rumor.protocol.cluster.Report.Contact;
 import dev.rumor.protocol.health.HealthNotice;
+import dev.rumor.protocol.health.ReceivedNotices;
 import dev.rumor.protocol.liveness.ReportSchedule.Need;
 import dev.rumor.protocol.liveness.Verdicts.Cause;
 import dev.rumor.protocol.log.Origin;
@@ -66,6 +67,7 @@ public final class FailureDetector {
     /// The end of the last delay of this node.
     private long lateUntil = Long.MIN_VALUE;
 
+    private long resumingUntil;
     private long due;
     private long nextBeat;
     private long batchNanos;
@@ -151,10 +153,22 @@ public final class FailureDetector {
             watches.wasLate(nanos);
             verdicts.wasLate(nanos);
             challenges.wasLate(nanos);
+            if (nanos > timing.timeout() && !isOverloaded()) {
+                resume();
+            }
         }
         if (isAlarm && now >= nextRound) {
             overload.roundBegan(now - nextRound);
             nextRound = beatAfter(now);
+        }
+    }
+
+    /// The others have probably found this node absent. No peer must get its last report again.
+    private void resume() {
+        resumingUntil = clock.now() + timing.timeout();
+        if (phase == Report.Phase.RUNNING && graph.newest(self) != null) {
+            phase = Report.Phase.RESUMING;
+            publish();
         }
     }
 
@@ -172,17 +186,21 @@ public final class FailureDetector {
             grownAt = clock.now();
         }
         watches.linked(peer);
-        awaitNotice(peer.origin());
+        takeNotice(peer.origin());
         verdicts.linked(peer.origin());
         probes.start();
         wake();
     }
 
-    /// A link makes an absent member present before its report arrives. Its host may have rebooted meanwhile.
-    private void awaitNotice(Origin member) {
-        if (verdicts.isAbsent(member) && !graph.hasCurrentReport(member)) {
-            verdicts.notices().put(member, verdicts.notices().of(member).withoutEvidence());
-        }
+    /// Call this before the member can become present.
+    private void takeNotice(Origin member) {
+        Report report = graph.current(member);
+        ReceivedNotices notices = verdicts.notices();
+        notices.update(
+                member,
+                report == null ? notices.of(member) : report.health(),
+                report != null && report.phase() != Report.Phase.RESUMING,
+                verdicts.isAbsent(member));
     }
 
     /// The next reports of this node contain this notice.
@@ -316,6 +334,10 @@ public final class FailureDetector {
 
     private void beat() {
         watches.beatAll();
+        if (phase == Report.Phase.RESUMING && clock.now() >= resumingUntil) {
+            phase = Report.Phase.RUNNING;
+            schedule.request(timing.step(), Need.NEW_PATH);
+        }
         for (Watch watch : watches.all()) {
             Peer peer = watch.peer;
             if (watch.isUp() && peer != null && !peer.isFull() && watch.hashes.compare(graph.hash(), isOverloaded())) {
@@ -407,8 +429,8 @@ public final class FailureDetector {
         nextUpdate = clock.now() + Math.max(batchNanos, isOverloaded() ? timing.overdue() : 0);
         Graph.Changes changes = graph.update();
         reports.forward(changes.news(), watches.all());
-        changes.news().forEach(report -> verdicts.notices().put(report.origin(), report.health()));
-        changes.reached().forEach(this::awaitNotice);
+        changes.news().forEach(report -> takeNotice(report.origin()));
+        changes.reached().forEach(this::takeNotice);
         changes.reached().forEach(verdicts::reached);
         changes.lost().forEach(this::suspect);
         if (!changes.lost().isEmpty() || !changes.reached().isEmpty()) {
@@ -426,7 +448,7 @@ public final class FailureDetector {
         }
         Report last = graph.newest(member);
         switch (last == null ? Report.Phase.RUNNING : last.phase()) {
-            case RUNNING ->
+            case RUNNING, RESUMING ->
                 verdicts.suspect(member, Cause.LOST, isOverloaded() ? timing.suspicionInDoubt() : timing.suspicion());
             case RESTARTING -> verdicts.suspect(member, Cause.STOPPED, timing.restart());
             case ENDING -> verdicts.suspect(member, Cause.STOPPED, 0);
@@ -472,7 +494,7 @@ public final class FailureDetector {
                 || roster.others().stream()
                         .map(Member::origin)
                         .allMatch(each ->
-                                graph.isReachable(each) && graph.hasCurrentReport(each) || verdicts.isAbsent(each));
+                                graph.isReachable(each) && graph.current(each) != null || verdicts.isAbsent(each));
     }
 
     /// Changes when [#isReachable] does.

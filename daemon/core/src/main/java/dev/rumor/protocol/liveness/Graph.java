@@ -412,10 +412,11 @@ final class Graph {
         return vertices.size();
     }
 
-    /// Whether a report describes the running process of this member.
-    boolean hasCurrentReport(Origin origin) {
+    /// Null unless a report describes the running process of this member.
+    @Nullable
+    Report current(Origin origin) {
         Vertex vertex = vertices.get(origin);
-        return vertex != null && vertex.current() != null && !vertex.hasEnded();
+        return vertex == null || vertex.hasEnded() ? null : vertex.current();
     }
 
     /// The newest report of this origin, even if it does not count.
