@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 record PlantedBug(String description, long seed, String file, String original, String replacement) {
 
     static List<PlantedBug> all() {
-        return Stream.of(GENERAL, DetectorBugs.ALL, RouteBugs.ALL, RolloutBugs.ALL)
+        return Stream.of(GENERAL, DetectorBugs.ALL, RouteBugs.ALL, ServiceBugs.ALL, RolloutBugs.ALL)
                 .flatMap(List::stream)
                 .toList();
     }
