@@ -49,6 +49,22 @@ public final class MessageSize {
         return MESSAGE + body(message);
     }
 
+    private static int answer(Message.DoctorAnswer answer) {
+        int findings = answer.findings().stream()
+                .mapToInt(each -> 4 * NESTED
+                        + BOOL
+                        + each.kind().length()
+                        + each.message().length()
+                        + each.remedy().length())
+                .sum();
+        return 2 * FIXED64
+                + NUMBER
+                + BOOL
+                + origin(answer.member())
+                + answer.signature().length()
+                + findings;
+    }
+
     private static int claim(Message.Claim claim) {
         return claim == null
                 ? 0
@@ -116,8 +132,13 @@ public final class MessageSize {
                 }
                 yield sum;
             }
-            case Message.DoctorQuery _, Message.DoctorAnswer _ ->
-                throw new IllegalArgumentException("only the host for TCP sends " + message);
+            case Message.DoctorQuery it ->
+                FIXED64
+                        + BOOL
+                        + it.overdue().stream()
+                                .mapToInt(each -> NESTED + origin(each.origin()) + FIXED64)
+                                .sum();
+            case Message.DoctorAnswer it -> answer(it);
             case Message.StateSync it -> NESTED + it.content().length;
         };
     }
