@@ -223,10 +223,7 @@ final class Liveness {
     /// counts, even while it remains absent because it flaps.
     boolean isAwaited(Member member) {
         boolean isPresent = !membership.isAbsent(member) || network.peer(member.origin()) != null;
-        return member.isActive()
-                || isPresent
-                        && !member.details().has(Details.TOO_SMALL)
-                        && !member.details().has(Details.DISK);
+        return member.isActive() || isPresent && !member.details().has(Details.TOO_SMALL);
     }
 
     Observations observations(Origin member) {

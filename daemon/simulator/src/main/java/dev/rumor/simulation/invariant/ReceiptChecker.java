@@ -167,8 +167,7 @@ public final class ReceiptChecker implements SimulationObserver {
                 .filter(each -> each.member().origin().equals(member.origin())
                         && !each.member().isActive())
                 .anyMatch(each -> each.reachability() == Status.Reachability.ABSENT
-                        || each.member().details().has(Details.TOO_SMALL)
-                        || each.member().details().has(Details.DISK));
+                        || each.member().details().has(Details.TOO_SMALL));
     }
 
     /// @param isOwnAnswer whether the node has answered with its own member list
