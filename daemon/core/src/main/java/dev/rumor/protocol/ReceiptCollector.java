@@ -367,7 +367,9 @@ final class ReceiptCollector {
                 }
             }
         }
-        if (members > 0 && small > 0 && members + small >= membership.activeMembers()) {
+        // Unlike a small member, one with a disk fault has no copy of the records.
+        boolean hasEnoughCopies = members > (membership.hasDiskFault() ? small : 0);
+        if (hasEnoughCopies && small > 0 && members + small >= membership.activeMembers()) {
             commitWithoutSmall(log, new Commit(log.origin, log.positionAt(upTo), members, activeHash, false), true);
         }
     }

@@ -2,6 +2,7 @@ package dev.rumor.rollouts;
 
 import dev.rumor.client.CheckState;
 import dev.rumor.client.CheckStatus;
+import dev.rumor.protocol.health.HealthNotice;
 import dev.rumor.services.CheckResults;
 import dev.rumor.services.CheckResults.Latest;
 import dev.rumor.state.entry.KeyEntry;
@@ -46,6 +47,8 @@ record CheckGates(String member, CheckResults results, StateMap map) {
         Verdict verdict;
         if (state.status() == CheckStatus.PASSING) {
             verdict = isRecent ? Verdict.PASSING : Verdict.PENDING;
+        } else if (result.began().isEmpty() && state.output().equals(HealthNotice.NO_RESULT)) {
+            verdict = Verdict.UNCHECKED;
         } else {
             verdict = result.began().isPresent() ? Verdict.FAILING : Verdict.PENDING;
         }

@@ -99,6 +99,16 @@ final class CheckRunner {
         }
     }
 
+    /// Gives the check its initial status again.
+    void restart(Check check) {
+        Running known = running.get(check.id());
+        CheckDefinition definition = check.definition();
+        if (known != null && definition != null) {
+            known.stop();
+            new Running(check, check.withResult(definition.initialStatus(), "").state()).start();
+        }
+    }
+
     /// The application has reported the status of a TTL check. Returns whether other members have to learn it.
     boolean reported(String id, Result result) {
         Running check = running.get(id);

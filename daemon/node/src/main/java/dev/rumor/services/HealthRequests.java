@@ -1,6 +1,7 @@
 package dev.rumor.services;
 
 import dev.rumor.api.NodeException;
+import dev.rumor.api.ServiceMemory;
 import dev.rumor.client.CheckStatus;
 import dev.rumor.client.ErrorCode;
 import dev.rumor.client.security.Rights;
@@ -88,13 +89,35 @@ final class HealthRequests {
     private CompletableFuture<Void> withdraw(
             Rights rights, String id, HealthNotice.Item request, Consumer<RegistrationEditor> change) {
         change.accept(editor(rights, id));
+        if (!canAnnounce && store.isSuspended(id) && request.state() != State.REMOVED) {
+            throw new NodeException(ErrorCode.QUOTA, ServiceMemory.describeExcess(ServiceMemory.MAX_RUNNING));
+        }
         CompletableFuture<Void> answer = write(draft -> change.accept(new RegistrationEditor(draft, rights, policy)));
         if (canAnnounce) {
             withdrawals.put(id, request);
         } else {
-            withdrawals.cancellation(id, _ -> true).run();
+            withdrawals.forget(id);
         }
         return answer;
+    }
+
+    /// Returns the task that follows a successful registration. If the map still lacks an earlier removal, the instance
+    /// must begin like a new one nevertheless.
+    Runnable beginRegistration(String id, boolean endsMaintenance) {
+        HealthNotice.Item earlier = withdrawals.get(id);
+        return () -> {
+            if (earlier == null || withdrawals.get(id) != earlier) {
+                return;
+            }
+            boolean wasRemoved = earlier.state() == State.REMOVED;
+            if (wasRemoved || endsMaintenance) {
+                withdrawals.put(id, NoticeItems.ofInstance(id, State.IN_SERVICE, ""));
+            }
+            if (wasRemoved) {
+                store.stored().get(id).ifPresent(instance -> instance.checks().forEach(runner::restart));
+                health.publishAll();
+            }
+        };
     }
 
     /// An editor that only validates a request for this instance.

@@ -9,7 +9,6 @@ import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.security.Rights;
 import dev.rumor.net.CheckProbe;
 import dev.rumor.protocol.Status;
-import dev.rumor.protocol.health.HealthNotice;
 import dev.rumor.wire.Registration;
 import dev.rumor.wire.Registration.Check;
 import java.net.InetAddress;
@@ -165,9 +164,7 @@ public final class LocalServices {
         return store.admit(
                 ServiceMemory.waiting(service),
                 () -> edit(rights, true, editor -> editor.register(service, others))
-                        .thenRun(withdrawals.cancellation(
-                                service.id(),
-                                state -> state == HealthNotice.State.REMOVED || others == Services.OtherChecks.REMOVE))
+                        .thenRun(requests.beginRegistration(service.id(), others == Services.OtherChecks.REMOVE))
                         .thenRun(() -> registered(service.id())));
     }
 
@@ -208,7 +205,12 @@ public final class LocalServices {
     }
 
     public CompletableFuture<Void> replaceFromFiles(List<ServiceDefinition> services, List<CheckDefinition> checks) {
-        return onExecutor(() -> configured.replaceFiles(services, checks).thenRun(() -> {}));
+        return onExecutor(() -> {
+            List<Runnable> registered = services.stream()
+                    .map(each -> requests.beginRegistration(each.id(), false))
+                    .toList();
+            return configured.replaceFiles(services, checks).thenRun(() -> registered.forEach(Runnable::run));
+        });
     }
 
     public CompletableFuture<Services.Local> list(Rights rights) {

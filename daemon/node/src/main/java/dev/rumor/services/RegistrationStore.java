@@ -56,6 +56,10 @@ final class RegistrationStore {
     /// not.
     private final Set<String> suspended = new HashSet<>();
 
+    /// The ids of the writes that have failed, but can still reach the log. The map may not show their last state, so
+    /// each request must write them.
+    private final Set<String> uncertain = new HashSet<>();
+
     private final AtomicLong waitingMemory = new AtomicLong();
     private final Queue<Request> queue = new ArrayDeque<>();
     private boolean isBusy;
@@ -116,6 +120,10 @@ final class RegistrationStore {
         }
     }
 
+    boolean isSuspended(String id) {
+        return suspended.contains(id);
+    }
+
     boolean hasSuspendedChecks() {
         return !suspended.isEmpty();
     }
@@ -165,6 +173,11 @@ final class RegistrationStore {
                 ? CompletableFuture.completedFuture(true)
                 : cipher.saveKey().thenCompose(_ -> entries.write(member, batch.values, batch.isLimited));
         written.whenComplete((done, failure) -> executor.execute(() -> {
+            if (failure != null && NodeException.of(failure).code() == ErrorCode.OUTCOME_UNKNOWN) {
+                uncertain.addAll(batch.result.changes().keySet());
+            } else if (failure == null && !batch.values.isEmpty()) {
+                uncertain.clear(); // the log keeps the order of the writes
+            }
             for (Request request : batch.requests) {
                 if (failure == null) {
                     request.done().complete(true);
@@ -217,7 +230,7 @@ final class RegistrationStore {
         /// Its maintenance remains in the health notice.
         private boolean mustWrite(String id, Optional<Registration> after) {
             if (!suspended.contains(id)) {
-                return !after.equals(result.get(id)) || inherited.contains(id);
+                return !after.equals(result.get(id)) || inherited.contains(id) || uncertain.contains(id);
             }
             boolean isReplaced = after.isEmpty()
                     || after.get().service() != stored.get(id).orElseThrow().service();

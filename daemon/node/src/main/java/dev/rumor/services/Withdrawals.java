@@ -9,7 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// The last request for the maintenance or the removal of each instance. It applies even if the map lacks it.
 ///
@@ -37,15 +37,14 @@ final class Withdrawals {
         compare(id);
     }
 
-    /// Returns a task that ends the current request, if it matches and no later one has replaced it by then.
-    Runnable cancellation(String id, Predicate<State> isCancelled) {
-        Item request = requests.get(id);
-        return () -> {
-            if (request != null && requests.get(id) == request && isCancelled.test(request.state())) {
-                requests.remove(id);
-                compare(id);
-            }
-        };
+    @Nullable
+    Item get(String id) {
+        return requests.get(id);
+    }
+
+    void forget(String id) {
+        requests.remove(id);
+        compare(id);
     }
 
     /// Call this when the stored registration has changed.

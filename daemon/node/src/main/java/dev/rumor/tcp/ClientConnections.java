@@ -57,7 +57,7 @@ final class ClientConnections implements ClientTransport {
 
     // --- on any thread
 
-    /// Stops or resumes reading from all clients.
+    /// Stops or resumes reading from the clients that write.
     void setDiskBehind(boolean isBehind) {
         post(() -> {
             isDiskBehind = isBehind;

@@ -60,6 +60,11 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
     private static final String INCOMPLETE_LIST = "the list is incomplete, because the keys have changed faster than"
             + " this client has read them, or the node is stopping; try again";
 
+    /// Heartbeats of checks must not wait for a slow disk. Requests up to this size therefore pass the backpressure of
+    /// the
+    /// node, unless they follow an unanswered write.
+    private static final int MAX_EXEMPT_BYTES = 8 << 10;
+
     /// Memory that an unanswered record uses in addition to its bytes.
     private static final int RECORD_OVERHEAD_BYTES = 64;
 
@@ -121,6 +126,10 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
 
     private final AtomicLong totalUnansweredBytes;
     private long unansweredBytes;
+
+    /// Whether the last request was a broadcast or a write.
+    private boolean hasWritten;
+
     private boolean closing;
     private Channel channel;
 
@@ -152,6 +161,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
     public void handlerAdded(ChannelHandlerContext context) {
         channel = context.channel();
         updateRights();
+        framing.exempt(length -> length <= MAX_EXEMPT_BYTES && (!hasWritten || unansweredBytes == 0));
     }
 
     /// Looks up the rights of the client, and closes the connection if the client or its read is no longer
@@ -192,6 +202,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
         }
         connection.frameReceived();
         Request request = ClientCodec.decodeRequest(frame.nioBuffer());
+        hasWritten = request instanceof Request.Broadcast || request instanceof Request.Write;
         serve(request.id(), request, frame.readableBytes());
         transport.received(request, Framing.LENGTH_BYTES + frame.readableBytes());
         updateReading();

@@ -6,6 +6,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.util.ReferenceCountUtil;
 import java.util.List;
+import java.util.function.LongPredicate;
 
 /// Splits the bytes of a connection into frames. Peers and clients use the same format. The side that opened the
 /// connection sends a preface, and then both sides send frames. Each frame starts with its length (4 bytes,
@@ -49,6 +50,7 @@ public final class Framing {
         private boolean paused;
         private boolean resumesAtEnd;
         private boolean waitsForBackpressure;
+        private LongPredicate isExempt = _ -> false;
         private ChannelHandlerContext context;
 
         /// The number of bytes that the buffered frame lacks; 0 if this is unknown.
@@ -94,6 +96,11 @@ public final class Framing {
         public void channelInactive(ChannelHandlerContext ignored) throws Exception {
             paused &= !resumesAtEnd;
             super.channelInactive(context);
+        }
+
+        /// @param byLength selects the frames that do not wait for the [Backpressure]
+        public void exempt(LongPredicate byLength) {
+            isExempt = byLength;
         }
 
         public boolean isPaused() {
@@ -193,11 +200,11 @@ public final class Framing {
             if (paused || waitsForBackpressure || in.readableBytes() < LENGTH_BYTES) {
                 return;
             }
-            if (backpressure.isPaused()) {
+            long length = in.getUnsignedInt(in.readerIndex());
+            if (backpressure.isPaused() && !isExempt.test(length)) {
                 awaitBackpressure();
                 return;
             }
-            long length = in.getUnsignedInt(in.readerIndex());
             if (length == 0 || length > maxFrameBytes) {
                 discards = true;
                 in.skipBytes(in.readableBytes());

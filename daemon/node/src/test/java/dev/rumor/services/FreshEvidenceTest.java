@@ -4,8 +4,11 @@ import static dev.rumor.client.CheckStatus.CRITICAL;
 import static dev.rumor.client.CheckStatus.PASSING;
 import static dev.rumor.services.ServiceClusterTest.awaitStatuses;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.rumor.client.CheckDefinition;
+import dev.rumor.client.KeyChange;
+import dev.rumor.client.RolloutPlan;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceInstance;
 import dev.rumor.node.Rumor;
@@ -17,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -99,6 +103,21 @@ class FreshEvidenceTest {
         assertThat(node.instances("")).map(ServiceInstance::status).containsExactly(PASSING, CRITICAL);
         node.updateCheck("service:web", PASSING, "").join();
         awaitStatuses(node, "web", PASSING);
+    }
+
+    @Test
+    void aCheckWithoutEvidenceIsStillAGateOfARollout() throws IOException {
+        Files.delete(directory.resolve(EvidenceStore.FILE));
+        Rumor node = start();
+        awaitStatuses(node, "web", CRITICAL);
+        node.startRollout(RolloutPlan.of(List.of(KeyChange.set("key", new byte[1])))
+                        .soak(Duration.ofHours(1)))
+                .join();
+        await().until(() -> node.get("key").isPresent());
+
+        node.updateCheck("service:web", CRITICAL, "bad value").join();
+
+        await().untilAsserted(() -> assertThat(node.get("key")).isEmpty());
     }
 
     @Test

@@ -4,10 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.rumor.api.Services;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.Address;
+import dev.rumor.client.CheckDefinition;
+import dev.rumor.client.CheckStatus;
 import dev.rumor.client.MemberFault;
 import dev.rumor.client.RumorClient;
+import dev.rumor.client.ServiceDefinition;
+import dev.rumor.client.ServiceInstance;
 import dev.rumor.client.Status;
 import dev.rumor.client.Wait;
 import dev.rumor.host.NodeObserver;
@@ -17,6 +22,7 @@ import dev.rumor.node.TestTimeout;
 import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Settings;
+import dev.rumor.protocol.cluster.DiskFault;
 import dev.rumor.storage.log.MemoryStore;
 import dev.rumor.storage.log.Store;
 import dev.rumor.storage.log.TestDisk;
@@ -36,9 +42,15 @@ import org.junit.jupiter.api.Test;
 /// Nodes whose disk is slow, full or broken.
 class DiskProblemsTest {
 
+    private static final ServiceDefinition WEB =
+            ServiceDefinition.of("web", 80).withCheck(CheckDefinition.ttl(Duration.ofDays(1)));
+
     private final List<TcpHost> hosts = new ArrayList<>();
     private final AtomicInteger timesPaused = new AtomicInteger();
     private SlowStore store;
+
+    /// Services need a release, because they raise the cluster version.
+    private String software = "test";
 
     @AfterEach
     void closeAll() {
@@ -71,6 +83,11 @@ class DiskProblemsTest {
         }
         await().until(() -> timesPaused.get() == 1);
         try (RumorClient client = connect(slow)) {
+            assertThat(client.status().name())
+                    .as("a client that does not write")
+                    .isEqualTo("slow");
+            client.broadcastAsync("", List.of(new byte[1]));
+            await().until(() -> slow.state().join().status().waiting() == 1);
             CompletableFuture<Status> status = CompletableFuture.supplyAsync(client::status);
             await().during(Duration.ofMillis(300))
                     .until(() -> backlogBytes(slow) < TcpHost.MAX_BACKLOG_BYTES + (2 << 20));
@@ -79,7 +96,7 @@ class DiskProblemsTest {
             slow.post(store::stopDelaying);
             assertThat(status.join().name()).isEqualTo("slow");
         }
-        await().until(() -> slow.state().join().records() == 60);
+        await().until(() -> slow.state().join().records() == 61);
     }
 
     @Test
@@ -176,6 +193,66 @@ class DiskProblemsTest {
         }
     }
 
+    @Test
+    void reportsAndMaintenanceDoNotWaitForAHangingDisk() throws IOException {
+        software = "0.4.0";
+        TcpHost host = slowHost();
+        host.post(store::stopDelaying);
+        Services services = host.api().openEmbedded().services();
+        services.register(WEB).join();
+        host.post(store::startDelaying);
+
+        try (RumorClient client = connect(host)) {
+            for (CheckStatus status : List.of(CheckStatus.PASSING, CheckStatus.CRITICAL, CheckStatus.PASSING)) {
+                client.updateCheck("service:web", status, "");
+                assertThat(client.instances("web")).map(ServiceInstance::status).containsExactly(status);
+            }
+            client.maintenance("web", true, "");
+            assertThat(client.instances("web")).map(ServiceInstance::status).containsExactly(CheckStatus.CRITICAL);
+        } finally {
+            host.post(store::stopDelaying);
+        }
+    }
+
+    @Test
+    void aRegistrationIsNotConfirmedWhileAnEarlierRemovalCanStillDeleteIt() throws IOException {
+        software = "0.4.0";
+        TcpHost host = slowHost();
+        host.post(store::stopDelaying);
+        Services services = host.api().openEmbedded().services();
+        services.register(WEB).join();
+        host.post(store::startDelaying);
+        assertThat(services.deregister("web").join()).isTrue();
+        await().until(() -> host.state().join().status().waiting() > 0);
+        host.post(() -> host.handle(new Event.DiskChanged(true, DiskFault.FAILING, "the disk fails")));
+
+        assertThatThrownBy(services.register(WEB)::join).hasMessageContaining("the disk");
+        host.post(store::stopDelaying);
+    }
+
+    @Test
+    void anInstanceThatRegistersAgainOnAFailingDiskBeginsLikeANewOne() throws IOException {
+        software = "0.4.0";
+        TestDisk disk = new TestDisk("sick", 1);
+        TcpHost host = host("sick", List.of(), disk::openStore);
+        Services services = host.api().openEmbedded().services();
+        services.register(WEB).join();
+        services.updateCheck("service:web", CheckStatus.PASSING, "").join();
+        services.maintenance("web", true, "").join();
+        await().until(() -> host.state().join().records() == 3);
+        disk.failAllWrites();
+        await().until(() -> !canBroadcast(host));
+
+        services.deregister("web").join();
+        assertThat(services.catalog().join().instances("web")).isEmpty();
+        services.register(WEB).join();
+
+        assertThat(services.catalog().join().instances("web"))
+                .flatMap(ServiceInstance::checks)
+                .map(check -> check.id() + " " + check.status())
+                .containsExactly("service:web CRITICAL");
+    }
+
     private static boolean canBroadcast(TcpHost host) {
         return broadcast(host, 1).handle((range, refused) -> refused == null).join();
     }
@@ -227,7 +304,7 @@ class DiskProblemsTest {
                 bound -> {
                     List<String> addresses = List.of("127.0.0.1:" + bound.getPort());
                     return new ProtocolNode(
-                            Settings.of(name, "test", addresses, !seeds.isEmpty(), "test"),
+                            Settings.of(name, "test", addresses, !seeds.isEmpty(), software),
                             new SplittableRandom(name.hashCode()));
                 }));
         hosts.add(host);

@@ -44,6 +44,10 @@ final class SlowStore implements Store {
         delayed.clear();
     }
 
+    void startDelaying() {
+        confirmsAtOnce = false;
+    }
+
     void fail(String reason) {
         post.accept(new Event.StoreFailed(reason));
     }

@@ -20,7 +20,9 @@ public final class HealthAnnouncer {
     public static final long NEVER = Long.MAX_VALUE;
 
     /// The item is in the notice between these times.
-    private record Tracked(Item item, long from, long until) {}
+    ///
+    /// @param isDeleted whether the map has deleted its check or instance
+    private record Tracked(Item item, long from, long until, boolean isDeleted) {}
 
     private final Map<Long, Tracked> tracked = new LinkedHashMap<>();
     private boolean isUnchecked;
@@ -29,7 +31,7 @@ public final class HealthAnnouncer {
     /// @param first applies until the states of this process replace it
     public HealthAnnouncer(HealthNotice first, long now) {
         isUnchecked = first.isUnchecked();
-        first.items().forEach(item -> tracked.put(item.key(), new Tracked(item, now, now)));
+        first.items().forEach(item -> tracked.put(item.key(), new Tracked(item, now, now, false)));
     }
 
     /// The member may have checks that it cannot read. Until [#allChecksRun], only the announced results count.
@@ -42,7 +44,8 @@ public final class HealthAnnouncer {
     public void allChecksRun(long now) {
         isUnchecked = false;
         hasAllChecks = true;
-        tracked.replaceAll((_, each) -> new Tracked(each.item, each.from, Math.max(each.until, now + OVERLAP_NANOS)));
+        tracked.replaceAll((_, each) ->
+                new Tracked(each.item, each.from, Math.max(each.until, now + OVERLAP_NANOS), each.isDeleted));
     }
 
     /// Notes the current state, and returns whether the [#notice] changes at once.
@@ -54,17 +57,22 @@ public final class HealthAnnouncer {
         if (isStored && from > now) {
             tracked.remove(item.key());
         } else {
-            tracked.put(item.key(), new Tracked(item, from, isStored ? now + OVERLAP_NANOS : NEVER));
+            tracked.put(
+                    item.key(),
+                    new Tracked(
+                            item,
+                            from,
+                            isStored ? now + OVERLAP_NANOS : NEVER,
+                            isStored && item.state() == HealthNotice.State.REMOVED));
         }
         return from <= now && (known == null || !known.item.equals(item));
     }
 
     /// The map no longer has this check.
     public void remove(long key, long now) {
-        Tracked known = tracked.get(key);
-        if (known != null) {
-            set(known.item, true, now);
-        }
+        tracked.computeIfPresent(
+                key,
+                (_, known) -> known.from > now ? null : new Tracked(known.item, known.from, now + OVERLAP_NANOS, true));
     }
 
     public boolean tracks(long key) {
@@ -73,12 +81,12 @@ public final class HealthAnnouncer {
 
     /// Ends the [#DELAY] of all states.
     public void announceAll(long now) {
-        tracked.replaceAll((_, each) -> new Tracked(each.item, now, each.until));
+        tracked.replaceAll((_, each) -> new Tracked(each.item, now, each.until, each.isDeleted));
     }
 
     /// Forgets the items that have ended, and returns the notice of this moment.
     public HealthNotice notice(long now) {
-        tracked.values().removeIf(each -> hasAllChecks && each.until <= now);
+        tracked.values().removeIf(each -> end(each) <= now);
         return HealthNotice.limited(
                 isUnchecked,
                 tracked.values().stream()
@@ -87,10 +95,14 @@ public final class HealthAnnouncer {
                         .toList());
     }
 
+    private long end(Tracked item) {
+        return hasAllChecks || item.isDeleted ? item.until : NEVER;
+    }
+
     /// When the [#notice] of this time changes by itself, or [#NEVER].
     public long alarm(long now) {
         return tracked.values().stream()
-                .mapToLong(each -> each.from > now ? each.from : hasAllChecks ? each.until : NEVER)
+                .mapToLong(each -> each.from > now ? each.from : end(each))
                 .min()
                 .orElse(NEVER);
     }

@@ -49,6 +49,9 @@ class HealthAnnouncerTest {
         HealthNotice notice = announcer.notice(1_000 * SECOND);
         assertThat(notice.findResult(1)).contains(PASSED);
         assertThat(notice.findResult(2).map(Item::state)).contains(State.CRITICAL);
+
+        announcer.remove(1, 1_000 * SECOND);
+        assertThat(announcer.notice(announcer.alarm(1_000 * SECOND))).isEqualTo(HealthNotice.UNCHECKED);
     }
 
     @Test

@@ -147,19 +147,16 @@ final class CommitChecker {
                     .anyMatch(run -> active.stream().allMatch(each -> directories.hasStored(each, run))
                             || model.isInUndetectedBranch(run)
                             || isMajorityEnough && isReached(process, run, Quorum.MAJORITY)
-                            || isFull(process, retention) && isStoredWithoutSmall(active, run, isMajorityEnough));
+                            || isFull(process, retention) && isStoredWithoutSmall(active, run));
             if (!isStored && !candidates.isEmpty()) {
                 throw violation(process, candidates.getFirst(), "trims");
             }
         }
     }
 
-    private boolean isStoredWithoutSmall(List<Origin> active, BroadcastRun run, boolean allowsGaps) {
+    private boolean isStoredWithoutSmall(List<Origin> active, BroadcastRun run) {
         return active.stream().anyMatch(each -> directories.hasStored(each, run))
-                && active.stream()
-                        .allMatch(each -> tooSmall.contains(each)
-                                || allowsGaps && withDiskFault.contains(each)
-                                || directories.hasStored(each, run));
+                && active.stream().allMatch(each -> tooSmall.contains(each) || directories.hasStored(each, run));
     }
 
     /// A node makes room before the log reaches its maximum.

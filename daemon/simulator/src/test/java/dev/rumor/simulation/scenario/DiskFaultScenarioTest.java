@@ -90,7 +90,7 @@ class DiskFaultScenarioTest {
 
     /// Each member has the fault in turn, so it hits the root, the inner nodes, the entry of the zone and the detour.
     @ParameterizedTest
-    @CsvSource({"tree, 9, 2", "zones, 9, 2", "zones, 6, 72", "detour, 5, 72", "pair, 2, 72"})
+    @CsvSource({"tree, 9, 2", "zones, 9, 2", "zones, 6, 72", "detour, 5, 72"})
     void theOtherMembersAreNotDelayed(String shape, int hosts, int minMembers) {
         TestCluster cluster = new TestCluster(smallLogs(hosts, Settings.WhenFull.MAJORITY, minMembers));
         SimulatedHost writer = cluster.host(hosts - 1);
@@ -109,7 +109,7 @@ class DiskFaultScenarioTest {
             // These records exceed all that the sick member keeps in memory.
             for (int k = 1; k <= 100; k++) {
                 long before = TestCluster.lastOwnNumber(writer);
-                long request = writer.broadcast(1, 2_000, hosts == 2 ? Quorum.ONE : Quorum.MAJORITY);
+                long request = writer.broadcast(1, 2_000, Quorum.MAJORITY);
                 cluster.simulation.run(Duration.ofMillis(150));
                 assertThat(cluster.simulation.hosts())
                         .as("record %d while %s is full", k, sick)
@@ -124,9 +124,10 @@ class DiskFaultScenarioTest {
         cluster.awaitConvergence();
     }
 
-    @Test
-    void aLogThatRefusesKeepsTheRecordsForAFullDisk() {
-        TestCluster cluster = TestCluster.started(smallLogs(3, Settings.WhenFull.REFUSE, 72));
+    @ParameterizedTest
+    @CsvSource({"3, REFUSE", "2, MAJORITY"})
+    void aFullLogKeepsThePromiseOfItsSetting(int hosts, Settings.WhenFull mode) {
+        TestCluster cluster = TestCluster.started(smallLogs(hosts, mode, 72));
         cluster.run(10);
         cluster.host(1).fillDisk();
         cluster.broadcastEach(cluster.host(0), 500, Quorum.ONE);

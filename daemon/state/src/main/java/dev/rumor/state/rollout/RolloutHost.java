@@ -19,6 +19,8 @@ public interface RolloutHost {
         PASSING,
         /// The gate has no result for the staged values yet. The member is neither healthy nor failed.
         PENDING,
+        /// Like [#PENDING], for a check that was healthy before a reboot. It becomes a gate like a passing one.
+        UNCHECKED,
         FAILING
     }
 

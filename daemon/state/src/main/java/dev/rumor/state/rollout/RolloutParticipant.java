@@ -146,7 +146,8 @@ final class RolloutParticipant {
 
     private void show(Rollout rollout, Status status) {
         List<String> checks = local.gates(rollout.id, rollout.keys, Long.MIN_VALUE).stream()
-                .filter(gate -> gate.verdict() == RolloutHost.Verdict.PASSING)
+                .filter(gate -> gate.verdict() == RolloutHost.Verdict.PASSING
+                        || gate.verdict() == RolloutHost.Verdict.UNCHECKED)
                 .map(RolloutHost.Gate::name)
                 .toList();
         put(rollout.id, new RolloutNote(RolloutNote.Step.SOAKING, "", checks));
