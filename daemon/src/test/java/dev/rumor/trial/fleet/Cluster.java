@@ -25,6 +25,7 @@ final class Cluster {
 
     final Network network;
     final Views views = new Views();
+    final Applications applications = new Applications();
     private final Installation installation;
     private final List<Daemon> daemons = new ArrayList<>();
     private final List<Rack> racks = new ArrayList<>();

@@ -4,15 +4,20 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rumor.client.Address;
 import dev.rumor.client.RumorClient;
+import dev.rumor.dns.DnsTestClient;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.ProcessBuilder.Redirect;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
 /// A host with a daemon of Rumor or an agent of Consul. The trial sees its catalogue through DNS.
 final class Daemon extends Host {
+
+    static final String HEAP = "256m";
 
     private static final int PORT = 7400;
     private static final int HTTP_PORT = 7500;
@@ -29,6 +34,8 @@ final class Daemon extends Host {
     private final List<String> environment = new ArrayList<>();
     private final List<String> options = new ArrayList<>();
     private List<String> seeds;
+    private String heap = HEAP;
+    private Process process;
     private DnsPoller poller;
 
     /// The first member has the name of the host.
@@ -95,8 +102,43 @@ final class Daemon extends Host {
         command.addAll(environment);
         command.addAll(installation.variant() == Variant.CONSUL ? consulCommand() : rumorCommand());
         command.addAll(options);
-        Process process = launch(command, Redirect.appendTo(log().toFile()));
-        poller = new DnsPoller(member, new Address(address(), DNS_PORT), process, views);
+        process = launch(command, Redirect.appendTo(log().toFile()));
+        poller = poll(Installation.SERVICE, "SRV", views);
+    }
+
+    /// Records the answers of the running process.
+    DnsPoller poll(String service, String type, Views answers) {
+        byte[] query = DnsTestClient.query(service + ".service.consul", type, 0);
+        return new DnsPoller(member, new Address(address(), DNS_PORT), query, process, answers);
+    }
+
+    Path data() {
+        return installation.data(member);
+    }
+
+    /// Copies the files of the running daemon at one moment, like a snapshot of its disk. Does not start the copy.
+    Daemon copyTo(Namespace host) throws IOException, InterruptedException {
+        Daemon copy = new Daemon(member, host, installation.copy("clone"), seeds, new Views());
+        copy.options.addAll(options);
+        Files.createDirectories(copy.data().getParent());
+        signal("STOP");
+        try {
+            Commands.run("", List.of("cp", "-a", data().toString(), copy.data().toString()));
+        } finally {
+            signal("CONT");
+        }
+        return copy;
+    }
+
+    /// A command of Rumor that runs on this host, and connects to this daemon.
+    List<String> clientCommand(String... words) {
+        List<String> command = new ArrayList<>(List.of(words));
+        command.addFirst(installation.program().resolve("rumor").toString());
+        command.add("--node=" + address() + ":" + PORT);
+        if (installation.variant() == Variant.SECURED) {
+            command.add("--token-file=" + data().resolve("local.token"));
+        }
+        return namespace.enter(command);
     }
 
     @Override
@@ -118,6 +160,13 @@ final class Daemon extends Host {
         stop();
         start();
         awaitAnswer();
+    }
+
+    /// Does not wait for an answer, because a member that is too small gives none.
+    void restartWithHeap(String size) throws IOException, InterruptedException {
+        heap = size;
+        stop();
+        start();
     }
 
     void setPolling(boolean isPolling) {
@@ -149,7 +198,7 @@ final class Daemon extends Host {
     }
 
     private List<String> rumorCommand() {
-        List<String> command = new ArrayList<>(List.of("RUMOR_JAVA_OPTS=-Xmx256m -XX:TieredStopAtLevel=1"));
+        List<String> command = new ArrayList<>(List.of("RUMOR_JAVA_OPTS=-Xmx" + heap + " -XX:TieredStopAtLevel=1"));
         command.addAll(List.of(installation.program().resolve("rumor").toString(), "daemon"));
         command.addAll(List.of("--dns=" + address() + ":" + DNS_PORT, "--services-dir=" + installation.services()));
         installation

@@ -14,19 +14,20 @@ final class DnsPoller {
 
     private static final Duration INTERVAL = Duration.ofMillis(100);
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
-    private static final byte[] QUERY = DnsTestClient.query(Installation.SERVICE + ".service.consul", "SRV", 0);
 
     private final String member;
     private final Address server;
+    private final byte[] query;
     private final Views views;
     private final Thread thread;
     private volatile boolean hasAnswered;
     private volatile boolean isStopping;
     private volatile boolean isPolling = true;
 
-    DnsPoller(String member, Address server, Process process, Views views) {
+    DnsPoller(String member, Address server, byte[] query, Process process, Views views) {
         this.member = member;
         this.server = server;
+        this.query = query;
         this.views = views;
         thread = Thread.ofPlatform().daemon().start(() -> run(process));
     }
@@ -41,6 +42,11 @@ final class DnsPoller {
 
     void setPolling(boolean isPolling) {
         this.isPolling = isPolling;
+    }
+
+    void stop() {
+        expectStop();
+        thread.interrupt();
     }
 
     void awaitEnd() throws InterruptedException {
@@ -75,7 +81,7 @@ final class DnsPoller {
     /// Only TCP returns all instances.
     private Optional<Set<String>> query() {
         try {
-            DnsTestClient.Response response = DnsTestClient.tcp(server, QUERY, TIMEOUT);
+            DnsTestClient.Response response = DnsTestClient.tcp(server, query, TIMEOUT);
             return Set.of("NOERROR", "NXDOMAIN").contains(response.code())
                     ? Optional.of(
                             response.answers().stream().map(DnsPoller::memberOf).collect(Collectors.toSet()))
@@ -85,9 +91,9 @@ final class DnsPoller {
         }
     }
 
-    /// An SRV record ends with `MEMBER.node.dc1.consul.`.
+    /// An SRV record ends with `MEMBER.node.dc1.consul.`. For an A record, the address stands for the member.
     private static String memberOf(String record) {
         String target = record.substring(record.lastIndexOf(' ') + 1);
-        return target.substring(0, target.indexOf('.'));
+        return target.endsWith(".") ? target.substring(0, target.indexOf('.')) : target;
     }
 }

@@ -16,10 +16,18 @@ import picocli.CommandLine;
 @Tag("slow")
 class FleetIT {
 
-    private static final List<String> ROWS = List.of("power-loss", "hub", "seed-returns", "rack-power-loss");
-
     @Test
     void deadHostsDisappearAndHealthyOnesStay() {
+        run("power-loss", "hub", "seed-returns", "rack-power-loss");
+    }
+
+    @Test
+    void aSickHostReportsItsFailuresAndHarmsNoOtherHost() {
+        ExternalTool.required("gcc");
+        run("full-disk", "hanging-disk", "read-only-disk", "wrong-clock", "reboot");
+    }
+
+    private static void run(String... rows) {
         List.of("unshare", "nsenter", "ip", "nft").forEach(ExternalTool::required);
         StringWriter output = new StringWriter();
 
@@ -27,7 +35,7 @@ class FleetIT {
                 .setOut(new PrintWriter(output))
                 .setErr(new PrintWriter(output))
                 .execute(
-                        "--rows=" + String.join(",", ROWS),
+                        "--rows=" + String.join(",", rows),
                         "--members=20",
                         "--secret=with",
                         "--seconds=15",
@@ -37,6 +45,6 @@ class FleetIT {
                         "--logs=" + Checkout.ROOT.resolve("daemon/target/fleet-logs"));
 
         assertThat(exitCode).withFailMessage(output::toString).isZero();
-        assertThat(output.toString()).contains(ROWS);
+        assertThat(output.toString()).contains(rows);
     }
 }

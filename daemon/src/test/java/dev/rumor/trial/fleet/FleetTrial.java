@@ -44,6 +44,13 @@ public final class FleetTrial implements Callable<Integer> {
     @Option(names = "--rows", split = ",", paramLabel = "NAME", description = "Any of ${COMPLETION-CANDIDATES} (all).")
     private Set<Row> rows = EnumSet.allOf(Row.class);
 
+    @Option(
+            names = "--clusters",
+            split = ",",
+            paramLabel = "NAME",
+            description = "Only the rows of ${COMPLETION-CANDIDATES} (all).")
+    private Set<Layout> layouts = EnumSet.allOf(Layout.class);
+
     @Option(names = "--secret", paramLabel = "MODE", description = "${COMPLETION-CANDIDATES} (${DEFAULT-VALUE}).")
     private Secret secret = Secret.BOTH;
 
@@ -53,7 +60,8 @@ public final class FleetTrial implements Callable<Integer> {
     @Option(
             names = "--seconds",
             paramLabel = "S",
-            description = "Duration of a lasting network fault, and of the row idle (${DEFAULT-VALUE}).")
+            description =
+                    "Duration of a lasting network fault, and of the rows idle and long-pause (${DEFAULT-VALUE}).")
     private int seconds = 25;
 
     @Option(names = "--kills", paramLabel = "N", description = "Power losses for a median (${DEFAULT-VALUE}).")
@@ -90,6 +98,7 @@ public final class FleetTrial implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException, ExecutionException {
         PrintWriter out = spec.commandLine().getOut();
+        rows.removeIf(row -> !layouts.contains(row.layout));
         Map<Variant, Path> programs = programs();
         if (Sandbox.isInside()) {
             return measure(programs, out);
@@ -121,6 +130,9 @@ public final class FleetTrial implements Callable<Integer> {
     }
 
     private void checkOptions() {
+        if (rows.isEmpty()) {
+            throw usage("none of these --rows belongs to these --clusters");
+        }
         if (members < Layout.SMALLEST_FLEET) {
             throw usage("--members must be at least " + Layout.SMALLEST_FLEET + ", not " + members);
         }
@@ -131,7 +143,7 @@ public final class FleetTrial implements Callable<Integer> {
             throw usage(checkout + " is not a checkout of Rumor");
         }
         List<String> tools = new ArrayList<>(List.of("unshare", "nsenter", "ip", "nft"));
-        if (rows.contains(Row.STALLED_DISK)) {
+        if (rows.contains(Row.STALLED_DISK) || rows.stream().anyMatch(row -> row.layout == Layout.SICK_HOST)) {
             tools.add("gcc");
         }
         if (rows.contains(Row.MASS_START) || rows.contains(Row.MASS_JOIN)) {

@@ -28,6 +28,13 @@ record Installation(Variant variant, Path program, Path directory, Path logs) {
         return installation;
     }
 
+    /// Has the same secret and service files, and its own data and logs.
+    Installation copy(String name) throws IOException, InterruptedException {
+        Path target = Files.createDirectories(directory.resolve(name));
+        Commands.run("", List.of("cp", "-a", secret().toString(), services().toString(), target.toString()));
+        return new Installation(variant, program, target, Files.createDirectories(logs.resolve(name)));
+    }
+
     /// Rumor and Consul read the same service file.
     Path services() {
         return directory.resolve("services");

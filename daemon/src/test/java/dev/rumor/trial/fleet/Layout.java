@@ -3,6 +3,7 @@ package dev.rumor.trial.fleet;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 
@@ -17,6 +18,18 @@ enum Layout {
             if (cluster.variant() == Variant.CONSUL) {
                 cluster.daemons().subList(0, 3).forEach(each -> each.addOptions("-server", "-bootstrap-expect=3"));
             }
+            startAll(cluster.daemons());
+        }
+    },
+
+    /// All instances have checks, and one host is prepared for the faults of [SickHostRows].
+    SICK_HOST("sick host") {
+        @Override
+        void start(Cluster cluster, int fleetSize) throws IOException, InterruptedException {
+            Daemon sick = cluster.daemon(SickHost.NUMBER);
+            new SmallDisk(sick).mount();
+            SystemFaults.install(sick);
+            cluster.applications.serve(cluster);
             startAll(cluster.daemons());
         }
     },
@@ -86,6 +99,11 @@ enum Layout {
     }
 
     abstract void start(Cluster cluster, int fleetSize) throws IOException, InterruptedException;
+
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
 
     private static void startAll(List<Daemon> daemons) throws IOException, InterruptedException {
         for (Daemon each : daemons) {

@@ -3,6 +3,8 @@ package dev.rumor.trial.fleet;
 import dev.rumor.client.RumorClient;
 import dev.rumor.trial.fleet.Row.Effort;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collections;
@@ -37,20 +39,20 @@ final class LoadRows {
 
     static Outcome stalledDisk(Cluster cluster, Effort effort) throws IOException, InterruptedException {
         Daemon stalled = cluster.daemon(3);
-        StallingDisk disk = StallingDisk.install(stalled);
+        SystemFaults faults = SystemFaults.install(stalled);
         stalled.restart();
         cluster.recover();
         long start = System.nanoTime();
         Outcome load;
+        Path cause = faults.begin(SystemFaults.Fault.HANGING_DISK);
         try (RumorClient client = stalled.connect()) {
-            disk.stall();
             CompletableFuture<?> write = client.broadcastAsync(TOPIC, BATCH);
             load = broadcast(cluster.daemon(1), STALL, STEADY_PAUSE);
             if (write.state() == Future.State.SUCCESS) {
                 throw new IOException(stalled.name + " has confirmed a record although its disk should stall");
             }
         } finally {
-            disk.resume();
+            Files.delete(cause);
         }
         Thread.sleep(AFTERWARDS);
         return cluster.lossesSince(start, cluster.hosts()).and(load);

@@ -30,6 +30,11 @@ final class Network {
         repair();
     }
 
+    /// At which the hosts reach the trial.
+    String trialAddress() {
+        return subnet + 254;
+    }
+
     Namespace addHost() throws IOException, InterruptedException {
         Namespace host = Namespace.create(subnet + ++hosts);
         Commands.run("""

@@ -3,6 +3,7 @@ package dev.rumor.trial.fleet;
 import static dev.rumor.trial.fleet.Layout.FIVE_HOSTS;
 import static dev.rumor.trial.fleet.Layout.FLEET;
 import static dev.rumor.trial.fleet.Layout.QUARTER;
+import static dev.rumor.trial.fleet.Layout.SICK_HOST;
 import static dev.rumor.trial.fleet.Layout.TWO_ZONES;
 import static dev.rumor.trial.fleet.Target.NORMAL_LATENCY;
 import static dev.rumor.trial.fleet.Target.NO_LOSS;
@@ -39,6 +40,16 @@ enum Row {
             Target.of("never listed")),
     STALLED_DISK(FIVE_HOSTS, "a disk stalls under load", LoadRows::stalledDisk, NO_LOSS),
     FLOOD(FIVE_HOSTS, "a flood of records", LoadRows::flood, NO_LOSS),
+
+    FULL_DISK(SICK_HOST, "its disk is full", SickHostRows::fullDisk, SickHost.TARGET),
+    HANGING_DISK(SICK_HOST, "its disk hangs", SickHostRows::hangingDisk, SickHost.TARGET),
+    READ_ONLY_DISK(SICK_HOST, "its disk is read-only", SickHostRows::readOnlyDisk, SickHost.TARGET),
+    SMALL_HEAP(SICK_HOST, "it restarts with too small a heap", SickHostRows::smallHeap, SickHost.TARGET),
+    LONG_PAUSE(SICK_HOST, "it pauses", SickHostRows::longPause, SickHost.TARGET),
+    WRONG_CLOCK(SICK_HOST, "its clock is an hour ahead, then behind", SickHostRows::wrongClock, SickHost.TARGET),
+    REBOOT(SICK_HOST, "it reboots without its applications", SickHostRows::reboot, SickHost.TARGET),
+    CLONE(SICK_HOST, "it is cloned, then loses its network", SickHostRows::cloned, SickHost.TARGET),
+    OUTGROWN_HEAP(SICK_HOST, "the keys of ten members outgrow its heap", SickHostRows::outgrownHeap, SickHost.TARGET),
 
     ZONES(
             TWO_ZONES,

@@ -26,6 +26,7 @@ record Schedule(Map<Variant, Path> programs, int fleetSize, Effort effort, Path 
 
     void run(List<Row> rows, Table table) throws IOException, InterruptedException, ExecutionException {
         run(Layout.FIVE_HOSTS, List.copyOf(programs.keySet()), rows, table);
+        run(Layout.SICK_HOST, List.copyOf(programs.keySet()), rows, table);
         run(Layout.TWO_ZONES, List.copyOf(programs.keySet()), rows, table);
         for (Variant variant : programs.keySet()) {
             run(Layout.QUARTER, List.of(variant), rows, table);

@@ -6,8 +6,10 @@ import dev.rumor.client.RumorException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.NullMarked;
 
@@ -25,10 +27,17 @@ final class SteadyWrites implements AutoCloseable {
     private final String prefix = "steady/" + COUNT.incrementAndGet() + "/";
     private final AtomicInteger attempts = new AtomicInteger();
     private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
+    private final Queue<String> failures = new ConcurrentLinkedQueue<>();
+    private final Duration interval;
     private final List<Thread> writers;
     private volatile boolean isClosed;
 
     SteadyWrites(List<Daemon> daemons) {
+        this(daemons, INTERVAL);
+    }
+
+    SteadyWrites(List<Daemon> daemons, Duration interval) {
+        this.interval = interval;
         writers = daemons.stream()
                 .map(daemon -> Thread.ofPlatform().daemon().start(() -> run(daemon)))
                 .toList();
@@ -38,7 +47,7 @@ final class SteadyWrites implements AutoCloseable {
         try {
             while (!isClosed) {
                 writeUntilFailure(daemon);
-                Thread.sleep(INTERVAL);
+                Thread.sleep(interval);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -51,11 +60,18 @@ final class SteadyWrites implements AutoCloseable {
                 String key = prefix + attempts.incrementAndGet();
                 client.set(key, new byte[100]);
                 acknowledged.add(key);
-                Thread.sleep(INTERVAL);
+                Thread.sleep(interval);
             }
-        } catch (RumorException replaced) {
-            // The daemon leaves, or its successor has not started yet. The outcome shows the number of failed writes.
+        } catch (RumorException failure) {
+            failures.add(daemon.name + ": " + failure.getMessage());
         }
+    }
+
+    /// For rows in which no writer leaves.
+    Outcome refusals() {
+        return failures.isEmpty()
+                ? Outcome.correct("no refusal")
+                : Outcome.wrong(failures.size() + " writes failed, first at " + failures.peek());
     }
 
     /// Ends the writes, and asks each member for the keys.
