@@ -1,5 +1,6 @@
 package dev.rumor.client;
 
+import dev.rumor.client.security.UnknownNodeException;
 import java.net.ConnectException;
 import java.time.Duration;
 import java.util.List;
@@ -15,9 +16,6 @@ final class Reconnector<R extends AutoCloseable> {
     private static final Duration MIN_PAUSE = Duration.ofMillis(100);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(2);
     private static final Duration TOKEN_PAUSE = Duration.ofSeconds(1);
-
-    /// For this multiple of the timeout, the application can replace a token that does not fit the nodes any more.
-    private static final int TIMEOUTS_FOR_NEW_TOKEN = 3;
 
     private final List<Address> nodes;
     private volatile ConnectOptions options;
@@ -108,7 +106,7 @@ final class Reconnector<R extends AutoCloseable> {
         boolean hasLogged = false;
         for (RumorException failure = connectAgain(); failure != null && !awaitClose(pause); failure = connectAgain()) {
             unknownFor = isUnknownNode(failure) ? unknownFor.plus(pause) : Duration.ZERO;
-            if (unknownFor.compareTo(options.timeout().multipliedBy(TIMEOUTS_FOR_NEW_TOKEN)) > 0) {
+            if (unknownFor.compareTo(UnknownNodeException.retryTime(options.timeout())) > 0) {
                 throw failure;
             }
             // The first line has only said that the connection was lost.
@@ -133,7 +131,7 @@ final class Reconnector<R extends AutoCloseable> {
     }
 
     private static boolean isUnknownNode(RumorException failure) {
-        return failure.getCause() instanceof TlsSocket.UnknownNodeException;
+        return failure.getCause() instanceof UnknownNodeException;
     }
 
     private static void throwIfPermanent(RumorException failure) {

@@ -5,6 +5,7 @@ import dev.rumor.client.security.CertifiedKey;
 import dev.rumor.client.security.Encoding;
 import dev.rumor.client.security.Handshake;
 import dev.rumor.client.security.Token;
+import dev.rumor.client.security.UnknownNodeException;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -49,15 +50,6 @@ final class TlsSocket {
 
         NotEncryptedException(IOException cause) {
             super("it does not use encryption, or has closed the connection during the TLS handshake", cause);
-        }
-    }
-
-    /// The node has none of the keys that the tokens name. Unlike an expired certificate, this needs a new token.
-    static final class UnknownNodeException extends IOException {
-        private static final long serialVersionUID = 1;
-
-        UnknownNodeException(String message, Exception cause) {
-            super(message, cause);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.rumor.client;
 
 import com.google.protobuf.ByteString;
+import dev.rumor.client.security.UnknownNodeException;
 import dev.rumor.proto.client.v2.BroadcastReply;
 import dev.rumor.proto.client.v2.BroadcastRequest;
 import dev.rumor.proto.client.v2.ClientReply;
@@ -318,5 +319,12 @@ public final class FakeDaemon implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /// The failure of a connection to a node that the token does not know.
+    public static RumorException unknownNode() {
+        String message = "the node is not trusted";
+        return RumorException.unreachable(
+                ErrorCode.UNREACHABLE, message, new UnknownNodeException(message, new IOException()));
     }
 }

@@ -125,15 +125,21 @@ final class ApplyOptions {
             Function<String, KeyStateReader> start,
             BiConsumer<KeyState, Optional<String>> gate,
             Stdio stdio) {
-        try (KeyFiles files = directory == null ? null : KeyFiles.open(directory, prefix, access, stdio::printError)) {
+        try (KeyFiles files = directory == null ? null : KeyFiles.open(directory, prefix, access, stdio::printError);
+                HostResults results = maxFailures == 0
+                        ? null
+                        : new HostResults(
+                                prefix,
+                                maxFailures,
+                                node.timeout(),
+                                node::connect,
+                                ApplyOptions::sleep,
+                                stdio::printError)) {
             reader = start.apply(files == null ? "" : files.cursor());
             ChangeApplier applier = new ChangeApplier(
                     files == null ? new ChangeTarget.Memory() : files,
                     Optional.ofNullable(command).map(text -> command(text, prefix, node)),
-                    maxFailures == 0
-                            ? Optional.empty()
-                            : Optional.of(new HostResults(
-                                    prefix, maxFailures, node::connect, ApplyOptions::sleep, stdio::printError)),
+                    Optional.ofNullable(results),
                     stdio);
             applier.run(reader, this::awaitTurn, retry.getValue() != null, gate);
         } catch (IOException e) {

@@ -54,7 +54,8 @@ final class ChangeApplier {
             throws IOException {
         KeyState last = null;
         Optional<Duration> pause = Optional.empty();
-        for (KeyState next = reader.next(pause); next != null; next = reader.next(pause)) {
+        boolean awaitsNames = false;
+        for (KeyState next = reader.next(pause); next != null; next = next(reader, pause, awaitsNames)) {
             boolean isNew = last == null || !next.repeats(last);
             if (isNew && last != null) {
                 withdrawals = last.withdrawals();
@@ -75,15 +76,29 @@ final class ChangeApplier {
                     ? fallBack(next.instances(), reader)
                     : InstanceFallback.Result.NONE;
             if (part.isApplied()) {
+                failedKeys = Collections.emptySortedSet();
                 result = success() + without(part.omitted(), "rejected instance", "rejected instances");
             }
             boolean isComplete = result.startsWith(HostResults.OK) && target.blockedFiles() == 0;
             pause = (retries && !isComplete) || part.needsRetry()
                     ? Optional.of(pause.map(ChangeApplier::longer).orElse(FIRST_PAUSE))
                     : Optional.empty();
+            awaitsNames = part.needsRetry() && !(retries && !isComplete);
             gate.accept(next, isComplete ? Optional.empty() : Optional.of(reason(result)));
-            report(next.id(), result, pause);
+            report(next.id(), result, awaitsNames ? Optional.empty() : pause);
         }
+    }
+
+    /// @param awaitsNames whether the fallback decides about a retry after each pause
+    private KeyState next(KeyStateReader reader, Optional<Duration> firstPause, boolean awaitsNames) {
+        Optional<Duration> pause = firstPause;
+        while (!reader.await(pause)) {
+            if (!awaitsNames || fallback.takeRetry()) {
+                return reader.newest();
+            }
+            pause = pause.map(ChangeApplier::longer);
+        }
+        return reader.next(pause);
     }
 
     private InstanceFallback.Result fallBack(InstanceList list, KeyStateReader reader) throws IOException {
@@ -137,8 +152,8 @@ final class ChangeApplier {
 
     /// Returns the result for [HostResults#publish].
     private String change(KeyState next) throws IOException {
-        // A command that has failed with a staged value may have stopped its program.
-        boolean mustRepair = isWithdrawal(next) && !failedKeys.isEmpty();
+        // A command that has failed with a staged value or with other instances may have stopped its program.
+        boolean mustRepair = (isWithdrawal(next) || !next.instances().lines().isEmpty()) && !failedKeys.isEmpty();
         try {
             if (!target.prepare(next) && !target.isUncertain() && !mustRepair) {
                 return success();

@@ -20,6 +20,7 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// The command decides, because its program can have another resolver than this process, and other reasons to reject
 /// a line. Each accepted list takes effect, so the search starts with the lines that are in use, and only adds lines.
+/// A rejected list can stop the program, so the search ends with an accepted one.
 @NullMarked
 final class InstanceFallback {
 
@@ -49,6 +50,10 @@ final class InstanceFallback {
     private InstanceList list = InstanceList.NONE;
     private Set<Line> accepted = Set.of();
     private int runs;
+    private boolean hasLastRunFailed;
+
+    /// The omitted lines that have had a retry, and whose names have resolved ever since.
+    private Set<Line> retried = Set.of();
 
     /// @param unresolved selects the host names that do not resolve
     InstanceFallback(Command command, UnaryOperator<Set<String>> unresolved, Consumer<String> log) {
@@ -60,23 +65,28 @@ final class InstanceFallback {
     /// @param file the last content that the command has accepted
     /// @param isOutdated whether a newer list is waiting
     Result apply(InstanceList whole, String file, BooleanSupplier isOutdated) throws IOException {
-        boolean isRetry = whole.equals(list);
+        retried = whole.equals(list) ? retried : Set.of();
+        hasLastRunFailed = true;
         list = whole;
         runs = 0;
         rejected.retainAll(select(line -> true));
         Set<String> inUse = file.lines().collect(Collectors.toSet());
         Predicate<Line> isInUse = line -> line.text().lines().allMatch(inUse::contains);
         Set<Line> known = select(isInUse.or(Line::isAlwaysValid));
-        // A retry must not reload the program with the lines that it has already.
-        boolean isLoaded = isRetry && known.equals(accepted) && isWritten(known, file) && !isWhole(known);
-        accepted = isLoaded ? known : Set.of();
-        if (isLoaded || known.isEmpty() || attempt(known) || dropUnresolved(known)) {
+        accepted = Set.of();
+        if (known.isEmpty() || attempt(known) || dropUnresolved(known)) {
             List<Line> earlier = missing(rejected::contains);
             add(missing(line -> !rejected.contains(line)), () -> false);
             add(earlier, isOutdated);
             rejected.addAll(missing(line -> true));
         }
-        if (accepted.isEmpty()) {
+        if (known.isEmpty() && accepted.isEmpty() && !file.isEmpty()) {
+            // No new instance works, but the program can have other tasks.
+            run(new InstanceList(
+                    list.key(),
+                    file.lines().map(text -> new Line(text, "", 0, "")).toList()));
+        }
+        if (accepted.isEmpty() || (hasLastRunFailed && !attempt(accepted))) {
             return new Result(false, 0, !isWhole(known) || known.stream().anyMatch(Line::hasHostName));
         }
         List<Line> omitted = missing(line -> true);
@@ -85,18 +95,33 @@ final class InstanceFallback {
         return new Result(true, omitted.size(), true);
     }
 
-    private boolean isWritten(Set<Line> lines, String file) {
-        return list.only(lines).content().equals(file);
+    /// Whether to try the whole list again now. A retry can stop a running program, so an omitted line gets only
+    /// one, and another one each time that its name begins to resolve.
+    boolean takeRetry() {
+        if (hasLastRunFailed) {
+            return true;
+        }
+        Set<String> names = unresolved.apply(hostNames(line -> !accepted.contains(line)));
+        Set<Line> resolving = select(line -> !accepted.contains(line) && !names.contains(line.address()));
+        Set<Line> fresh = select(line -> resolving.contains(line) && !retried.contains(line));
+        retried = resolving;
+        rejected.removeAll(fresh);
+        return !fresh.isEmpty();
+    }
+
+    private Set<String> hostNames(Predicate<Line> filter) {
+        return select(filter.and(Line::hasHostName)).stream().map(Line::address).collect(Collectors.toSet());
     }
 
     /// Handles names that have stopped resolving. Returns whether the search can continue.
     private boolean dropUnresolved(Set<Line> known) throws IOException {
-        Set<String> names = unresolved.apply(
-                known.stream().filter(Line::hasHostName).map(Line::address).collect(Collectors.toSet()));
+        Set<String> all = hostNames(line -> true);
+        Set<String> dead = unresolved.apply(all);
+        Set<String> names = hostNames(line -> known.contains(line) && dead.contains(line.address()));
         Set<Line> rest = select(line -> known.contains(line) && !names.contains(line.address()));
-        if (names.size() > 1 && 2 * rest.size() < known.size()) {
+        if (dead.containsAll(all) && names.size() > 1 && 2 * rest.size() < known.size()) {
             // The program still has the addresses of these names, and the few other instances would get all traffic.
-            log.accept("the names of most instances do not resolve; the file remains until the resolver works again");
+            log.accept("no host name of an instance resolves; the file remains until the resolver works again");
             return false;
         }
         rejected.addAll(select(line -> names.contains(line.address())));
@@ -122,10 +147,15 @@ final class InstanceFallback {
         if (isWhole(lines)) {
             return false; // it has just failed
         }
-        runs++;
-        boolean isAccepted = command.accepts(list.only(lines));
+        boolean isAccepted = run(list.only(lines));
         accepted = isAccepted ? lines : accepted;
         return isAccepted;
+    }
+
+    private boolean run(InstanceList part) throws IOException {
+        runs++;
+        hasLastRunFailed = !command.accepts(part);
+        return !hasLastRunFailed;
     }
 
     private boolean isWhole(Set<Line> lines) {

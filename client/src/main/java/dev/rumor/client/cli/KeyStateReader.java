@@ -80,16 +80,25 @@ final class KeyStateReader {
     ///
     /// @throws RumorException if a node refuses the watch permanently
     synchronized KeyState next(Optional<Duration> limit) {
+        await(limit);
+        if (!hasWork() && failure != null) {
+            throw failure;
+        }
+        return !hasWork() && hasEnded ? null : newest();
+    }
+
+    private boolean hasWork() {
+        return newest != null && (returned == null || !newest.repeats(returned) || mustRepeat);
+    }
+
+    /// Waits for a new state, [#repeat] or the end of the watch. Returns false after the time limit.
+    synchronized boolean await(Optional<Duration> limit) {
         long start = System.nanoTime();
         long nanos = limit.map(Duration::toNanos).orElse(Long.MAX_VALUE);
-        while (newest == null || (returned != null && newest.repeats(returned) && !mustRepeat)) {
+        while (!hasWork() && !hasEnded) {
             long rest = nanos - (System.nanoTime() - start);
-            if (failure != null) {
-                throw failure;
-            } else if (hasEnded) {
-                return null;
-            } else if (rest <= 0) {
-                break;
+            if (rest <= 0) {
+                return false;
             }
             try {
                 TimeUnit.NANOSECONDS.timedWait(this, rest);
@@ -98,7 +107,7 @@ final class KeyStateReader {
                 throw RumorException.failed("interrupted while waiting for changes");
             }
         }
-        return newest();
+        return true;
     }
 
     /// Whether the state has changed since it was returned. Call [#next] first.

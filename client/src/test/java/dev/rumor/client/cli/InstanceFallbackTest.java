@@ -22,13 +22,15 @@ class InstanceFallbackTest {
     private Predicate<String> isUnresolved = isRejected;
     private String file = "";
     private int runs;
+    private boolean isRunning;
 
     private final InstanceFallback fallback = new InstanceFallback(
             this::accepts, names -> names.stream().filter(isUnresolved).collect(Collectors.toSet()), log::add);
 
     private boolean accepts(InstanceList list) {
         runs++;
-        if (list.content().lines().anyMatch(isRejected)) {
+        isRunning = list.content().lines().noneMatch(isRejected);
+        if (!isRunning) {
             return false;
         }
         file = list.content();
@@ -37,6 +39,7 @@ class InstanceFallbackTest {
     }
 
     private Result change(String before, String after) throws IOException {
+        isRunning = false; // the command has failed with the whole list
         file = before.replace(' ', '\n') + "\n";
         List<InstanceList.Line> lines = Stream.of(after.split(" "))
                 .map(each -> new InstanceList.Line(each, each, 80, each))
@@ -68,11 +71,21 @@ class InstanceFallbackTest {
     @Test
     void aRetryReloadsOnlyForANameThatHasBegunToResolve() throws IOException {
         change("a", "a bad1 bad2");
-        loaded.clear();
-        assertThat(change("a", "a bad1 bad2").omitted()).isEqualTo(2);
+        assertThat(fallback.takeRetry()).isFalse();
         isRejected = "bad2"::equals;
+        isUnresolved = isRejected;
+        assertThat(fallback.takeRetry()).isTrue();
         assertThat(change("a", "a bad1 bad2").omitted()).isEqualTo(1);
-        assertThat(loaded).containsExactly("a bad1");
+        assertThat(loaded).endsWith("a bad1");
+        assertThat(fallback.takeRetry()).isFalse();
+    }
+
+    @Test
+    void aLineThatIsRejectedForAnotherReasonGetsOneRetry() throws IOException {
+        change("a", "a bad::1");
+        assertThat(fallback.takeRetry()).isTrue();
+        change("a", "a bad::1");
+        assertThat(fallback.takeRetry()).isFalse();
     }
 
     @Test
@@ -88,8 +101,31 @@ class InstanceFallbackTest {
     void manyRejectedLinesCostALimitedNumberOfRunsAndDelayNoLaterInstance() throws IOException {
         String bad = IntStream.range(0, 500).mapToObj(k -> " bad" + k).collect(Collectors.joining());
         assertThat(change("a", "a" + bad).omitted()).isEqualTo(500);
-        assertThat(runs).isEqualTo(16);
+        assertThat(runs).isEqualTo(16 + 1);
         change("a", "a b" + bad);
         assertThat(loaded).endsWith("a b");
+    }
+
+    @Test
+    void theLastRunHasTheAcceptedList() throws IOException {
+        for (String list : List.of("a bad1 bad2", "a bad", "a bad", "bad")) {
+            assertThat(change("a", list).isApplied()).isEqualTo(list.startsWith("a"));
+            assertThat(isRunning).as(list).isTrue();
+            assertThat(file).isEqualTo("a\n");
+        }
+    }
+
+    @Test
+    void aProgramThatDoesNotStartAgainIsAFailure() throws IOException {
+        isRejected = address -> runs > 1;
+        assertThat(change("a", "a bad1 bad2")).isEqualTo(new Result(false, 0, true));
+        assertThat(fallback.takeRetry()).isTrue();
+    }
+
+    @Test
+    void oneNameThatResolvesShowsThatTheResolverWorks() throws IOException {
+        assertThat(change("a bad1 bad2", "a bad1 bad2 10.0.0.1")).isEqualTo(new Result(true, 2, true));
+        assertThat(change("bad1 bad2", "bad1 bad2 b")).isEqualTo(new Result(true, 2, true));
+        assertThat(loaded).contains("a 10.0.0.1").endsWith("b");
     }
 }

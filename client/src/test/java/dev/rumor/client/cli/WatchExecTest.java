@@ -4,13 +4,16 @@ import static dev.rumor.client.cli.FakeKeys.LIVE;
 import static dev.rumor.client.cli.FakeKeys.set;
 import static dev.rumor.client.cli.FakeKeys.state;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rumor.client.ErrorCode;
 import dev.rumor.client.FakeDaemon;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyEvent;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.KeyWatch;
 import dev.rumor.client.RumorClient;
+import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.Cli.Result;
 import java.io.IOException;
 import java.io.InputStream;
@@ -26,7 +29,12 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -356,6 +364,7 @@ class WatchExecTest {
         HostResults results = new HostResults(
                 "nginx/",
                 1,
+                Duration.ofSeconds(10),
                 () -> RumorClient.connect(daemon.address(), Duration.ofMinutes(5)),
                 time -> daemon.onConnect(client -> {}),
                 log::add);
@@ -385,5 +394,64 @@ class WatchExecTest {
         Result result = Cli.run(daemon, "", ("watch " + options).split(" +"));
         assertThat(result.code()).isEqualTo(2);
         assertThat(result.err()).startsWith("rumor: " + problem + "\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"QUOTA", "NOT_READY", "OUTCOME_UNKNOWN"})
+    void theNewestResultIsWrittenWhenTheDiskWorksAgain(ErrorCode code) throws InterruptedException {
+        Semaphore repaired = new Semaphore(0);
+        AtomicBoolean isFaulty = new AtomicBoolean(true);
+        BlockingQueue<String> log = new LinkedBlockingQueue<>();
+        Supplier<RumorClient> connect = () -> {
+            if (isFaulty.get()) {
+                throw RumorException.of(code, "the disk is full");
+            }
+            return RumorClient.connect(daemon.address(), Duration.ofMinutes(5));
+        };
+        HostResults results = new HostResults(
+                "nginx/", 1, Duration.ofSeconds(10), connect, time -> repaired.acquireUninterruptibly(), log::add);
+        results.publish("1", "ok");
+        results.publish("2", "ok");
+        assertThat(log.take()).contains("the disk is full");
+        isFaulty.set(false);
+        repaired.release();
+        assertThat(log.take()).isEqualTo("saved the result of this host");
+        assertThat(keys.written()).hasSize(1);
+        assertThat(last(keys.written())).isEqualTo("2 ok");
+    }
+
+    @Test
+    void theReturnToTheLastGoodInstancesStartsTheProgramAgain() throws IOException {
+        Semaphore applied = new Semaphore(0);
+        KeyStateReader reader = KeyStateReader.start(publish -> {
+            for (String address : List.of("127.0.0.1", "127.0.0.2", "127.0.0.1")) {
+                publish.accept(KeyState.of(
+                        new InstanceList("web/a", List.of(new InstanceList.Line(address, address, 80, address)))));
+                applied.acquireUninterruptibly();
+            }
+        });
+        ChangeCommand command = new ChangeCommand(
+                "cd '" + home + "'; grep 127.0.0.1 conf.d/a >output",
+                "web/",
+                Map.of(),
+                ChangeCommand.FIRST_WARNING,
+                null);
+        try (KeyFiles files = KeyFiles.open(directory(), "web/", new AccessOptions(), message -> {})) {
+            new ChangeApplier(files, Optional.of(command), Optional.empty(), silent())
+                    .run(reader, () -> {}, false, (state, failure) -> applied.release());
+        }
+        assertThat(output()).hasContent("127.0.0.1");
+    }
+
+    @Test
+    void theWaitForTheResultsEndsIfTheTokenNoLongerFits() {
+        List<Duration> pauses = new ArrayList<>();
+        Supplier<RumorClient> connect = () -> {
+            assertThat(pauses).hasSizeLessThan(100);
+            throw FakeDaemon.unknownNode();
+        };
+        HostResults results = new HostResults("nginx/", 1, Duration.ofSeconds(10), connect, pauses::add, line -> {});
+        assertThatThrownBy(() -> results.reasonToHalt("1")).hasMessage("the node is not trusted");
+        assertThat(pauses).hasSize(30);
     }
 }

@@ -206,7 +206,12 @@ class WatchRolloutTest {
             new FakeKeys(daemon)
                     .onList(FakeKeys.value("rumor-watch/app/n2", states.get(0).id() + " failed: x"));
             results = Optional.of(new HostResults(
-                    PREFIX, 1, () -> RumorClient.connect(daemon.address(), Duration.ofMinutes(5)), t -> {}, l -> {}));
+                    PREFIX,
+                    1,
+                    Duration.ofSeconds(10),
+                    () -> RumorClient.connect(daemon.address(), Duration.ofMinutes(5)),
+                    t -> {},
+                    l -> {}));
             watch(true, "a=3@3", "a=3@3");
         }
         assertThat(file("a")).hasContent("1");
