@@ -72,7 +72,8 @@ class ServiceContractTest {
         Path secret = Files.writeString(directory.resolve("secret"), ClusterSecrets.generate());
         Token token = Token.generate(
                 "app", Token.Trust.ofKeys(ClusterSecrets.read(secret).publicKeys()));
-        String rights = "app token " + token.id() + "\napp register app* discover app*";
+        String rights =
+                "app token " + token.id() + "\napp register app* register Exact.db discover exact.db discover app*";
         Map<String, String> settings = new HashMap<>(
                 Map.of("name", "n1", "listen", "127.0.0.1:0", "http", "127.0.0.1:0", "ephemeral", "true"));
         settings.put("tag", "zone=a");
@@ -157,15 +158,14 @@ class ServiceContractTest {
         rumor.register(ServiceDefinition.of("db", 80).withTags(List.of("App", "app1", "v1.app2")))
                 .join();
         rumor.register(ServiceDefinition.of("my.app", 80)).join();
-        rumor.register(ServiceDefinition.of("_app._x", 80)).join();
-        assertThatThrownBy(() -> client.register(ServiceDefinition.of("app.DB", 80)))
-                .hasMessageContaining("lacks the right 'register' for 'db', which has the DNS name 'app.db.service'");
-        Map.of("v1", "app2.db", "my", "app", "x", "app")
-                .forEach((tag, name) -> assertFails(
-                        ErrorCode.DENIED,
-                        () -> client.register(ServiceDefinition.of(name, 80).withTags(List.of(tag)))));
+        for (String name : List.of("app.DB", "app2.db", "app.v2.db")) {
+            assertThatThrownBy(() -> client.register(ServiceDefinition.of(name, 80)))
+                    .hasMessageContaining("lacks the right 'register' for 'db', which has the DNS name");
+        }
+        client.register(ServiceDefinition.of("app", 80).withTags(List.of("my")));
+        assertThat(client.instances("app")).hasSize(1);
 
-        for (String ownOrFree : List.of("app1.db", "app2.db")) {
+        for (String ownOrFree : List.of("app1.db", "app.free", "app.app", "exact.db")) {
             client.register(ServiceDefinition.of(ownOrFree, 81));
             assertThat(client.instances(ownOrFree))
                     .extracting(ServiceInstance::port)

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// Decides to which service a DNS name belongs. Services and tags can contain dots, so `a.b` is both the service
 /// `a.b` and the tag `a` of the service `b`. Names in this class are in lower case, and end before `.service`.
@@ -52,31 +51,25 @@ public final class ServiceNames {
                 .findFirst();
     }
 
-    /// Returns a sentence for the user if the instance would give its service a new name that belongs to a service
-    /// which the client may not register.
+    /// Returns a sentence for the user if a new service would have a name that a tag of another service can have,
+    /// and the client may not register that service. Tags are never denied, so no client can reserve one of others.
     ///
     /// @param catalog with all services
     public static Optional<String> denial(Catalog catalog, Rights rights, ServiceDefinition instance) {
-        String own = instance.name();
-        return Stream.concat(
-                        Stream.of(own, "_" + own + "._tcp"),
-                        instance.tags().stream().flatMap(tag -> Stream.of(tag + "." + own, "_" + own + "._" + tag)))
-                .filter(name -> name.length() <= MAX_DNS_NAME)
-                .flatMap(name -> denial(catalog, rights, own, name.toLowerCase(Locale.ROOT)).stream())
-                .findFirst();
-    }
-
-    private static Optional<String> denial(Catalog catalog, Rights rights, String own, String name) {
-        List<Reading> readings = readings(catalog, name);
-        return readings.stream()
-                .flatMap(
-                        each -> rights
-                                .denial(Rights.Action.REGISTER, each.service().name())
-                                .filter(denial -> each.isRegistered())
-                                .stream())
+        String name = instance.name().toLowerCase(Locale.ROOT);
+        boolean hasExactRight = rights.rules().stream()
+                .anyMatch(rule ->
+                        rule.action() == Rights.Action.REGISTER && rule.text().equalsIgnoreCase(name));
+        if (hasExactRight
+                || name.length() > MAX_DNS_NAME
+                || catalog.service(name).isPresent()) {
+            return Optional.empty();
+        }
+        return readings(catalog, name).stream()
+                .flatMap(each ->
+                        rights.denial(Rights.Action.REGISTER, each.service().name()).stream())
                 .findFirst()
-                .filter(denial -> readings.stream()
-                        .noneMatch(each -> each.service().name().equalsIgnoreCase(own) && each.isRegistered()))
-                .map(denial -> denial + ", which has the DNS name '" + name + ".service'; use another name or tag");
+                .map(denial -> denial + ", which has the DNS name '" + name
+                        + ".service' for a tag; use another name, or add the right 'register " + name + "'");
     }
 }
