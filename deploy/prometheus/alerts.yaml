@@ -158,7 +158,7 @@ groups:
         annotations:
           summary: "the keys of {{ $labels.cluster }} use {{ $value | humanizePercentage }} of a limit"
           description: >-
-            At the limit, new keys are refused. `rumor status` shows the limits and the smallest member.
+            At the limit, new keys are refused. `rumor status` shows the member that sets the limit.
 
       - alert: RumorMemberTooSmall
         expr: |

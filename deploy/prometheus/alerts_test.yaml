@@ -260,21 +260,21 @@ tests:
           - exp_labels: {severity: warning, job: rumor, cluster: default}
             exp_annotations:
               summary: the keys of default use 85% of a limit
-              description: At the limit, new keys are refused. `rumor status` shows the limits and the smallest member.
+              description: At the limit, new keys are refused. `rumor status` shows the member that sets the limit.
       - eval_time: 7m
         alertname: RumorKeysNearLimit
         exp_alerts:
           - exp_labels: {severity: warning, job: rumor, cluster: default}
             exp_annotations:
               summary: the keys of default use 90% of a limit
-              description: At the limit, new keys are refused. `rumor status` shows the limits and the smallest member.
+              description: At the limit, new keys are refused. `rumor status` shows the member that sets the limit.
       - eval_time: 11m
         alertname: RumorKeysNearLimit
         exp_alerts:
           - exp_labels: {severity: warning, job: rumor, cluster: default}
             exp_annotations:
               summary: the keys of default use 95% of a limit
-              description: At the limit, new keys are refused. `rumor status` shows the limits and the smallest member.
+              description: At the limit, new keys are refused. `rumor status` shows the member that sets the limit.
       - eval_time: 11m
         alertname: RumorMemberTooSmall
       - eval_time: 15m

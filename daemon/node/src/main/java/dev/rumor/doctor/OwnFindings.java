@@ -26,6 +26,9 @@ import java.util.stream.Stream;
 /// The findings that this node contributes to a report. They need only its memory.
 record OwnFindings(String name, KeyValues keys, Optional<NodeSecurity> security) {
 
+    /// A write that would exceed a limit is refused, so the keys rarely reach 100 %.
+    private static final int CRITICAL_PERCENT = 98;
+
     /// Returns the findings about this node first, because an answer has a limited size.
     List<Finding> find(NodeState state, List<Overdue> overdue, List<Finding> ofFiles) {
         if (keys.refusal().isPresent()) {
@@ -85,7 +88,7 @@ record OwnFindings(String name, KeyValues keys, Optional<NodeSecurity> security)
         boolean isOwn = !limit.isCapacity() || usage.limitedBy().equals(name);
         return limit.isNear() && isOwn
                 ? found(
-                        limit.percent() >= 100 ? CRITICAL : WARNING,
+                        limit.percent() >= CRITICAL_PERCENT ? CRITICAL : WARNING,
                         "capacity",
                         limit.describe(),
                         "delete keys, or raise this limit; a capacity grows with the heap (-Xmx) and the disk")

@@ -1,6 +1,7 @@
 package dev.rumor.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.rumor.client.Finding;
 import dev.rumor.host.NodeState;
@@ -10,6 +11,7 @@ import dev.rumor.protocol.Status.LogStatus;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message.Overdue;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -32,6 +34,23 @@ class OwnFindingsTest {
                             .get())
                     .extracting(Finding::message)
                     .containsExactly("it lacks records of n2 that are more than 10 s old");
+        }
+    }
+
+    @Test
+    void aLimitIsCriticalBeforeItIsReachedExactly() throws Exception {
+        try (TestNodes nodes = new TestNodes()) {
+            Rumor node = nodes.start("n1", Map.of("max-keys", "100")).ready().join();
+            for (int k = 0; k < 97; k++) {
+                node.set("key" + k, new byte[1]).join();
+            }
+            assertThat(node.doctor().findings())
+                    .extracting(Finding::severity)
+                    .containsExactly(Finding.Severity.WARNING);
+            node.set("last", new byte[1]).join();
+            await().untilAsserted(() -> assertThat(node.doctor().findings())
+                    .extracting(Finding::severity)
+                    .containsExactly(Finding.Severity.CRITICAL));
         }
     }
 }
