@@ -69,9 +69,9 @@ public sealed interface Event {
     /// Directly follows [Started] if the directory was refused as a [Duplicate], or may take over.
     ///
     /// @param holder see [Effect.RefuseIdentity]; empty if the directory is not refused
-    /// @param takeoverMillis when an admin has let the directory take over, or 0. The host deletes this permission
-    ///     at the first [Effect.Accept]
-    record IdentityLoaded(String holder, long takeoverMillis) implements Event {}
+    /// @param takeoverMillis when an admin has last let the directory take over, or 0
+    /// @param takesOver whether this takeover is pending. The host saves false at the first [Effect.Accept]
+    record IdentityLoaded(String holder, long takeoverMillis, boolean takesOver) implements Event {}
 
     /// The store has saved the origin of [Effect.OpenOrigin].
     record OriginOpened() implements Event {}

@@ -35,6 +35,7 @@ final class OwnIdentity {
     private int firstTag;
     private long sinceMillis;
     private long takeoverMillis;
+    private boolean takesOver;
     private boolean wasAccepted;
     private boolean isStopping;
 
@@ -62,6 +63,7 @@ final class OwnIdentity {
 
     void loaded(Event.IdentityLoaded saved) {
         takeoverMillis = saved.takeoverMillis();
+        takesOver = saved.takesOver();
         if (!saved.holder().isEmpty()) {
             refuse(saved.holder());
         }
@@ -99,6 +101,7 @@ final class OwnIdentity {
                 process,
                 address.substring(0, Math.min(address.length(), Claimant.MAX_ADDRESS_CHARACTERS)),
                 takeoverMillis,
+                takesOver && !wasAccepted,
                 wasAccepted,
                 sinceMillis,
                 isRefused());

@@ -308,7 +308,10 @@ class CompromisedMemberTest {
                 .findFirst()
                 .orElseThrow();
         Message.Claim claim = new Message.Claim(
-                new Message.Claimant(victim.origin(), 0, 1, "elsewhere:7400", 1, true, 0, false), 1, process, "");
+                new Message.Claimant(victim.origin(), 0, 1, "elsewhere:7400", 1, false, true, 0, false),
+                1,
+                process,
+                "");
         String statement = claim.statement(victim.settings.cluster());
 
         send(claim.withSignature(attacker.signatures.sign(statement).signature()));

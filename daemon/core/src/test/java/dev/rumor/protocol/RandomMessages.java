@@ -158,6 +158,7 @@ final class RandomMessages {
                         "host:1",
                         number(),
                         random.nextBoolean(),
+                        random.nextBoolean(),
                         number(),
                         isRare()),
                 number(),

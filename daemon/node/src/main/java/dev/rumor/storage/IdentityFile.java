@@ -10,15 +10,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
-/// Notes that a data directory was refused as a duplicate, or that it may take over. Other directories lack the file.
+/// Notes that a data directory was refused as a duplicate, or when an admin has let it take over. Other directories
+/// lack the file.
 ///
-/// Any content other than a permission means a refusal, because a full disk may only have room for an empty file.
+/// Any content other than a takeover means a refusal, because a full disk may only have room for an empty file.
 @NullMarked
 public record IdentityFile(Path directory) {
 
     static final String NAME = "duplicate";
 
-    private static final Pattern TAKEOVER = Pattern.compile("take-over (\\d{1,15})");
+    private static final Pattern TAKEOVER = Pattern.compile("(take|took)-over (\\d{1,15})");
     private static final Pattern REFUSAL = Pattern.compile("refused (\\p{Graph}{1,256})");
 
     public Optional<Event.IdentityLoaded> read() throws IOException {
@@ -31,21 +32,31 @@ public record IdentityFile(Path directory) {
         Matcher refusal = REFUSAL.matcher(text);
         return Optional.of(
                 takeover.matches()
-                        ? new Event.IdentityLoaded("", Long.parseLong(takeover.group(1)))
-                        : new Event.IdentityLoaded(refusal.matches() ? refusal.group(1) : "an unknown address", 0));
+                        ? new Event.IdentityLoaded("", Long.parseLong(takeover.group(2)), text.startsWith("take"))
+                        : new Event.IdentityLoaded(
+                                refusal.matches() ? refusal.group(1) : "an unknown address", 0, false));
     }
 
     /// @param holder the address of the daemon that keeps the identity
     public void refuse(String holder) throws IOException {
-        if (Files.notExists(directory.resolve(NAME))) {
-            Disk.of(directory).create(NAME).close();
-            Disk.of(directory).sync();
+        Disk disk = Disk.of(directory);
+        try (Disk.File file = Files.exists(directory.resolve(NAME)) ? disk.open(NAME) : disk.create(NAME)) {
+            file.truncate(0);
+            file.sync();
         }
+        disk.sync();
         write("refused " + holder);
     }
 
     public void allowTakeover(long wallMillis) throws IOException {
-        write("take-over " + wallMillis);
+        // A copy must outrank its original even if its clock is behind.
+        long earlier = read().map(Event.IdentityLoaded::takeoverMillis).orElse(0L);
+        write("take-over " + Math.max(wallMillis, earlier + 1));
+    }
+
+    /// Keeps the time, because the former member can return after any number of restarts.
+    public void completeTakeover(long takeoverMillis) throws IOException {
+        write("took-over " + takeoverMillis);
     }
 
     private void write(String line) throws IOException {

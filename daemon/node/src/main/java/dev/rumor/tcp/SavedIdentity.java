@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
@@ -20,6 +21,7 @@ final class SavedIdentity {
     }
 
     private static final int END_TIMEOUT_SECONDS = 5;
+    private static final int RETRY_SECONDS = 1;
 
     private final Optional<IdentityFile> file;
     private final Optional<Event.IdentityLoaded> loaded;
@@ -27,12 +29,15 @@ final class SavedIdentity {
     private boolean mayTakeOver;
     private CompletableFuture<?> written = CompletableFuture.completedFuture(true);
 
+    /// Opens at the next change or at the end. The current change then gets one last attempt.
+    private CountDownLatch retriesEnd = new CountDownLatch(1);
+
     /// @param directory empty for an ephemeral node
     SavedIdentity(Optional<Path> directory, Logger log) throws IOException {
         this.file = directory.map(IdentityFile::new);
         this.loaded = file.isPresent() ? file.get().read() : Optional.empty();
         this.log = log;
-        this.mayTakeOver = loaded.filter(each -> each.holder().isEmpty()).isPresent();
+        this.mayTakeOver = loaded.filter(Event.IdentityLoaded::takesOver).isPresent();
     }
 
     Optional<Event.IdentityLoaded> loaded() {
@@ -43,7 +48,7 @@ final class SavedIdentity {
     void accepted() {
         if (mayTakeOver) {
             mayTakeOver = false;
-            change(IdentityFile::delete);
+            change(each -> each.completeTakeover(loaded.orElseThrow().takeoverMillis()));
         }
     }
 
@@ -52,22 +57,42 @@ final class SavedIdentity {
     }
 
     private void change(Change change) {
-        file.ifPresent(each -> written = written.thenRunAsync(() -> apply(change, each), Thread::startVirtualThread));
+        retriesEnd.countDown();
+        CountDownLatch end = new CountDownLatch(1);
+        retriesEnd = end;
+        file.ifPresent(
+                each -> written = written.thenRunAsync(() -> repeat(change, each, end), Thread::startVirtualThread));
     }
 
-    private void apply(Change change, IdentityFile target) {
+    private void repeat(Change change, IdentityFile target, CountDownLatch end) {
+        try {
+            boolean isLast = false;
+            for (boolean isFirst = true; !apply(change, target, isFirst) && !isLast; isFirst = false) {
+                isLast = end.await(RETRY_SECONDS, TimeUnit.SECONDS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private boolean apply(Change change, IdentityFile target, boolean logsFailure) {
         try {
             change.apply(target);
+            return true;
         } catch (IOException failed) {
-            log.error(
-                    "cannot save in {} whether this node is a duplicate: {}",
-                    target.directory(),
-                    DataDirectory.reason(failed));
+            if (logsFailure) {
+                log.error(
+                        "cannot save in {} whether this node is a duplicate: {}; trying again",
+                        target.directory(),
+                        DataDirectory.reason(failed));
+            }
+            return false;
         }
     }
 
     /// Call this after the last event, and not on the event loop.
     void awaitEnd() {
+        retriesEnd.countDown();
         written.thenApply(done -> true)
                 .completeOnTimeout(false, END_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .join();

@@ -19,6 +19,7 @@ final class ClaimCodec {
                 .setProcess(claimant.process())
                 .setAddress(claimant.address())
                 .setTakeoverMs(claimant.takeoverMillis())
+                .setTakesOver(claimant.takesOver())
                 .setAccepted(claimant.wasAccepted())
                 .setSinceMs(claimant.sinceMillis())
                 .setRefused(claimant.isRefused())
@@ -37,6 +38,7 @@ final class ClaimCodec {
                 message.getProcess(),
                 PeerDecoder.checkText("an address", message.getAddress(), Claimant.MAX_ADDRESS_CHARACTERS),
                 PeerDecoder.checkRange("a time", message.getTakeoverMs(), 0, PeerDecoder.MAX_MILLIS),
+                message.getTakesOver(),
                 message.getAccepted(),
                 PeerDecoder.checkRange("a time", message.getSinceMs(), 0, PeerDecoder.MAX_MILLIS),
                 message.getRefused());

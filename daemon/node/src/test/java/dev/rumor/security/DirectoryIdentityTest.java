@@ -90,7 +90,7 @@ class DirectoryIdentityTest extends SecuredNodes {
                 .hasMessageContaining("is a duplicate");
         awaitConnected(start("n2", "n2", Map.of("seeds", TestNodes.address(successor))));
         successor.close();
-        assertThat(file("copy/duplicate")).doesNotExist();
+        assertThat(file("copy/duplicate")).content().startsWith("took-over ");
     }
 
     @Test

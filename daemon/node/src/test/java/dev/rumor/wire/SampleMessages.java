@@ -84,7 +84,7 @@ public final class SampleMessages {
             new Message.Subscribe(List.of(new Message.Wanted(ORIGIN, LATE)), true),
             new Message.InTransit(),
             new Message.Claim(
-                    new Message.Claimant(ORIGIN, 7, -3, "10.0.0.2:7400", MILLIS, true, MILLIS + 1, true),
+                    new Message.Claimant(ORIGIN, 7, -3, "10.0.0.2:7400", MILLIS, true, true, MILLIS + 1, true),
                     5,
                     -9,
                     "AQID"),

@@ -286,7 +286,7 @@ public final class SimulatedHost implements Endpoint {
         if (process != null) {
             endCleanly(process, "stopped");
         }
-        disk.setIdentity(new Event.IdentityLoaded("", wallMillis()));
+        disk.setIdentity(new Event.IdentityLoaded("", wallMillis(), true));
         start();
     }
 

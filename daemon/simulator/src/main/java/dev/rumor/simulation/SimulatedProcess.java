@@ -158,7 +158,7 @@ final class SimulatedProcess implements SimulatedStore.Listener {
             }
             case Effect.Ready ready -> origin = ready.origin();
             case Effect.RefuseIdentity refusal ->
-                host.disk().setIdentity(new Event.IdentityLoaded(refusal.holder(), 0));
+                host.disk().setIdentity(new Event.IdentityLoaded(refusal.holder(), 0, false));
             case Effect.Stop stop -> endSoon(stop.reason());
             case Effect.Accept accept -> accept(accept);
             case Effect.Close close -> close(close);
@@ -279,7 +279,11 @@ final class SimulatedProcess implements SimulatedStore.Listener {
     }
 
     private void accept(Effect.Accept accept) {
-        host.disk().setIdentity(null);
+        host.disk()
+                .identity()
+                .filter(Event.IdentityLoaded::takesOver)
+                .ifPresent(
+                        saved -> host.disk().setIdentity(new Event.IdentityLoaded("", saved.takeoverMillis(), false)));
         if (connections.containsKey(accept.link())) {
             connections.get(accept.link()).accept(host);
             memberByLink.put(accept.link(), accept.name());

@@ -85,7 +85,8 @@ public sealed interface Message {
     ///
     /// @param firstTag the tag that its data directory had when it started
     /// @param address where it listens, for messages to users
-    /// @param takeoverMillis when an admin has let it take over, or 0
+    /// @param takeoverMillis when an admin has last let its directory take over, or 0
+    /// @param takesOver whether no peer has accepted its directory since then
     /// @param sinceMillis when a peer has first accepted it, or else when it started
     /// @param isRefused whether it has given up the name
     record Claimant(
@@ -94,6 +95,7 @@ public sealed interface Message {
             long process,
             String address,
             long takeoverMillis,
+            boolean takesOver,
             boolean wasAccepted,
             long sinceMillis,
             boolean isRefused) {
@@ -114,10 +116,6 @@ public sealed interface Message {
         private boolean hasUsed(int tag) {
             return firstTag == tag || origin.tag() == tag;
         }
-
-        private boolean takesOver() {
-            return takeoverMillis > 0 && !wasAccepted;
-        }
     }
 
     /// Shows other processes with the same name that this one runs.
@@ -133,7 +131,8 @@ public sealed interface Message {
 
         public String statement(String cluster) {
             return "claim " + cluster + " " + claimant.origin + " " + claimant.firstTag + " " + claimant.process + " "
-                    + claimant.takeoverMillis + " " + claimant.wasAccepted + " " + claimant.sinceMillis + " "
+                    + claimant.takeoverMillis + " " + claimant.takesOver + " " + claimant.wasAccepted + " "
+                    + claimant.sinceMillis + " "
                     + claimant.isRefused + " " + number + " " + answered + " " + claimant.address;
         }
     }

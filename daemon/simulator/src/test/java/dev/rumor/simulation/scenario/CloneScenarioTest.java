@@ -153,4 +153,22 @@ class CloneScenarioTest {
 
         assertIsMemberSoon(original);
     }
+
+    @Test
+    void aTakeoverOutlastsARestartAndGivesALaterCloneNoAdvantage() {
+        start(3);
+        original.pause(Duration.ofSeconds(70));
+        SimulatedHost successor = original.startClone();
+        successor.takeOver();
+        assertIsMemberSoon(successor);
+        successor.kill();
+        successor.start();
+        cluster.run(60);
+
+        assertIsMember(successor);
+        assertThat(original.isDuplicate()).isTrue();
+        SimulatedHost clone = successor.startClone();
+        assertIsMemberSoon(successor);
+        assertThat(clone.isDuplicate()).isTrue();
+    }
 }
