@@ -21,7 +21,6 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /// Registers the services of the files in a directory, and follows the changes of the files.
@@ -45,24 +44,31 @@ final class ServiceDirectory implements AutoCloseable {
     private final Semaphore reloads = new Semaphore(0);
     private volatile boolean isClosed;
 
-    /// The files that the node has accepted. Null while it still has the registrations from before its start.
-    private @Nullable Map<Path, ServiceFile> accepted;
+    /// The files that the node has accepted.
+    private Map<Path, ServiceFile> accepted = Map.of();
+
+    private List<Path> listed = List.of();
+
+    /// Whether the node has once accepted all files. Until then, it can have stored instances whose file is unknown.
+    private boolean isComplete;
 
     /// @throws IOException if a file is invalid. The daemon must not start then: it does not know which of its
     ///     stored instances came from this file
     ServiceDirectory(Path directory, Logger log) throws IOException {
         this.directory = directory;
         this.log = log;
-        try {
-            if (!Files.notExists(directory)) {
-                ServiceFile.merge(read());
-            }
-        } catch (IOException failed) {
-            // Valid files that do not fit must not stop the daemon. The first load reports them.
-            if (!(failed.getCause() instanceof JsonFields.TooLargeException)) {
-                throw failed;
+        Map<Path, ServiceFile> files = new TreeMap<>();
+        for (Path file : Files.notExists(directory) ? List.<Path>of() : list()) {
+            try {
+                files.put(file, ServiceFile.read(file, files.values()));
+            } catch (IOException failed) {
+                // Valid files that do not fit must not stop the daemon. The first load reports them.
+                if (!(failed.getCause() instanceof JsonFields.TooLargeException)) {
+                    throw failed;
+                }
             }
         }
+        ServiceFile.merge(files);
     }
 
     static Services servicesOf(NodeApi node) {
@@ -137,17 +143,14 @@ final class ServiceDirectory implements AutoCloseable {
     }
 
     private Map<Path, ServiceFile> read() throws IOException {
-        Map<Path, ServiceFile> before = accepted;
+        listed = list();
         Map<Path, ServiceFile> files = new TreeMap<>();
-        for (Path file : list()) {
+        for (Path file : listed) {
             try {
                 files.put(file, ServiceFile.read(file, files.values()));
             } catch (IOException invalid) {
-                if (before == null) {
-                    throw invalid;
-                }
                 log.warn("{}; its previous services remain", invalid.getMessage());
-                Optional.ofNullable(before.get(file)).ifPresent(kept -> files.put(file, kept));
+                Optional.ofNullable(accepted.get(file)).ifPresent(kept -> files.put(file, kept));
             }
         }
         return files;
@@ -159,7 +162,7 @@ final class ServiceDirectory implements AutoCloseable {
             try {
                 publish(services, files);
             } catch (IOException refused) {
-                publishEach(services, Optional.ofNullable(accepted).orElseThrow(() -> refused), files);
+                publishEach(services, accepted, files);
             }
         } catch (IOException failed) {
             if (!isClosed) {
@@ -190,12 +193,14 @@ final class ServiceDirectory implements AutoCloseable {
 
     private void publish(Services services, Map<Path, ServiceFile> files) throws IOException {
         ServiceFile all = ServiceFile.merge(files);
+        boolean coversAll = isComplete || files.keySet().containsAll(listed);
         try {
-            services.replaceFromFiles(all.services(), all.checks()).join();
+            services.replaceFromFiles(all.services(), all.checks(), coversAll).join();
         } catch (CompletionException refused) {
             throw new IOException(NodeException.of(refused).getMessage(), refused);
         }
         accepted = files;
+        isComplete = coversAll;
         log.info(
                 "service files in {}: {}, instances: {}",
                 directory,

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.rumor.api.Services;
+import dev.rumor.client.CheckState;
+import dev.rumor.client.ServiceLimits;
 import dev.rumor.http.api.HttpTestClient;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
@@ -52,6 +54,30 @@ class ServiceDirectoryIT {
             files.load(services);
             awaitServices(node, "b", "c");
         }
+    }
+
+    @Test
+    void anOversizedFileAtTheStartKeepsTheStoredServicesAndDoesNotBlockOthers(@TempDir Path data) throws IOException {
+        Map<String, String> settings =
+                Map.of("ephemeral", "false", "data-dir", data.toString(), "services-dir", directory.toString());
+        write("a.json", "{'service':{'name':'a','check':{'ttl':'1h'}},'check':{'name':'disk','ttl':'1h'}}");
+        write("b.json", "{'service':{'name':'b'},'check':{'name':'load','ttl':'1h'}}");
+        Rumor first = nodes.start("n1", settings);
+        awaitServices(first, "a", "b");
+        first.close();
+
+        write("a.json", "{'services':[" + "{'name':'a'},".repeat(ServiceLimits.MAX_INSTANCES + 1) + "]}");
+        write("c.json", "{'service':{'name':'c'}}");
+        Rumor node = nodes.start("n1", settings);
+        awaitServices(node, "a", "b", "c");
+        Files.delete(directory.resolve("b.json"));
+        awaitServices(node, "a", "c");
+        assertThat(ServiceDirectory.servicesOf(node.host().api()).local().join().checks())
+                .map(CheckState::id)
+                .contains("disk", "service:a")
+                .doesNotContain("load");
+        Files.delete(directory.resolve("a.json"));
+        awaitServices(node, "c");
     }
 
     @Test

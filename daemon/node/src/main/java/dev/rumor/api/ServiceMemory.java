@@ -12,10 +12,10 @@ public final class ServiceMemory {
 
     private static final long HEAP = Runtime.getRuntime().maxMemory();
 
-    /// Requests can add registrations up to this size. It leaves room for the longest outputs in all checks.
+    /// Requests can add registrations up to this size. Those of service files do not count.
     public static final long MAX_REQUESTED = HEAP / 6;
 
-    /// Service files come from the operator, and must keep working after an upgrade.
+    /// For all registrations. Service files come from the operator, and must keep working after an upgrade.
     public static final long MAX_FROM_FILES = HEAP / 8 * 5;
 
     /// A directory can have more, from release 0.3 or from a larger heap. The checks above this size do not run.

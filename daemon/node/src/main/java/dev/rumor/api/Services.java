@@ -53,7 +53,14 @@ public interface Services {
     /// Replaces all instances and checks of the previous call, also one before a restart, or changes nothing. Needs
     /// the right `admin`. It does not wait for the cluster: the node publishes the definitions as soon as it has
     /// synchronised and the cluster version allows it.
-    CompletableFuture<Void> replaceFromFiles(List<ServiceDefinition> services, List<CheckDefinition> checks);
+    default CompletableFuture<Void> replaceFromFiles(List<ServiceDefinition> services, List<CheckDefinition> checks) {
+        return replaceFromFiles(services, checks, true);
+    }
+
+    /// @param isComplete false until the first call since the start that covers all files. The stored instances and
+    ///     checks that no call has named then remain, because they can belong to a missing file
+    CompletableFuture<Void> replaceFromFiles(
+            List<ServiceDefinition> services, List<CheckDefinition> checks, boolean isComplete);
 
     /// The registrations of this member that the client may discover or register.
     ///

@@ -28,7 +28,8 @@ final class MachineLimits {
                 config.maxPayload(),
                 capacity,
                 Math.max(capacity + capacity / 8, Math.min(2 * capacity, available)),
-                config.get(NodeSettings.IGNORE_CAPACITY_OF));
+                config.get(NodeSettings.IGNORE_CAPACITY_OF),
+                Math.max(0, derived - capacity));
     }
 
     static HistoryOptions history(Config config, long heapBytes) {

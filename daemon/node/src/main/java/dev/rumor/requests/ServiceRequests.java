@@ -73,10 +73,11 @@ record ServiceRequests(NodeRequests parts, Session session, Principal client) im
     }
 
     @Override
-    public CompletableFuture<Void> replaceFromFiles(List<ServiceDefinition> services, List<CheckDefinition> checks) {
+    public CompletableFuture<Void> replaceFromFiles(
+            List<ServiceDefinition> services, List<CheckDefinition> checks, boolean isComplete) {
         return new Answer<Void>(parts.node()).run(answer -> {
             Checks.allow(client.rights().denial(Rights.Action.ADMIN, ""));
-            pass(own().replaceFromFiles(List.copyOf(services), List.copyOf(checks)), answer);
+            pass(own().replaceFromFiles(List.copyOf(services), List.copyOf(checks), isComplete), answer);
         });
     }
 

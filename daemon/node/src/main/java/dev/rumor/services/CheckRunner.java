@@ -45,6 +45,12 @@ final class CheckRunner {
     private final Set<Running> unstored = new LinkedHashSet<>();
     private final CheckResults results = new CheckResults();
 
+    /// Every member holds these outputs, so their limit does not depend on the own heap.
+    private final OutputBudget sharedOutputs = new OutputBudget(64 << 10);
+
+    /// For the latest result and the last failure in [#results].
+    private final OutputBudget localOutputs = new OutputBudget(512 << 10);
+
     /// @param requestWrite asks for a later call of [#writeResults]
     /// @param listener receives each change of a status, and the first reason of a failure
     CheckRunner(
@@ -69,6 +75,8 @@ final class CheckRunner {
                     && after.stream().noneMatch(each -> each.id().equals(old.id()))) {
                 known.stop();
                 results.remove(old.id());
+                sharedOutputs.release(old.id());
+                localOutputs.release(old.id());
                 health.checkRemoved(old.id());
             }
         }
@@ -155,6 +163,12 @@ final class CheckRunner {
         List.copyOf(running.values()).forEach(Running::stop);
     }
 
+    private Check admitShared(Check check) {
+        CheckState state = check.state();
+        sharedOutputs.release(check.id());
+        return check.withResult(state.status(), sharedOutputs.admit(check.id(), state.status(), state.output()));
+    }
+
     private final class Running {
 
         private final Damping damping = new Damping();
@@ -176,7 +190,7 @@ final class CheckRunner {
 
         Running(Check check, CheckState first) {
             stored = check.state();
-            latest = check.withResult(first.status(), first.output());
+            latest = admitShared(check.withResult(first.status(), first.output()));
             shared = latest.state();
         }
 
@@ -239,13 +253,14 @@ final class CheckRunner {
                     && (!hasResult || shared.output().isEmpty())
                     && !result.output().equals(shared.output());
             hasResult = true;
-            latest = latest.withResult(result.status(), NoticeItems.transmitted(result.output()));
+            String output = NoticeItems.transmitted(result.output());
+            latest = latest.withResult(result.status(), localOutputs.admit(latest.id(), result.status(), output));
             results.put(latest.state(), OptionalLong.of(began));
             if (hasOtherStatus) {
                 scheduleRemoval();
             }
             if (hasOtherStatus || hasFirstReason) {
-                shared = latest.state();
+                shared = admitShared(latest.withResult(result.status(), output)).state();
                 compare();
                 listener.accept(shared);
             }

@@ -8,8 +8,10 @@ import dev.rumor.client.security.Rights;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.wire.Registration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +33,10 @@ final class ConfiguredEntries {
     /// Null if the last files are published.
     private @Nullable Consumer<Registrations> waitingFiles;
 
+    /// The ids that incomplete sets of files have had since the start. No unread file can be their source.
+    private Set<String> knownInstances = Set.of();
+
+    private Set<String> knownChecks = Set.of();
     private boolean needsWarning;
     private boolean hasRequestedTags;
     private boolean allowsFiles;
@@ -89,22 +95,40 @@ final class ConfiguredEntries {
     }
 
     /// See [Services#replaceFromFiles].
-    CompletableFuture<Boolean> replaceFiles(List<ServiceDefinition> services, List<CheckDefinition> checks) {
-        Consumer<Registrations> files =
-                draft -> new RegistrationEditor(draft, Rights.ALL, policy).replaceFromFiles(services, checks);
+    CompletableFuture<Boolean> replaceFiles(
+            List<ServiceDefinition> services, List<CheckDefinition> checks, boolean isComplete) {
+        Set<String> instanceIds = new HashSet<>(knownInstances);
+        Set<String> checkIds = new HashSet<>(knownChecks);
+        if (!isComplete) {
+            services.forEach(each -> instanceIds.add(each.id()));
+            checks.forEach(
+                    each -> checkIds.add(RegistrationEditor.withIdAndName(each).id()));
+        }
+        Consumer<Registrations> files = draft -> new RegistrationEditor(draft, Rights.ALL, policy)
+                .replaceFromFiles(
+                        services,
+                        checks,
+                        id -> !isComplete && !instanceIds.contains(id),
+                        id -> !isComplete && !checkIds.contains(id));
         files.accept(store.stored().draft()); // reports errors also if the files must wait
         waitingFiles = files;
         needsWarning |= !services.isEmpty() || !checks.isEmpty();
         warnIfHeldBack();
-        return writeFiles().exceptionally(thrown -> {
-            NodeException failure = NodeException.of(thrown);
-            if (failure.code() == ErrorCode.TOO_LARGE) {
-                forget(files);
-                throw failure;
-            }
-            fileWrite.request();
-            return false;
-        });
+        return writeFiles()
+                .exceptionally(thrown -> {
+                    NodeException failure = NodeException.of(thrown);
+                    if (failure.code() == ErrorCode.TOO_LARGE) {
+                        forget(files);
+                        throw failure;
+                    }
+                    fileWrite.request();
+                    return false;
+                })
+                .thenApply(done -> {
+                    knownInstances = instanceIds;
+                    knownChecks = checkIds;
+                    return done;
+                });
     }
 
     private CompletableFuture<Boolean> writeFiles() {

@@ -204,12 +204,15 @@ public final class LocalServices {
         return onExecutor(() -> requests.maintenance(rights, id, isEnabled, reason));
     }
 
-    public CompletableFuture<Void> replaceFromFiles(List<ServiceDefinition> services, List<CheckDefinition> checks) {
+    public CompletableFuture<Void> replaceFromFiles(
+            List<ServiceDefinition> services, List<CheckDefinition> checks, boolean isComplete) {
         return onExecutor(() -> {
             List<Runnable> registered = services.stream()
                     .map(each -> requests.beginRegistration(each.id(), false))
                     .toList();
-            return configured.replaceFiles(services, checks).thenRun(() -> registered.forEach(Runnable::run));
+            return configured
+                    .replaceFiles(services, checks, isComplete)
+                    .thenRun(() -> registered.forEach(Runnable::run));
         });
     }
 

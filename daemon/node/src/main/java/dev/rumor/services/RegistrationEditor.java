@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /// Applies the requests of [Services] to a draft. Each method throws a [NodeException] if it refuses the request.
 record RegistrationEditor(Registrations draft, Rights rights, TargetPolicy policy) {
@@ -48,7 +49,7 @@ record RegistrationEditor(Registrations draft, Rights rights, TargetPolicy polic
             requireOnce(ids.add(id), "check", id);
             putCheck(check.withId(id).withName(name).withServiceId(service.id()), false, isFromFile, previous);
         }
-        draft.requireMemory(isFromFile);
+        draft.requireMemory();
     }
 
     private static boolean remains(Check check, OtherChecks others) {
@@ -65,10 +66,10 @@ record RegistrationEditor(Registrations draft, Rights rights, TargetPolicy polic
 
     void addCheck(CheckDefinition check) {
         putCheck(withIdAndName(check), true, false, draft.get(check.serviceId()));
-        draft.requireMemory(false);
+        draft.requireMemory();
     }
 
-    private static CheckDefinition withIdAndName(CheckDefinition check) {
+    static CheckDefinition withIdAndName(CheckDefinition check) {
         String id = check.id().isEmpty() ? check.name() : check.id();
         if (id.isEmpty()) {
             throw invalid("a separate check needs an id or a name");
@@ -149,16 +150,25 @@ record RegistrationEditor(Registrations draft, Rights rights, TargetPolicy polic
     }
 
     /// First removes the checks of the previous files, so that a check can move to another instance.
-    void replaceFromFiles(List<ServiceDefinition> services, List<CheckDefinition> checks) {
+    ///
+    /// @param keepsInstance whether the stored instance with this id remains, although the files lack it
+    /// @param keepsCheck the same for a separate check
+    void replaceFromFiles(
+            List<ServiceDefinition> services,
+            List<CheckDefinition> checks,
+            Predicate<String> keepsInstance,
+            Predicate<String> keepsCheck) {
         Set<String> ids = new HashSet<>();
         services.forEach(service -> requireOnce(ids.add(service.id()), "instance", service.id()));
         Registrations previous = new Registrations();
         for (Registration old : draft.all()) {
             previous.put(old);
-            if (old.isFromFile() && !ids.contains(old.id())) {
+            boolean isKept = keepsInstance.test(old.id());
+            if (old.isFromFile() && !ids.contains(old.id()) && !isKept) {
                 draft.remove(old.id());
             } else if (old.checks().stream().anyMatch(Check::isFromFile)) {
-                draft.put(old.without(Check::isFromFile));
+                draft.put(old.without(
+                        check -> check.isFromFile() && !(check.isSeparate() ? keepsCheck.test(check.id()) : isKept)));
             }
         }
         for (ServiceDefinition service : services) {
@@ -176,7 +186,7 @@ record RegistrationEditor(Registrations draft, Rights rights, TargetPolicy polic
                         + "', which no service file defines");
             }
             putCheck(check, true, true, previous.get(check.serviceId()));
-            draft.requireMemory(true);
+            draft.requireMemory();
         }
     }
 

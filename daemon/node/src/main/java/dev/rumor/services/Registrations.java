@@ -31,6 +31,9 @@ final class Registrations {
     private int instanceCount;
     private long memory;
 
+    /// The part of [#memory] that does not come from service files.
+    private long requestedMemory;
+
     Registrations() {
         base = null;
         own.put("", Optional.of(Registration.PLAIN_MEMBER));
@@ -40,6 +43,7 @@ final class Registrations {
         this.base = base;
         instanceCount = base.instanceCount;
         memory = base.memory;
+        requestedMemory = base.requestedMemory;
     }
 
     Registrations draft() {
@@ -71,19 +75,30 @@ final class Registrations {
         return memory;
     }
 
-    private static long memoryOf(Optional<Registration> registration) {
-        long bytes = registration.map(Registration::service).isPresent() ? ServiceMemory.INSTANCE_BYTES : 0;
+    private static long memoryOf(Optional<Registration> registration, boolean countsFiles) {
+        long bytes = registration
+                        .filter(each -> countsFiles || !each.isFromFile())
+                        .map(Registration::service)
+                        .isPresent()
+                ? ServiceMemory.INSTANCE_BYTES
+                : 0;
         for (Check check : registration.map(Registration::checks).orElse(List.of())) {
             CheckDefinition definition = check.definition();
-            bytes += definition == null ? 0 : ServiceMemory.running(definition);
+            bytes += definition == null || check.isFromFile() && !countsFiles ? 0 : ServiceMemory.running(definition);
         }
         return bytes;
     }
 
     /// A draft that needs no more than its base always passes, so an application can repeat its registration.
-    void requireMemory(boolean isFromFile) {
-        long limit = isFromFile ? ServiceMemory.MAX_FROM_FILES : ServiceMemory.MAX_REQUESTED;
-        if (memory > limit && base != null && memory > base.memory) {
+    void requireMemory() {
+        if (base != null && memory > base.memory) {
+            require(requestedMemory, base.requestedMemory, ServiceMemory.MAX_REQUESTED);
+            require(memory, base.memory, ServiceMemory.MAX_FROM_FILES);
+        }
+    }
+
+    private static void require(long bytes, long before, long limit) {
+        if (bytes > Math.max(before, limit)) {
             throw new NodeException(ErrorCode.QUOTA, ServiceMemory.describeExcess(limit));
         }
     }
@@ -110,7 +125,8 @@ final class Registrations {
 
     void set(String id, Optional<Registration> after) {
         Optional<Registration> before = get(id);
-        memory += memoryOf(after) - memoryOf(before);
+        memory += memoryOf(after, true) - memoryOf(before, true);
+        requestedMemory += memoryOf(after, false) - memoryOf(before, false);
         instanceCount += (after.isPresent() ? 1 : 0) - (before.isPresent() ? 1 : 0);
         before.ifPresent(each -> each.checks().forEach(check -> owners.remove(check.id(), id)));
         after.ifPresent(each -> each.checks().forEach(check -> owners.put(check.id(), id)));

@@ -68,7 +68,7 @@ public final class HistoryHost implements AutoCloseable {
 
     private void start(int values) {
         keys = new StoredKeys(rows, true, new StoredHistory.Options(values, maxBytes, maxBytes / 4), warnings::add);
-        StoredMap.Loaded loaded = keys.load(Long.MAX_VALUE).map();
+        StoredMap.Loaded loaded = keys.load(_ -> Long.MAX_VALUE).map();
         isComplete = loaded.isComplete();
         map = new StateMap(loaded.map());
         history = new HistoryRecorder(map, values, System::currentTimeMillis);

@@ -10,6 +10,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import dev.rumor.client.Health;
 import dev.rumor.client.KeyChange;
+import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.Wait;
 import dev.rumor.state.entry.Limits;
 import java.io.IOException;
@@ -111,6 +112,37 @@ class KeyCapacityTest {
                 .isEqualTo(new Health.Keys(2, 1_000_000, 2_000_804, 512 * MIB, 2_097_924, 3 * MIB, "small", ""));
         large.delete("k0").join();
         set(large, "more", 1);
+    }
+
+    /// The entries of the instances need less than the capacity, and their decoded form more than twice as much.
+    @Test
+    void decodedInstancesUseTheHeapBeyondAnExplicitCapacity() throws IOException {
+        Rumor large = nodes.start("large");
+        Map<String, String> settings = durable("seeds", TestNodes.address(large), "key-capacity", "32KiB");
+        Rumor small = nodes.start("small", settings);
+        await().until(() -> keys(large).limitedBy().equals("small"));
+        for (int k = 0; k < 50; k++) {
+            (k % 2 == 0 ? large : small)
+                    .register(ServiceDefinition.of("s" + k, 80))
+                    .join();
+        }
+        await().until(() -> small.instances("").size() == 50);
+        assertThat(keys(small).memory()).isGreaterThan(80 << 10);
+        assertThatThrownBy(() -> large.set("k", new byte[16 << 10]).join())
+                .hasMessageContaining("small has a capacity");
+
+        small.close();
+        Rumor restarted = nodes.start("small", settings);
+        restarted.set("k", new byte[100]).join();
+        assertThat(restarted.instances("")).hasSize(50);
+
+        Rumor writer = nodes.start("writer", Map.of("seeds", TestNodes.address(large), "ignore-capacity-of", "small"));
+        writer.set("k", new byte[64 << 10]).join();
+        await().until(() -> keys(restarted).problem().contains("too small"));
+        writer.delete("k").join();
+        await().ignoreExceptions()
+                .until(() -> keys(restarted).problem().isEmpty()
+                        && restarted.instances("").size() == 50);
     }
 
     @Test

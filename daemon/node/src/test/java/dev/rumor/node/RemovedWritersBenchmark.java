@@ -33,7 +33,7 @@ final class RemovedWritersBenchmark {
             }
         }
         try (RowStore rows = new SqliteRowStore(path)) {
-            Snapshot saved = new StoredMap(rows).load(Long.MAX_VALUE).map();
+            Snapshot saved = new StoredMap(rows).load(_ -> Long.MAX_VALUE).map();
             System.out.printf(
                     "%d origins, a cursor of %d characters, a store of %d bytes%n",
                     saved.progress().origins().size(),

@@ -13,6 +13,8 @@ import dev.rumor.client.security.Rights;
 import dev.rumor.net.CheckProbe.Result;
 import dev.rumor.protocol.health.HealthNotice;
 import dev.rumor.wire.CheckEvidence;
+import dev.rumor.wire.Registration.Check;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -22,6 +24,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -112,6 +116,44 @@ class CheckRunnerTest {
         }
         assertThat(stored.check("c").orElseThrow().state().output()).isEqualTo("refused");
         assertThat(changes).map(CheckState::output).containsExactly("refused");
+    }
+
+    @Test
+    void theOutputsOfAllChecksAreLimitedButEachStatusIsStored() {
+        String output = "😀".repeat(512);
+        List<String> ids = IntStream.range(0, 1_000).mapToObj(k -> "s" + k).toList();
+        for (String id : ids) {
+            new RegistrationEditor(stored, Rights.ALL, new TargetPolicy(List.of()))
+                    .register(
+                            ServiceDefinition.of(id, 1)
+                                    .withCheck(CheckDefinition.ttl(Duration.ofHours(1))
+                                            .withId(id)),
+                            OtherChecks.KEEP);
+            runner.stored(List.of(), stored.get(id).orElseThrow().checks());
+            runner.reported(id, new Result(PASSING, output));
+        }
+        runner.writeResults(stored);
+        List<Check> checks =
+                ids.stream().map(id -> stored.check(id).orElseThrow()).toList();
+        assertThat(checks).allMatch(each -> each.state().status() == PASSING);
+        assertThat(outputBytes(checks.stream().map(Check::state))).isLessThan(128 << 10);
+        assertThat(outputBytes(checks.stream().map(runner::latest))).isLessThan(576 << 10);
+        assertThat(checks.getLast().state().output()).isEqualTo("😀".repeat(15) + "...");
+
+        runner.reported("s999", Result.critical(output));
+        assertThat(changes.getLast().output())
+                .as("passing checks leave room for a failure")
+                .isEqualTo(output);
+        runner.stored(List.of(checks.getFirst()), List.of());
+        runner.reported("s999", new Result(PASSING, output));
+        assertThat(changes.getLast().output())
+                .as("a removed check frees its part")
+                .isEqualTo(output);
+    }
+
+    private static int outputBytes(Stream<CheckState> states) {
+        return states.mapToInt(each -> each.output().getBytes(StandardCharsets.UTF_8).length)
+                .sum();
     }
 
     @Test

@@ -160,7 +160,7 @@ class ServiceLifetimeTest {
 
     @Test
     void aFullMapRefusesNewInstancesButAcceptsStates() throws IOException {
-        Rumor node = nodes.start("small", Map.of("key-capacity", "6KiB"));
+        Rumor node = nodes.start("small", Map.of("key-capacity", "4KiB"));
         node.register(WEB).join();
         node.set("filler", new byte[3000]).join();
 

@@ -11,6 +11,7 @@ import java.util.ArrayDeque;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.NullMarked;
 
 /// Performs the commits of a process. Each takes time, and fails while the disk is full or refuses commits. A crash
@@ -57,7 +58,7 @@ final class SimulatedKeyStorage {
             StoredKeys.create(store, notes.encode(), options.mustJoin() ? host.wallMillis() : 0);
             store.commit();
         }
-        long memory = options.limits().maxOwnMemory();
+        LongUnaryOperator memory = options.limits()::maxOwnMemory;
         StoredKeys.Saved saved = host.runsRelease02()
                 ? keys.load(memory)
                 : ClusterNotes.load(keys, memory, host.disk().start(host.wallMillis()));

@@ -79,7 +79,7 @@ public final class TestNode {
     /// Returns the map that a node has after a commit and a restart.
     public static StateMap restart(StateMap map) {
         RowStore store = save(map);
-        StoredMap.Loaded loaded = new StoredMap(store).load(Long.MAX_VALUE);
+        StoredMap.Loaded loaded = new StoredMap(store).load(_ -> Long.MAX_VALUE);
         assertThat(loaded.isComplete()).isTrue();
         return new StateMap(loaded.map());
     }

@@ -25,6 +25,7 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
 import dev.rumor.state.Replica;
 import dev.rumor.state.cluster.Contact;
+import dev.rumor.state.entry.Entries;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.Limits;
 import dev.rumor.state.entry.StateEvent;
@@ -146,10 +147,17 @@ public final class KeyValues {
         subscriptions.setRetiredOrigins(
                 map::retiredOrigins,
                 () -> replica.isReady() && replica.contact().outOfContactSince() == 0);
-        watchers.oldSnapshots().start(map.entries().memory(), options.limits().maxMemory());
+        watchers.oldSnapshots()
+                .start(limitedMemory(map.entries()), options.limits().maxMemory());
         this.owned = new OwnedEntries(this, replica, started, node, loop);
         this.rollouts = new RolloutAccess(writer, host);
         this.startDelay = new StartDelay(this::mayShowEndedRollout, loop, this::update);
+    }
+
+    /// The memory of the entries without the part that [uses the spare heap][Limits#withDerived].
+    private long limitedMemory(Entries entries) {
+        Limits limits = options.limits();
+        return entries.memory() - limits.withDerived(entries.derivedMemory()).maxMemory() + limits.maxMemory();
     }
 
     public StateMap map() {
@@ -242,7 +250,7 @@ public final class KeyValues {
     private final class Updates implements ReplicaHost.Listener {
         @Override
         public void changed(List<StateEvent> events) {
-            watchers.oldSnapshots().changed(events, map().entries().memory());
+            watchers.oldSnapshots().changed(events, limitedMemory(map().entries()));
             StagedValues staged = rollouts.staged();
             if (staged != announced) {
                 announced = staged;

@@ -110,12 +110,12 @@ final class ReplicaHost implements ReplicaInputs {
                 history.logsChanges());
         this.storage =
                 new KeyStorage(history.directory(), settings.history(), options.mustJoin(), store, history.log());
-        this.replica = new Replica(
-                settings, this, node.rollouts(), storage.load(options.limits().maxOwnMemory(), started));
+        this.replica =
+                new Replica(settings, this, node.rollouts(), storage.load(options.limits()::maxOwnMemory, started));
         if (replica.phase().isUnloaded() && started.origin().isPresent()) {
             unloadedEntries = storage.loadPart(
                     SystemKeys.ownedBy(started.origin().get().name(), ""),
-                    options.limits().maxMemory() / 2);
+                    options.limits().maxMemory() / 2 + options.limits().spare());
         }
         lines.start(started);
     }

@@ -30,6 +30,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 
@@ -71,7 +72,7 @@ public final class KeyStorage {
     }
 
     /// Reads the disk, so do not call it on the event loop.
-    public StoredKeys.Saved load(long maxMemory, Event.Started started) throws IOException {
+    public StoredKeys.Saved load(LongUnaryOperator maxMemory, Event.Started started) throws IOException {
         try {
             return ClusterNotes.load(keys, maxMemory, started);
         } catch (StoreException e) {

@@ -75,7 +75,7 @@ class KeyMigrationIT {
 
     private void assertHasAllKeys() throws IOException {
         try (RowStore rows = new SqliteRowStore(KeyMigrationTest.upgrade(directory))) {
-            StoredMap.Loaded loaded = new StoredMap(rows).load(Long.MAX_VALUE);
+            StoredMap.Loaded loaded = new StoredMap(rows).load(_ -> Long.MAX_VALUE);
             assertThat(loaded.isComplete()).isTrue();
             assertThat(new StateMap(loaded.map()).entries().hash()).isEqualTo(hash);
         }

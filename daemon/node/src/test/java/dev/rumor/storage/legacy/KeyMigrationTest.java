@@ -124,7 +124,7 @@ class KeyMigrationTest {
     private StoredMap.Loaded load() {
         try (RowStore rows = new SqliteRowStore(directory)) {
             return new StoredKeys(rows, true, HISTORY, any -> {})
-                    .load(Long.MAX_VALUE)
+                    .load(_ -> Long.MAX_VALUE)
                     .map();
         }
     }

@@ -68,7 +68,7 @@ class StateFileTest {
     }
 
     private static StateMap load(StoredMap map) {
-        return new StateMap(map.load(Long.MAX_VALUE).map());
+        return new StateMap(map.load(_ -> Long.MAX_VALUE).map());
     }
 
     /// The earlier releases accept the items in any order.

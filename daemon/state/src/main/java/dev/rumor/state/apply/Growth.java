@@ -5,6 +5,7 @@ import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Change;
 import dev.rumor.state.entry.Entries;
 import dev.rumor.state.entry.KeyEntry;
+import dev.rumor.state.entry.Limits;
 import dev.rumor.state.entry.Rank;
 import dev.rumor.state.entry.StateRecord;
 import org.jspecify.annotations.NullMarked;
@@ -15,10 +16,11 @@ import org.jspecify.annotations.Nullable;
 /// @param keys see [Limits#maxKeys]
 /// @param bytes see [Limits#maxBytes]
 /// @param memory see [KeyEntry#memory]
+/// @param derived see [KeyEntry#derivedMemory()]
 @NullMarked
-record Growth(long keys, long bytes, long memory) {
+record Growth(long keys, long bytes, long memory, long derived) {
 
-    static final Growth NONE = new Growth(0, 0, 0);
+    static final Growth NONE = new Growth(0, 0, 0, 0);
 
     /// Does not count a further writer of the key, so that every member can replace a value.
     ///
@@ -29,26 +31,34 @@ record Growth(long keys, long bytes, long memory) {
         Growth added = new Growth(
                 change.value() == null ? 0 : 1,
                 KeyEntry.cost(change.key(), change.value(), attributes),
-                KeyEntry.memory(change.key(), change.value(), attributes));
+                KeyEntry.memory(change.key(), change.value(), attributes),
+                KeyEntry.derivedMemory(change.key(), change.value()));
         return entry == null
                 ? added
                 : added.minus(new Growth(
                         entry.isTombstone() ? 0 : 1,
                         entry.cost(),
-                        KeyEntry.memory(entry.key(), entry.value(), entry.attributes())));
+                        KeyEntry.memory(entry.key(), entry.value(), entry.attributes()),
+                        entry.derivedMemory()));
     }
 
-    /// The memory that a map needs in addition to apply a record of any member.
-    static long memory(StateRecord record, Origin writer, Entries entries) {
+    /// The memory that a map needs in addition to apply a record of any member, without the part by which
+    /// the record [raises the limit][Limits#withDerived].
+    static long memory(StateRecord record, Origin writer, Entries entries, Limits limits) {
         long sum = 0;
+        long derived = entries.derivedMemory();
         for (Change change : record.changes()) {
             KeyEntry entry = entries.get(change.key());
             if (entry == null || Rank.of(entry).timestamp() <= record.timestamp()) {
-                sum += of(change, record.attributes(), entry).memory();
+                Growth growth = of(change, record.attributes(), entry);
+                sum += growth.memory();
+                derived += growth.derived();
             }
             sum += change.value() == null ? 0 : addedWriters(change, writer, entry) * KeyEntry.WRITER_BYTES;
         }
-        return sum;
+        return sum
+                - limits.withDerived(derived).maxMemory()
+                + limits.withDerived(entries.derivedMemory()).maxMemory();
     }
 
     private static long addedWriters(Change change, Origin writer, @Nullable KeyEntry entry) {
@@ -59,14 +69,14 @@ record Growth(long keys, long bytes, long memory) {
     }
 
     Growth plus(Growth other) {
-        return new Growth(keys + other.keys, bytes + other.bytes, memory + other.memory);
+        return new Growth(keys + other.keys, bytes + other.bytes, memory + other.memory, derived + other.derived);
     }
 
     Growth minus(Growth other) {
-        return new Growth(keys - other.keys, bytes - other.bytes, memory - other.memory);
+        return new Growth(keys - other.keys, bytes - other.bytes, memory - other.memory, derived - other.derived);
     }
 
     Growth withoutShrinking() {
-        return new Growth(Math.max(0, keys), Math.max(0, bytes), Math.max(0, memory));
+        return new Growth(Math.max(0, keys), Math.max(0, bytes), Math.max(0, memory), Math.max(0, derived));
     }
 }

@@ -177,12 +177,16 @@ public final class LogFollower {
 
     /// The own log stops later than the others, so that the clients of this node can still delete keys.
     private long freeMemory(Origin origin) {
-        return (origin.equals(own) ? limits.maxOwnMemory() : limits.maxMemory())
+        return (origin.equals(own) ? limits.maxOwnMemory(map.entries().derivedMemory()) : maxMemory())
                 - map.entries().memory();
     }
 
+    private long maxMemory() {
+        return limits.withDerived(map.entries().derivedMemory()).maxMemory();
+    }
+
     private boolean hasMemoryFor(StateRecord record, Origin origin, Log log) {
-        long growth = limits.maxMemory() == Limits.UNLIMITED ? 0 : Growth.memory(record, origin, map.entries());
+        long growth = limits.maxMemory() == Limits.UNLIMITED ? 0 : Growth.memory(record, origin, map.entries(), limits);
         if (growth > 0 && growth > freeMemory(origin) && !fitsIntoReserve(record, growth)) {
             log.missingMemory = growth;
             full.add(origin);
@@ -196,7 +200,7 @@ public final class LogFollower {
     /// After a restart, the other logs leave room for the own one. A node whose own log has stopped cannot delete
     /// keys.
     private boolean mustLeaveRoom(long growth) {
-        return isLoadingOwnLog() && map.entries().memory() + growth > limits.maxMemory() - limits.capacity();
+        return isLoadingOwnLog() && map.entries().memory() + growth > maxMemory() - limits.capacity();
     }
 
     private boolean isLoadingOwnLog() {
@@ -210,8 +214,8 @@ public final class LogFollower {
     }
 
     private boolean fitsIntoReserve(StateRecord record, long growth) {
-        long excess = map.entries().memory() + growth - limits.maxMemory();
-        return record.hasNoValues() && excess <= Limits.tombstoneReserve(limits.maxMemory());
+        long excess = map.entries().memory() + growth - maxMemory();
+        return record.hasNoValues() && excess <= Limits.tombstoneReserve(maxMemory());
     }
 
     /// The records up to this number can be read, unless they were trimmed or lost.

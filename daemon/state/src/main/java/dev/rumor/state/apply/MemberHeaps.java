@@ -19,8 +19,14 @@ import org.jspecify.annotations.NullMarked;
 public record MemberHeaps(List<Heap> heaps, int tolerated) {
     public static final MemberHeaps NONE = new MemberHeaps(List.of(), 0);
 
-    /// See [Limits#capacity] and [Limits#maxMemory].
-    public record Heap(String member, long capacity, long maxMemory) {}
+    /// See [Limits#capacity], [Limits#maxMemory] and [Limits#spare].
+    public record Heap(String member, long capacity, long maxMemory, long spare) {
+
+        /// See [Limits#withDerived].
+        public Heap withDerived(long derived) {
+            return new Heap(member, capacity + Math.min(derived, spare), maxMemory + Math.min(derived, 2 * spare), 0);
+        }
+    }
 
     /// @param present the number of present members, including this node
     /// @param tooSmall the number of those that state that they are too small
@@ -28,6 +34,21 @@ public record MemberHeaps(List<Heap> heaps, int tolerated) {
         return new MemberHeaps(
                 heaps.stream().sorted(Comparator.comparingLong(Heap::capacity)).toList(),
                 Math.max(0, present / 10 - tooSmall));
+    }
+
+    private boolean hasSpare() {
+        return heaps.stream().anyMatch(heap -> heap.spare() > 0);
+    }
+
+    MemberHeaps withDerived(long derived) {
+        return derived == 0 || !hasSpare()
+                ? this
+                : new MemberHeaps(
+                        heaps.stream()
+                                .map(heap -> heap.withDerived(derived))
+                                .sorted(Comparator.comparingLong(Heap::capacity))
+                                .toList(),
+                        tolerated);
     }
 
     /// The capacity that limits a map of this size, and its member. A member cannot hold more than twice its

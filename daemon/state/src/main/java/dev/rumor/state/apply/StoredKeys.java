@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -56,7 +57,7 @@ public final class StoredKeys {
     }
 
     /// Removes [Commit.Notes#areFinal] from the store, because this process can leave a rollout without a commit.
-    public Saved load(long maxMemory) {
+    public Saved load(LongUnaryOperator maxMemory) {
         return salvaging(() -> {
             Saved saved = new Saved(new StoredMap(store).load(maxMemory), notes(store));
             if (!saved.map().isComplete()) {

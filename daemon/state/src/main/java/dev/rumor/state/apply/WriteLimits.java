@@ -42,6 +42,9 @@ public final class WriteLimits {
 
     private MemberHeaps others = MemberHeaps.NONE;
 
+    /// The last result of [#others(long)], because most writes do not change the derived memory.
+    private Map.Entry<Long, MemberHeaps> lastOthers = Map.entry(0L, others);
+
     WriteLimits(StateMap map, Limits limits) {
         this.map = map;
         this.limits = limits;
@@ -51,11 +54,24 @@ public final class WriteLimits {
     public void setCapacities(long own, MemberHeaps heaps) {
         ownCapacity = own;
         others = heaps;
+        lastOthers = Map.entry(0L, heaps);
     }
 
     /// The smallest capacity that limits writes, and the name of its member; an empty name for this node.
     public Map.Entry<Long, String> smallest() {
-        return lower(ownCapacity, others.capacity(map.entries().memory()));
+        return smallest(map.entries().derivedMemory());
+    }
+
+    private Map.Entry<Long, String> smallest(long derived) {
+        long own = ownCapacity + limits.withDerived(derived).capacity() - limits.capacity();
+        return lower(own, others(derived).capacity(map.entries().memory()));
+    }
+
+    private MemberHeaps others(long derived) {
+        if (lastOthers.getKey() != derived) {
+            lastOthers = Map.entry(derived, others.withDerived(derived));
+        }
+        return lastOthers.getValue();
     }
 
     private static Map.Entry<Long, String> lower(long own, Optional<Map.Entry<Long, String>> other) {
@@ -87,22 +103,28 @@ public final class WriteLimits {
         if (growth.bytes() > 0 && entries.cost() + total.bytes() > limits.maxBytes()) {
             return "the limit of " + limits.maxBytes() + " bytes for all keys and values is reached; " + SOLUTION;
         }
-        return findProblemOfMemory(growth.memory(), ofUnknownKeys, entries.memory() + total.memory());
+        return findProblemOfMemory(
+                growth.memory(),
+                ofUnknownKeys,
+                entries.memory() + total.memory(),
+                entries.derivedMemory() + total.derived());
     }
 
     /// For [SystemKeys] that clients can add in any number.
     public String findProblemOfCapacity(List<Draft> drafts) {
         long growth = 0;
+        long derived = map.entries().derivedMemory() + reserved.derived();
         for (Draft draft : drafts) {
             KeyEntry entry = map.find(draft.key());
             growth += KeyEntry.memory(draft.key(), draft.value(), draft.attributes());
             growth -= entry == null ? 0 : entry.memory();
+            derived += KeyEntry.derivedMemory(draft.key(), draft.value()) - (entry == null ? 0 : entry.derivedMemory());
         }
-        return findProblemOfMemory(growth, 0, map.entries().memory() + reserved.memory() + growth);
+        return findProblemOfMemory(growth, 0, map.entries().memory() + reserved.memory() + growth, derived);
     }
 
-    private String findProblemOfMemory(long growth, long ofUnknownKeys, long memory) {
-        Map.Entry<Long, String> smallest = smallest();
+    private String findProblemOfMemory(long growth, long ofUnknownKeys, long memory, long derived) {
+        Map.Entry<Long, String> smallest = smallest(derived);
         long capacity = smallest.getKey();
         String member = smallest.getValue();
         if (growth > 0 && memory > capacity) {
@@ -114,17 +136,18 @@ public final class WriteLimits {
                             + "(-Xmx) or --key-capacity, or start this node with --ignore-capacity-of " + member;
         }
         return ofUnknownKeys > 0 && growth + ofUnknownKeys > 0
-                ? findProblemOfTombstones(ofUnknownKeys, memory + ofUnknownKeys)
+                ? findProblemOfTombstones(ofUnknownKeys, memory + ofUnknownKeys, derived)
                 : "";
     }
 
     /// The deletion of an unknown key adds a tombstone. These can use half of the capacity in addition, but must
     /// leave each member room for the writes that always pass. If values have taken that memory, the tombstones
     /// still have [Limits#tombstoneReserve].
-    private String findProblemOfTombstones(long added, long memory) {
-        Map.Entry<Long, String> tightest =
-                lower(limits.maxMemory(), others.maxMemory(map.entries().memory()));
-        Map.Entry<Long, String> smallest = smallest();
+    private String findProblemOfTombstones(long added, long memory, long derived) {
+        Map.Entry<Long, String> tightest = lower(
+                limits.withDerived(derived).maxMemory(),
+                others(derived).maxMemory(map.entries().memory()));
+        Map.Entry<Long, String> smallest = smallest(derived);
         long ofMaxMemory = tightest.getKey() - tightest.getKey() / 16;
         long limit = Math.min(ofMaxMemory, smallest.getKey() + smallest.getKey() / 2);
         long maxMemory = Math.min(tightest.getKey(), 2 * smallest.getKey());

@@ -14,6 +14,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.NullMarked;
 
 /// What a node must remember about its cluster after a restart, apart from the members and the keys.
@@ -56,7 +57,7 @@ public record ClusterNotes(
 
     /// Loads a store. In a directory of release 0.2, an active member counts as synchronised. The store must have this
     /// decision before the node starts, because an unsynchronised node can become active before its next commit.
-    public static StoredKeys.Saved load(StoredKeys keys, long maxMemory, Event.Started started) {
+    public static StoredKeys.Saved load(StoredKeys keys, LongUnaryOperator maxMemory, Event.Started started) {
         StoredKeys.Saved saved = keys.load(maxMemory);
         ClusterNotes notes = decodeOrNew(saved.notes().cluster());
         if (notes.synchronised() != Synchronised.UNKNOWN) {

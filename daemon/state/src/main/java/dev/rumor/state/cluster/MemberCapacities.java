@@ -18,10 +18,18 @@ import org.jspecify.annotations.NullMarked;
 /// @param hasUnloaded whether a member can have keys on its disk that it cannot send
 /// @param heldMemory the memory of the keys at a present member that has all of them; 0 if no member states it, and
 ///     [#UNKNOWN] if a member of release 0.2 has them
+/// @param heldDerived the derived part of `heldMemory`
+/// @param needsDerived whether a member that is too small has spare capacity, and so depends on `heldDerived`
 /// @param mustStateMemory whether this node is one of the few members that state the memory of their keys
 @NullMarked
 record MemberCapacities(
-        MemberHeaps heaps, boolean hasTooSmall, boolean hasUnloaded, long heldMemory, boolean mustStateMemory) {
+        MemberHeaps heaps,
+        boolean hasTooSmall,
+        boolean hasUnloaded,
+        long heldMemory,
+        long heldDerived,
+        boolean needsDerived,
+        boolean mustStateMemory) {
 
     /// The detail with [Limits#capacity], in bytes.
     static final String CAPACITY = "key-capacity";
@@ -33,6 +41,12 @@ record MemberCapacities(
     /// small.
     static final String MEMORY = "key-memory";
 
+    /// The detail with the derived part of [#MEMORY], in bytes.
+    static final String DERIVED_MEMORY = "key-derived-memory";
+
+    /// The detail with [Limits#spare], in bytes.
+    static final String SPARE = "key-spare";
+
     /// The values of [Details#TOO_SMALL]: the member has loaded its own keys, or it has not.
     static final String LOADED = "loaded";
 
@@ -40,7 +54,7 @@ record MemberCapacities(
 
     static final long UNKNOWN = -1;
 
-    static final MemberCapacities NONE = new MemberCapacities(MemberHeaps.NONE, false, false, 0, false);
+    static final MemberCapacities NONE = new MemberCapacities(MemberHeaps.NONE, false, false, 0, 0, false, false);
 
     /// Each statement goes to all members, so only some of them state their memory.
     private static final int STATING_MEMBERS = 3;
@@ -51,6 +65,8 @@ record MemberCapacities(
         boolean hasUnloaded = false;
         boolean hasOlderHolder = false;
         long heldMemory = 0;
+        long heldDerived = 0;
+        boolean needsDerived = false;
         int holders = 0;
         int ownRank = STATING_MEMBERS;
         for (MemberStatus each : status.members()) {
@@ -65,10 +81,12 @@ record MemberCapacities(
             }
             if (details.has(Details.TOO_SMALL)) {
                 hasTooSmall = true;
+                needsDerived |= details.has(SPARE);
                 continue;
             }
 
             heldMemory = Math.max(heldMemory, number(details, MEMORY));
+            heldDerived = Math.max(heldDerived, number(details, DERIVED_MEMORY));
             holders += each.member().isActive() ? 1 : 0;
             // Release 0.2 applies every change. A later one can be too small, and cannot state it in this cluster.
             hasOlderHolder |= each.member().isActive()
@@ -79,6 +97,8 @@ record MemberCapacities(
                 hasTooSmall,
                 hasUnloaded,
                 hasOlderHolder ? UNKNOWN : heldMemory,
+                heldDerived,
+                needsDerived,
                 hasTooSmall && ownRank < STATING_MEMBERS);
     }
 
@@ -88,13 +108,12 @@ record MemberCapacities(
         List<MemberHeaps.Heap> heaps = new ArrayList<>();
         int tooSmall = 0;
         for (Member member : considered(status, ignored)) {
-            long capacity = number(member.details(), CAPACITY);
-            long maxMemory = number(member.details(), MAX_MEMORY);
+            MemberHeaps.Heap heap = heap(member);
             if (member.details().has(Details.TOO_SMALL)) {
                 tooSmall++;
-            } else if (capacity > 0
+            } else if (heap.capacity() > 0
                     && !ClusterVersion.supportedBy(member.software()).isBefore(ClusterVersion.V0_4)) {
-                heaps.add(new MemberHeaps.Heap(member.name(), capacity, maxMemory > 0 ? maxMemory : 2 * capacity));
+                heaps.add(heap);
             }
         }
         long present =
@@ -102,10 +121,18 @@ record MemberCapacities(
         return MemberHeaps.of(heaps, (int) present, tooSmall);
     }
 
+    private static MemberHeaps.Heap heap(Member member) {
+        long capacity = number(member.details(), CAPACITY);
+        long maxMemory = number(member.details(), MAX_MEMORY);
+        return new MemberHeaps.Heap(
+                member.name(), capacity, maxMemory > 0 ? maxMemory : 2 * capacity, number(member.details(), SPARE));
+    }
+
     /// The names of the other present members whose capacity is below this memory.
-    static List<String> exceededBy(long memory, Status status, List<String> ignored) {
+    static List<String> exceededBy(long memory, long derived, Status status, List<String> ignored) {
         return considered(status, ignored).stream()
-                .filter(each -> number(each.details(), CAPACITY) > 0 && number(each.details(), CAPACITY) < memory)
+                .filter(each -> number(each.details(), CAPACITY) > 0
+                        && heap(each).withDerived(derived).capacity() < memory)
                 .map(Member::name)
                 .toList();
     }

@@ -116,7 +116,7 @@ public final class MemoryShortage {
         Entries entries = context.map().entries();
         Map.Entry<Long, String> smallest = writeLimits.smallest();
         return new KeyUsage(
-                limits,
+                limits.withDerived(entries.derivedMemory()),
                 entries.keys(),
                 entries.cost(),
                 entries.memory(),
@@ -180,9 +180,13 @@ public final class MemoryShortage {
         writeLimits.setCapacities(Math.min(capacity, context.diskCapacity()), others.heaps());
         warnOfExceededMembers(status);
         state(MemberCapacities.CAPACITY, capacity == Limits.UNLIMITED ? "" : Long.toString(capacity));
+        state(MemberCapacities.SPARE, limits.spare() == 0 ? "" : Long.toString(limits.spare()));
         boolean hasLittleRoom = capacity < Limits.UNLIMITED && limits.maxMemory() < 2 * capacity;
         state(MemberCapacities.MAX_MEMORY, hasLittleRoom ? Long.toString(limits.maxMemory()) : "");
         boolean statesMemory = isComplete && !isTooSmall() && others.mustStateMemory();
+        long derived =
+                statesMemory && others.needsDerived() ? context.map().entries().derivedMemory() : 0;
+        state(MemberCapacities.DERIVED_MEMORY, derived == 0 ? "" : Long.toString(roundUp(derived)));
         state(
                 MemberCapacities.MEMORY,
                 statesMemory ? Long.toString(roundUp(context.map().entries().memory())) : "");
@@ -191,7 +195,8 @@ public final class MemoryShortage {
 
     private void warnOfExceededMembers(Status status) {
         long memory = context.map().entries().memory();
-        List<String> names = MemberCapacities.exceededBy(memory, status, limits.ignoredMembers());
+        List<String> names = MemberCapacities.exceededBy(
+                memory, context.map().entries().derivedMemory(), status, limits.ignoredMembers());
         List<String> added =
                 names.stream().filter(name -> !exceeded.contains(name)).toList();
         exceeded = new TreeSet<>(names);
@@ -241,7 +246,7 @@ public final class MemoryShortage {
         if (!lacksMemory() || context.nanos() - lastAttempt < Math.max(pause, isBlind ? BLIND_PAUSE_NANOS : 0)) {
             return false;
         }
-        if (isHeldElsewhere() && fits(others.heldMemory())) {
+        if (isHeldElsewhere() && fits(others.heldMemory(), others.heldDerived())) {
             beginAttempt();
             context.enter(Phase.EMPTIED);
             context.map().clear();
@@ -252,15 +257,18 @@ public final class MemoryShortage {
         if (hasCopyFailed
                 && !context.phase().isUnloaded()
                 && !isHeldElsewhere()
-                && fits(context.map().entries().memory())) {
+                && fits(
+                        context.map().entries().memory(),
+                        context.map().entries().derivedMemory())) {
             beginAttempt(); // clients of this node have deleted keys
         }
         return false;
     }
 
     /// Leaves room, so that the next writes do not stop the node again.
-    private boolean fits(long memory) {
-        return memory <= Math.max(limits.capacity(), limits.maxMemory() / 4 * 3);
+    private boolean fits(long memory, long derived) {
+        Limits raised = limits.withDerived(derived);
+        return memory <= Math.max(raised.capacity(), raised.maxMemory() / 4 * 3);
     }
 
     private void beginAttempt() {

@@ -23,6 +23,7 @@ public final class Entries {
     private final int tombstones;
     private final long cost;
     private final long memory;
+    private final long derivedMemory;
     private final long hash;
 
     private Entries() {
@@ -35,10 +36,11 @@ public final class Entries {
         tombstones = 0;
         cost = 0;
         memory = 0;
+        derivedMemory = 0;
         hash = 0;
     }
 
-    private Entries(KeyEntry entry, long entryHash, long entryMemory, Entries left, Entries right) {
+    private Entries(KeyEntry entry, long entryHash, long entryMemory, long entryDerived, Entries left, Entries right) {
         this.entry = entry;
         this.entryHash = entryHash;
         this.left = left;
@@ -48,6 +50,7 @@ public final class Entries {
         tombstones = left.tombstones + right.tombstones + (entry.isTombstone() ? 1 : 0);
         cost = left.cost + right.cost + entry.cost();
         memory = left.memory + right.memory + entryMemory;
+        derivedMemory = left.derivedMemory + right.derivedMemory + entryDerived;
         hash = left.hash + right.hash + entryHash;
     }
 
@@ -72,6 +75,11 @@ public final class Entries {
     /// See [KeyEntry#memory].
     public long memory() {
         return memory;
+    }
+
+    /// See [KeyEntry#derivedMemory()].
+    public long derivedMemory() {
+        return derivedMemory;
     }
 
     /// A hash of all keys and their writes. It does not depend on lifetimes, because nodes apply them at
@@ -202,6 +210,7 @@ public final class Entries {
                 entry,
                 hash(entry),
                 entry.memory(),
+                entry.derivedMemory(),
                 of(sorted.subList(0, middle)),
                 of(sorted.subList(middle + 1, sorted.size())));
     }
@@ -209,11 +218,11 @@ public final class Entries {
     /// Adds an entry, or replaces the one with the same key.
     public Entries with(KeyEntry added) {
         if (this == EMPTY) {
-            return new Entries(added, hash(added), added.memory(), EMPTY, EMPTY);
+            return new Entries(added, hash(added), added.memory(), added.derivedMemory(), EMPTY, EMPTY);
         }
         int order = added.key().compareTo(entry.key());
         if (order == 0) {
-            return new Entries(added, hash(added), added.memory(), left, right);
+            return new Entries(added, hash(added), added.memory(), added.derivedMemory(), left, right);
         }
         return order < 0 ? balance(left.with(added), right) : balance(left, right.with(added));
     }
@@ -261,6 +270,12 @@ public final class Entries {
     }
 
     private Entries withChildren(Entries newLeft, Entries newRight) {
-        return new Entries(entry, entryHash, memory - left.memory - right.memory, newLeft, newRight);
+        return new Entries(
+                entry,
+                entryHash,
+                memory - left.memory - right.memory,
+                derivedMemory - left.derivedMemory - right.derivedMemory,
+                newLeft,
+                newRight);
     }
 }

@@ -85,6 +85,15 @@ public record KeyEntry(
         return memory(key, value, attributes) + otherWriters() * WRITER_BYTES;
     }
 
+    /// The part of [#memory()] for the objects that members decode from this entry.
+    public long derivedMemory() {
+        return derivedMemory(key, value);
+    }
+
+    public static long derivedMemory(String key, byte[] value) {
+        return DerivedMemory.of(key, value);
+    }
+
     public long otherWriters() {
         return Math.max(0, writes.newest().size() - 1);
     }

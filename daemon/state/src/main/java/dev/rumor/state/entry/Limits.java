@@ -11,8 +11,15 @@ import java.util.List;
 /// @param capacity writers keep the [memory][KeyEntry#memory] of the map below this value, see `MemberHeaps`
 /// @param maxMemory this node applies no change that raises the memory above this value, see [MemoryShortage]
 /// @param ignoredMembers the names of the members whose capacity does not limit local writes
+/// @param spare the capacity that the heap offers above an explicit `capacity`, see [#withDerived]
 public record Limits(
-        int maxKeys, long maxBytes, int maxValueBytes, long capacity, long maxMemory, List<String> ignoredMembers) {
+        int maxKeys,
+        long maxBytes,
+        int maxValueBytes,
+        long capacity,
+        long maxMemory,
+        List<String> ignoredMembers,
+        long spare) {
 
     /// Sums of a few such values do not overflow.
     public static final long UNLIMITED = 1L << 60;
@@ -21,9 +28,29 @@ public record Limits(
         ignoredMembers = List.copyOf(ignoredMembers);
     }
 
+    /// The heap has no spare capacity.
+    public Limits(
+            int maxKeys, long maxBytes, int maxValueBytes, long capacity, long maxMemory, List<String> ignoredMembers) {
+        this(maxKeys, maxBytes, maxValueBytes, capacity, maxMemory, ignoredMembers, 0);
+    }
+
     /// The memory has no limit.
     public Limits(int maxKeys, long maxBytes, int maxValueBytes) {
         this(maxKeys, maxBytes, maxValueBytes, UNLIMITED, UNLIMITED, List.of());
+    }
+
+    /// The limits for a map with this [derived memory][KeyEntry#derivedMemory]. Release 0.3 did not count it, so it
+    /// uses an explicit capacity only when the rest of the heap is full.
+    public Limits withDerived(long derived) {
+        return spare == 0
+                ? this
+                : new Limits(
+                        maxKeys,
+                        maxBytes,
+                        maxValueBytes,
+                        capacity + Math.min(derived, spare),
+                        maxMemory + Math.min(derived, 2 * spare),
+                        ignoredMembers);
     }
 
     /// The deletions of other members can exceed `maxMemory` by this much.
@@ -33,7 +60,8 @@ public record Limits(
 
     /// The writes of this node and the last part of a copy can exceed `maxMemory` up to this value. A node must be
     /// able to load such a map.
-    public long maxOwnMemory() {
-        return maxMemory + maxMemory / 16;
+    public long maxOwnMemory(long derived) {
+        long memory = withDerived(derived).maxMemory;
+        return memory + memory / 16;
     }
 }

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.NullMarked;
 
 /// The rows of a [StateMap]: one for each entry, one for the progress of each origin, and a summary with their
@@ -50,6 +51,7 @@ public final class StoredMap {
 
     private long hash;
     private long memory;
+    private long derivedMemory;
 
     public StoredMap(RowStore rows) {
         this.rows = rows;
@@ -95,6 +97,7 @@ public final class StoredMap {
         count++;
         hash += Entries.hash(entry);
         memory += entry.memory();
+        derivedMemory += entry.derivedMemory();
     }
 
     private static byte[] encode(KeyEntry entry) {
@@ -137,16 +140,17 @@ public final class StoredMap {
 
     // --- reading
 
-    public Loaded load(long maxMemory) {
+    /// @param maxMemory returns the limit for entries with a given [derived memory][KeyEntry#derivedMemory()]
+    public Loaded load(LongUnaryOperator maxMemory) {
         List<KeyEntry> entries = new ArrayList<>();
         Optional<Head> head = read(entry -> {
-            if (memory > maxMemory) {
+            if (memory > maxMemory.applyAsLong(derivedMemory) || entries.size() < count - 1) {
                 entries.clear();
             } else {
                 entries.add(entry);
             }
         });
-        boolean fits = memory <= maxMemory;
+        boolean fits = entries.size() == count;
         return new Loaded(
                 snapshot(head.filter(any -> fits).orElse(Head.EMPTY), Entries.of(entries)),
                 fits ? 0 : memory,
@@ -181,6 +185,7 @@ public final class StoredMap {
         count = 0;
         hash = 0;
         memory = 0;
+        derivedMemory = 0;
         Map<Origin, Origin> shared = new TreeMap<>();
         rows.scan(Table.ENTRIES, RowStore.SUMMARY + '\0', (key, row) -> {
             KeyEntry entry = decode(() -> Decoder.begin(row, shared).entry(key));

@@ -141,7 +141,8 @@ public final class Copier {
         }
         long before = memory();
         SyncMessage.Request next = sync.received(answer, events);
-        if (memory() > Math.max(before, context.limits().maxMemory())) {
+        if (memory()
+                > Math.max(before, context.limits().withDerived(derivedMemory()).maxMemory())) {
             stopForMemory();
             return false;
         }
@@ -181,6 +182,12 @@ public final class Copier {
         return context.map().entries().memory()
                 + (reported == null ? 0 : reported.memory())
                 + (verifier.previous() == null ? 0 : verifier.previous().memory());
+    }
+
+    private long derivedMemory() {
+        return context.map().entries().derivedMemory()
+                + (reported == null ? 0 : reported.derivedMemory())
+                + (verifier.previous() == null ? 0 : verifier.previous().derivedMemory());
     }
 
     /// Returns the memory at which a copy has stopped since the last call, or 0.

@@ -25,6 +25,7 @@ final class ReportedMap implements CopyTarget {
     private Entries previous = Entries.EMPTY;
 
     private long memory;
+    private long derivedMemory;
 
     ReportedMap(String member, StateMap own) {
         this.member = member;
@@ -40,6 +41,10 @@ final class ReportedMap implements CopyTarget {
     /// The heap that this map occupies in addition to the maps with which it shares entries.
     long memory() {
         return memory;
+    }
+
+    long derivedMemory() {
+        return derivedMemory;
     }
 
     String member() {
@@ -70,6 +75,7 @@ final class ReportedMap implements CopyTarget {
         for (KeyEntry received : content) {
             KeyEntry entry = share(share(received, previous), before);
             memory += KEY_BYTES + (entry == received ? entry.memory() : 0);
+            derivedMemory += entry == received ? entry.derivedMemory() : 0;
             entries = entries.with(entry);
             differingKeys.add(entry.key());
         }

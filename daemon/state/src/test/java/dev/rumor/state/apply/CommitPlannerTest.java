@@ -92,7 +92,7 @@ class CommitPlannerTest {
     }
 
     private StateMap saved() {
-        StoredMap.Loaded loaded = new StoredMap(host.store).load(Long.MAX_VALUE);
+        StoredMap.Loaded loaded = new StoredMap(host.store).load(_ -> Long.MAX_VALUE);
         assertThat(loaded.isComplete()).isTrue();
         return new StateMap(loaded.map());
     }

@@ -66,7 +66,7 @@ class StoredKeysTest {
 
     private StoredKeys.Saved start() {
         keys = new StoredKeys(store, true, TestReplicaHost.HISTORY, any -> {});
-        StoredKeys.Saved saved = keys.load(Long.MAX_VALUE);
+        StoredKeys.Saved saved = keys.load(_ -> Long.MAX_VALUE);
         map = new StateMap(saved.map().map());
         history = new HistoryRecorder(map, 10, () -> 1);
         return saved;

@@ -127,9 +127,9 @@ class WriteLimitsTest {
                         1 << 20,
                         MemberHeaps.of(
                                 List.of(
-                                        new Heap("mid", 11_000, 22_000),
-                                        new Heap("tiny", 2_000, 4_000),
-                                        new Heap("small", 10_000, 20_000)),
+                                        new Heap("mid", 11_000, 22_000, 0),
+                                        new Heap("tiny", 2_000, 4_000, 0),
+                                        new Heap("small", 10_000, 20_000, 0)),
                                 4,
                                 0));
         assertThat(write(put("b", 1_000))).isEmpty();

@@ -34,7 +34,8 @@ class ContactTest {
         RowStore store = new MemoryRowStore();
         StoredKeys.create(store, ClusterNotes.NONE.encode(), 0);
         store.commit();
-        ClusterNotes.load(new StoredKeys(store, true, TestReplicaHost.HISTORY, text -> {}), 1, Event.Started.empty(1));
+        ClusterNotes.load(
+                new StoredKeys(store, true, TestReplicaHost.HISTORY, text -> {}), _ -> 1, Event.Started.empty(1));
         store.rollback();
         assertThat(ClusterNotes.decodeOrNew(StoredKeys.notes(store).cluster())).isEqualTo(ClusterNotes.NEW);
     }
@@ -46,7 +47,7 @@ class ContactTest {
         store.commit();
         Event.Started started = new Event.Started(
                 Optional.of(TestReplicaHost.SELF), 0, List.of(), 0, List.of(), 1, ClusterVersion.V0_2);
-        ClusterNotes.load(new StoredKeys(store, true, TestReplicaHost.HISTORY, text -> {}), 1, started);
+        ClusterNotes.load(new StoredKeys(store, true, TestReplicaHost.HISTORY, text -> {}), _ -> 1, started);
         store.rollback();
         assertThat(ClusterNotes.decodeOrNew(StoredKeys.notes(store).cluster()).origins())
                 .containsExactly(TestReplicaHost.SELF);
