@@ -162,7 +162,10 @@ class ServiceContractTest {
             assertThatThrownBy(() -> client.register(ServiceDefinition.of(name, 80)))
                     .hasMessageContaining("lacks the right 'register' for 'db', which has the DNS name");
         }
-        client.register(ServiceDefinition.of("app", 80).withTags(List.of("my")));
+        assertFails(
+                ErrorCode.DENIED,
+                () -> client.register(ServiceDefinition.of("app", 80).withTags(List.of("my"))));
+        client.register(ServiceDefinition.of("app", 80).withTags(List.of("free")));
         assertThat(client.instances("app")).hasSize(1);
 
         for (String ownOrFree : List.of("app1.db", "app.free", "app.app", "exact.db")) {

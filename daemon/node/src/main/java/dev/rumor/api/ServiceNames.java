@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Decides to which service a DNS name belongs. Services and tags can contain dots, so `a.b` is both the service
 /// `a.b` and the tag `a` of the service `b`. Names in this class are in lower case, and end before `.service`.
@@ -51,12 +52,31 @@ public final class ServiceNames {
                 .findFirst();
     }
 
-    /// Returns a sentence for the user if a new service would have a name that a tag of another service can have,
-    /// and the client may not register that service. Tags are never denied, so no client can reserve one of others.
+    /// Returns a sentence for the user if the instance would take a name from a service that the client may not
+    /// register.
     ///
     /// @param catalog with all services
     public static Optional<String> denial(Catalog catalog, Rights rights, ServiceDefinition instance) {
-        String name = instance.name().toLowerCase(Locale.ROOT);
+        String own = instance.name().toLowerCase(Locale.ROOT);
+        return denialOfService(catalog, rights, own)
+                .or(() -> instance.tags().stream()
+                        .flatMap(tag -> Stream.of(tag + "." + own, "_" + own + "._" + tag))
+                        .filter(name -> name.length() <= MAX_DNS_NAME)
+                        .flatMap(name -> denialOfTag(catalog, rights, name.toLowerCase(Locale.ROOT)).stream())
+                        .findFirst());
+    }
+
+    /// A tag has priority, so it must not get a name with which another service answers.
+    private static Optional<String> denialOfTag(Catalog catalog, Rights rights, String name) {
+        return choose(readings(catalog, name))
+                .flatMap(each -> rights.denial(
+                                Rights.Action.REGISTER, each.service().name())
+                        .filter(_ -> each.isRegistered()))
+                .map(denial -> denial + ", which has the DNS name '" + name + ".service'; use another tag");
+    }
+
+    /// The other service need not have the tag yet, so no client can reserve the tags of an existing service.
+    private static Optional<String> denialOfService(Catalog catalog, Rights rights, String name) {
         boolean hasExactRight = rights.rules().stream()
                 .anyMatch(rule ->
                         rule.action() == Rights.Action.REGISTER && rule.text().equalsIgnoreCase(name));
