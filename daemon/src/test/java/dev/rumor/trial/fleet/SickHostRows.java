@@ -216,6 +216,9 @@ final class SickHostRows {
                 sick.requirePassingInstance();
                 cluster.network.cut(List.of(sick.daemon), cluster.hosts());
                 cluster.network.cut(List.of(sick.daemon), List.of(clone));
+                if (!clone.isRunning()) {
+                    clone.start(); // without a secret, a duplicate ends, and its service manager starts it again
+                }
                 Thread.sleep(Duration.ofSeconds(effort.seconds()));
                 cluster.network.repair();
                 sick.awaitListed(addresses, sick.daemon.address());
