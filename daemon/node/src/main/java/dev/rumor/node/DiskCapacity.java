@@ -13,7 +13,9 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class DiskCapacity implements LongSupplier {
 
-    private static final long REFRESH_NANOS = Duration.ofSeconds(30).toNanos();
+    /// Shorter than the interval of the replica, so that freed space counts within seconds.
+    private static final long REFRESH_NANOS = Duration.ofSeconds(1).toNanos();
+
     private static final long MIB = 1 << 20;
 
     private final Path directory;
