@@ -149,7 +149,8 @@ final class DataCommand implements Runnable {
                 "Make a cloned data directory that of a new member.",
                 "",
                 "The command moves the copied records, keys and registrations to a subdirectory. The next start needs "
-                        + "--seeds, and fetches the data of the cluster. If the daemon has the setting --name, change it too.",
+                        + "--seeds, and fetches the data of the cluster. If the daemon has the setting --name, "
+                        + "change it too.",
                 "",
                 FINDS_DIRECTORY,
                 "",

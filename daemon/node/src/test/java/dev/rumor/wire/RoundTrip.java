@@ -100,15 +100,7 @@ public final class RoundTrip {
         ClientRequest.Builder request = ClientRequest.newBuilder().setId(source.id());
         switch (source) {
             case Request.Broadcast broadcast -> request.setBroadcast(broadcast(broadcast));
-            case Request.Read read -> {
-                ReadRequest.Builder encoded = ReadRequest.newBuilder()
-                        .setLimit(read.limit())
-                        .setAfter(read.from())
-                        .setCursorSuffixes(read.acceptsSuffixes())
-                        .setFollow(read.follows());
-                read.topic().ifPresent(encoded::setTopic);
-                request.setRead(encoded);
-            }
+            case Request.Read read -> request.setRead(read(read));
             case Request.Versions versions ->
                 request.setVersions(VersionsRequest.newBuilder()
                         .setClient(versions.client())
@@ -166,6 +158,16 @@ public final class RoundTrip {
             case Request.Faulty faulty -> throw new IllegalArgumentException("not a valid request: " + faulty);
         }
         return request.build();
+    }
+
+    private static ReadRequest.Builder read(Request.Read read) {
+        ReadRequest.Builder encoded = ReadRequest.newBuilder()
+                .setLimit(read.limit())
+                .setAfter(read.from())
+                .setCursorSuffixes(read.acceptsSuffixes())
+                .setFollow(read.follows());
+        read.topic().ifPresent(encoded::setTopic);
+        return encoded;
     }
 
     private static BroadcastRequest.Builder broadcast(Request.Broadcast broadcast) {

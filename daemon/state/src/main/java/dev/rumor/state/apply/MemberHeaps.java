@@ -1,6 +1,5 @@
 package dev.rumor.state.apply;
 
-import dev.rumor.state.entry.Limits;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -19,10 +18,10 @@ import org.jspecify.annotations.NullMarked;
 public record MemberHeaps(List<Heap> heaps, int tolerated) {
     public static final MemberHeaps NONE = new MemberHeaps(List.of(), 0);
 
-    /// See [Limits#capacity], [Limits#maxMemory] and [Limits#spare].
+    /// See `Limits.capacity`, `Limits.maxMemory` and `Limits.spare`.
     public record Heap(String member, long capacity, long maxMemory, long spare) {
 
-        /// See [Limits#withDerived].
+        /// See `Limits.withDerived`.
         public Heap withDerived(long derived) {
             return new Heap(member, capacity + Math.min(derived, spare), maxMemory + Math.min(derived, 2 * spare), 0);
         }
@@ -63,7 +62,7 @@ public record MemberHeaps(List<Heap> heaps, int tolerated) {
         return Optional.empty();
     }
 
-    /// The lowest [Limits#maxMemory] of the members that can limit a map of this size, and its member.
+    /// The lowest `Limits.maxMemory` of the members that can limit a map of this size, and its member.
     Optional<Map.Entry<Long, String>> maxMemory(long memory) {
         return heaps.stream()
                 .skip(tolerated)
