@@ -13,7 +13,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#define HAS(fault) (access(FLAGS "/" fault, F_OK) == 0)
+#define HAS(fault) (faccessat(AT_FDCWD, FLAGS "/" fault, F_OK, 0) == 0)
 #define REAL(name) ({ static void *found; (__typeof__(&name)) (found ?: (found = dlsym(RTLD_NEXT, #name))); })
 
 // Waits while the disk hangs. Returns whether a change of this file must fail.
@@ -43,6 +43,7 @@ int fsync(int fd) { return refuses(fd) ? -1 : REAL(fsync)(fd); }
 int fdatasync(int fd) { return refuses(fd) ? -1 : REAL(fdatasync)(fd); }
 int rename(const char *from, const char *to) { return refuses_path(to) ? -1 : REAL(rename)(from, to); }
 int unlink(const char *path) { return refuses_path(path) ? -1 : REAL(unlink)(path); }
+int access(const char *path, int mode) { return mode & W_OK && refuses_path(path) ? -1 : REAL(access)(path, mode); }
 int mkdir(const char *path, mode_t mode) { return refuses_path(path) ? -1 : REAL(mkdir)(path, mode); }
 
 int open(const char *path, int flags, ...) {
