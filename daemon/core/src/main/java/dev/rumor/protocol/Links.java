@@ -336,7 +336,8 @@ final class Links {
         } else if (!name.equals(settings.name())) {
             boolean isRemoved = membership.removal(query.origin()) != null;
             context.send(link, new Message.DirectoryStatus(logs.received(query.origin()), isRemoved));
-        } else if (directory.isOwn(query.origin())) {
+        } else if (claim != null || directory.isOwn(query.origin())) {
+            // The claim is that of this process, whose directory can have a new origin by now.
             refuse(link, Reason.SAME_PROCESS, "'" + name + "' has connected to itself");
         } else if (directory.isOpen()) {
             refuse(link, Reason.NAME_IN_USE, "another node has the name '" + name + "'");

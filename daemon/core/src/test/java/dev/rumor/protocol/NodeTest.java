@@ -597,6 +597,18 @@ class NodeTest {
     }
 
     @Test
+    void a_node_recognises_its_own_query_after_it_has_got_a_new_origin() {
+        TestHost host = TestHost.started("a");
+        host.handle(new Event.Connected(1, true));
+        host.handle(new Event.Connected(2, false));
+        Message.Claim claim = host.sent(Message.Hello.class).getFirst().claim();
+        Origin former = new Origin("a", host.origin().tag() ^ 1);
+        host.handle(new Event.Received(2, new Message.DirectoryQuery("test", Message.PROTOCOL, former, claim)));
+        host.handle(new Event.Received(1, host.sent(Refusal.class).getFirst()));
+        assertThat(host.effects(Effect.Stop.class)).isEmpty();
+    }
+
+    @Test
     void a_node_that_connects_to_itself_continues() {
         TestHost host = TestHost.started("a");
         host.handle(new Event.Connected(1, true));
