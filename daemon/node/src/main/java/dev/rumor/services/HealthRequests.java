@@ -17,8 +17,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// The requests that decide whether clients use an instance: reports of TTL checks, maintenance, and removals. They
-/// take
-/// effect without the disk. Each one is answered when it is stored, or else when it is announced.
+/// take effect without the disk. Each one is answered when it is stored, or else when it is announced.
 final class HealthRequests {
 
     private final RegistrationStore store;

@@ -61,8 +61,7 @@ final class ClientHandler extends SimpleChannelInboundHandler<ByteBuf> implement
             + " this client has read them, or the node is stopping; try again";
 
     /// Heartbeats of checks must not wait for a slow disk. Requests up to this size therefore pass the backpressure of
-    /// the
-    /// node, unless they follow an unanswered write.
+    /// the node, unless they follow an unanswered write.
     private static final int MAX_EXEMPT_BYTES = 8 << 10;
 
     /// Memory that an unanswered record uses in addition to its bytes.

@@ -53,8 +53,7 @@ public final class OwnedEntries {
         void entriesChanged(List<Value> entries, boolean isComplete);
 
         /// The node is too small, and has not been ready since its start. It has only entries of its own member, and
-        /// can
-        /// lack the newest ones. Their changes follow.
+        /// can lack the newest ones. Their changes follow.
         void ownEntriesFound(List<Value> entries);
     }
 

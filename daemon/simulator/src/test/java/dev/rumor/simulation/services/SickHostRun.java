@@ -57,10 +57,13 @@ public final class SickHostRun {
 
     public void run() {
         all.forEach(each -> each.start(true));
-        simulation.run(START);
+        simulation.run(FAULT);
         others.getFirst().write(List.of(Draft.put("large", new byte[VALUE_BYTES])));
-        all.forEach(Instances::step);
-        simulation.run(ContainmentChecker.LIMIT);
+        // The notices of the start must end, because they would also carry the later changes of healthy hosts.
+        for (long second = 0; second < START.toSeconds(); second++) {
+            all.forEach(Instances::step);
+            simulation.run(Duration.ofSeconds(1));
+        }
         simulation.observe(checker);
         for (int k = 0; k < FAULTS; k++) {
             Sickness sickness = Sickness.values()[random.nextInt(Sickness.values().length)];
