@@ -30,7 +30,7 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "return isEqual;"),
             new PlantedBug(
                     "a node gives up missing records before it has asked all members",
-                    1041,
+                    1188,
                     "protocol/Fetcher.java",
                     "return unasked == 0;",
                     "return unasked <= 1;"),
@@ -163,7 +163,7 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "if (removal != null && isLeaving) {"),
             new PlantedBug(
                     "a node acknowledges new records when it has repaired old ones",
-                    42,
+                    50,
                     "protocol/Publisher.java",
                     "|| event.upTo().number() < first",
                     "|| event.upTo().number() < 0"),
@@ -201,7 +201,7 @@ record PlantedBug(String description, long seed, String file, String original, S
             // The replicated map.
             new PlantedBug(
                     "a deleted key is forgotten before all members have sent their older writes",
-                    170,
+                    50,
                     "state/map/StateMap.java",
                     "long complete = lifetimes.completeTimestamp(announced);",
                     // The map also keeps no tombstone for watchers, as when it is near its limits.
@@ -258,13 +258,13 @@ record PlantedBug(String description, long seed, String file, String original, S
                     "map.advance(progress);"),
             new PlantedBug(
                     "a node accepts peers of an older release after the cluster version has risen",
-                    147,
+                    757,
                     "protocol/VersionAgreement.java",
                     "return peer.clusterVersion().isBefore(current)",
                     "return current.isBefore(ClusterVersion.V0_2)"),
             new PlantedBug(
                     "a node does not announce on its open links that the cluster version has risen",
-                    117,
+                    147,
                     "protocol/Links.java",
                     "if (!link.isHelloSent || link.statedVersion.isBefore(versions.current())) {",
                     "if (!link.isHelloSent) {"));

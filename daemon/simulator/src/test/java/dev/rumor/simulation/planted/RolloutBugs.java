@@ -8,7 +8,7 @@ final class RolloutBugs {
     static final List<PlantedBug> ALL = List.of(
             new PlantedBug(
                     "rollouts: a member that is too small trims records that only it has",
-                    103,
+                    9180,
                     "protocol/Retention.java",
                     "&& membership.isTooSmall(name);",
                     "&& false;"),
@@ -26,7 +26,7 @@ final class RolloutBugs {
                     "&& !hosts(HostPhase.HEALTHY).isEmpty() && !isTooSilent()"),
             new PlantedBug(
                     "rollouts: a rollout tolerates one silent member too many",
-                    3,
+                    1,
                     "state/rollout/RolloutTally.java",
                     "> rollout.tolerated()",
                     "> rollout.tolerated() + 1"),
@@ -56,13 +56,13 @@ final class RolloutBugs {
                     "afterRestart(note, true)"),
             new PlantedBug(
                     "rollouts: a member shows the staged values before it has saved a note",
-                    62,
+                    6,
                     "state/rollout/RolloutParticipant.java",
                     "reservation == RolloutNotes.Reservation.DURABLE",
                     "true"),
             new PlantedBug(
                     "rollouts: a watcher keeps staged values at a member that lacks them",
-                    3,
+                    28,
                     "state/map/StagedValues.java",
                     "marksIn(cursor).equals(marks)",
                     "marksIn(cursor).containsAll(marks)"),
@@ -74,13 +74,13 @@ final class RolloutBugs {
                     "marks.containsAll(marksIn(cursor))"),
             new PlantedBug(
                     "rollouts: a member ignores a failed gate until its next alarm",
-                    8,
+                    12,
                     "state/rollout/RolloutEngine.java",
                     "index.running().forEach(participant::checkGates);",
                     ""),
             new PlantedBug(
                     "rollouts: the final write of a rollout wins against an abort",
-                    58,
+                    163,
                     "state/rollout/RolloutEnd.java",
                     "compareTo(COMPLETED) < 0",
                     "compareTo(COMPLETED) < 0 && this != ABORTED"),

@@ -8,13 +8,13 @@ final class ServiceBugs {
     static final List<PlantedBug> ALL = List.of(
             new PlantedBug(
                     "services: a member does not announce a result that it cannot store",
-                    1,
+                    257,
                     "protocol/health/HealthAnnouncer.java",
                     "if (isStored && from > now) {",
                     "if (from > now) {"),
             new PlantedBug(
                     "services: a member returns with the results from before its absence",
-                    1,
+                    49,
                     "protocol/health/ReceivedNotices.java",
                     "returning.add(member);",
                     "returning.remove(member);"));
