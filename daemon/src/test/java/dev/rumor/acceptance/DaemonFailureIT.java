@@ -96,12 +96,13 @@ class DaemonFailureIT {
         }
     }
 
-    /// The log has space for the writes, but the store has none for their commit.
+    /// The log has space for the writes, but the store has none for their commit. The writes replace values,
+    /// because the daemon refuses new keys as soon as it has measured the free space.
     private static void failCommits(SmallDisk disk, Map<String, String> keys) throws IOException {
         disk.startDaemon().awaitReady();
-        disk.write(keys, 1_000, "before");
+        disk.write(keys, 2_000, 'a');
         disk.leaveFree(1 << 20);
-        assertThatThrownBy(() -> disk.write(keys, 100_000, "full"))
+        assertThatThrownBy(() -> disk.write(keys, 2_000, 'b'))
                 .isInstanceOf(RumorException.class)
                 .hasMessageContaining("full");
         disk.awaitLog("the keys could not be saved");

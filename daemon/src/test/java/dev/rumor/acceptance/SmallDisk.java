@@ -95,12 +95,13 @@ final class SmallDisk implements AutoCloseable {
     }
 
     /// Writes values of about 1 kB, and adds the acknowledged ones to the map.
-    void write(Map<String, String> keys, int count, String prefix) {
+    void write(Map<String, String> keys, int count, char filler) {
         try (RumorClient client = connect()) {
             for (int k = 0; k < count; k++) {
-                String key = prefix + "/" + k;
-                String value = key + "=".repeat(900);
+                String key = "key/" + k;
+                String value = key + String.valueOf(filler).repeat(900);
                 unacknowledged = key;
+                keys.remove(key);
                 client.set(key, value.getBytes(UTF_8));
                 unacknowledged = "";
                 keys.put(key, value);

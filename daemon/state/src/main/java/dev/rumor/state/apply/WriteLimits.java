@@ -128,9 +128,12 @@ public final class WriteLimits {
         long capacity = smallest.getKey();
         String member = smallest.getValue();
         if (growth > 0 && memory > capacity) {
+            String ownRemedy = ownCapacity < limits.capacity()
+                    ? "free space, because its disk is too full"
+                    : "give this node a larger heap (-Xmx) or --key-capacity";
             return member.isEmpty()
                     ? "this node has a capacity of " + capacity + " bytes for keys and values, and they would need "
-                            + memory + "; " + SOLUTION + ", or give this node a larger heap (-Xmx) or disk"
+                            + memory + "; " + SOLUTION + ", or " + ownRemedy
                     : "the member " + member + " has a capacity of " + capacity + " bytes for keys and values, and "
                             + "they would need " + memory + "; " + SOLUTION + ", give " + member + " a larger heap "
                             + "(-Xmx) or --key-capacity, or start this node with --ignore-capacity-of " + member;
