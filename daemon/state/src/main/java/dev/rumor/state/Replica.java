@@ -458,7 +458,7 @@ public final class Replica {
 
     /// The other members cannot remove a tombstone before this node has announced a later timestamp.
     private void makeRoom(Origin own) {
-        if (shortage.reliesOnOthers()) {
+        if (shortage.isHeldElsewhere()) {
             records.announceAlways();
         } else if (acceptsWrites()) {
             records.announce(own);

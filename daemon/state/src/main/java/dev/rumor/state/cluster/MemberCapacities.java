@@ -19,6 +19,7 @@ import org.jspecify.annotations.NullMarked;
 /// @param heldMemory the memory of the keys at a present member that has all of them; 0 if no member states it, and
 ///     [#UNKNOWN] if a member of release 0.2 has them
 /// @param heldDerived the derived part of `heldMemory`
+/// @param isKeptElsewhere whether such a member keeps the keys over a restart, or this node would not either
 /// @param needsDerived whether a member that is too small has spare capacity, and so depends on `heldDerived`
 /// @param mustStateMemory whether this node is one of the few members that state the memory of their keys
 @NullMarked
@@ -28,6 +29,7 @@ record MemberCapacities(
         boolean hasUnloaded,
         long heldMemory,
         long heldDerived,
+        boolean isKeptElsewhere,
         boolean needsDerived,
         boolean mustStateMemory) {
 
@@ -54,7 +56,8 @@ record MemberCapacities(
 
     static final long UNKNOWN = -1;
 
-    static final MemberCapacities NONE = new MemberCapacities(MemberHeaps.NONE, false, false, 0, 0, false, false);
+    static final MemberCapacities NONE =
+            new MemberCapacities(MemberHeaps.NONE, false, false, 0, 0, false, false, false);
 
     /// Each statement goes to all members, so only some of them state their memory.
     private static final int STATING_MEMBERS = 3;
@@ -64,6 +67,8 @@ record MemberCapacities(
         boolean hasTooSmall = false;
         boolean hasUnloaded = false;
         boolean hasOlderHolder = false;
+        boolean hasPersistentHolder = false;
+        boolean isEphemeral = false;
         long heldMemory = 0;
         long heldDerived = 0;
         boolean needsDerived = false;
@@ -73,6 +78,7 @@ record MemberCapacities(
             Details details = each.member().details();
             if (each.member().origin().equals(status.origin())) {
                 ownRank = holders++;
+                isEphemeral = each.member().isEphemeral();
                 continue;
             }
             hasUnloaded |= details.get(Details.TOO_SMALL).equals(UNLOADED);
@@ -87,6 +93,7 @@ record MemberCapacities(
 
             heldMemory = Math.max(heldMemory, number(details, MEMORY));
             heldDerived = Math.max(heldDerived, number(details, DERIVED_MEMORY));
+            hasPersistentHolder |= number(details, MEMORY) > 0 && !each.member().isEphemeral();
             holders += each.member().isActive() ? 1 : 0;
             // Release 0.2 applies every change. A later one can be too small, and cannot state it in this cluster.
             hasOlderHolder |= each.member().isActive()
@@ -98,6 +105,7 @@ record MemberCapacities(
                 hasUnloaded,
                 hasOlderHolder ? UNKNOWN : heldMemory,
                 heldDerived,
+                hasOlderHolder || hasPersistentHolder || isEphemeral && heldMemory > 0,
                 needsDerived,
                 hasTooSmall && ownRank < STATING_MEMBERS);
     }

@@ -78,7 +78,7 @@ public final class MemoryShortage {
 
     /// Whether another member keeps the keys, so that this node can remove records that it has not applied.
     public boolean reliesOnOthers() {
-        return isTooSmall() && isHeldElsewhere();
+        return isTooSmall() && others.isKeptElsewhere();
     }
 
     /// Whether a full log must accept this record of this node. If all members are too small, none can trim its log

@@ -60,6 +60,7 @@ class MemoryShortageTest {
         final List<String> warnings = new ArrayList<>();
         Details details = Details.NONE;
         boolean isAbsent;
+        boolean isEphemeral;
         String software = "0.4.0";
         long diskCapacity = Limits.UNLIMITED;
 
@@ -176,7 +177,7 @@ class MemoryShortageTest {
         public Status status() {
             List<Status.MemberStatus> members = nodes.stream()
                     .map(each -> new Status.MemberStatus(
-                            new Member(each.origin, 1, true, 0, false, List.of(), each.software)
+                            new Member(each.origin, 1, !each.isEphemeral, 0, each.isEphemeral, List.of(), each.software)
                                     .withDetails(each.details),
                             each.isAbsent ? Reachability.ABSENT : Reachability.CONNECTED))
                     .toList();
@@ -251,7 +252,9 @@ class MemoryShortageTest {
 
         writer.put("k", 20, 1_000);
 
-        assertThat(full.write(Draft.put("more", new byte[1]))).contains("this node has a capacity of " + SMALL);
+        assertThat(full.write(Draft.put("more", new byte[1])))
+                .contains("this node has a capacity of " + SMALL, "its disk is too full")
+                .doesNotContain("heap");
     }
 
     @Test
@@ -471,6 +474,25 @@ class MemoryShortageTest {
         last.delete("a", 14);
         run(100);
         assertThat(nodes).allSatisfy(each -> assertThat(each.keys()).hasSize(14).allMatch(key -> key.startsWith("b")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_small_member_with_a_disk_keeps_records_whose_keys_only_ephemeral_members_have(boolean hasDisk) {
+        Node large = new Node("large", LARGE, "small");
+        Node small = new Node("small", SMALL);
+        large.isEphemeral = true;
+        small.isEphemeral = !hasDisk;
+        large.put("k", 300, 1_000);
+        run(100);
+
+        assertThat(small.replica.phase().isTooSmall()).isTrue();
+        assertThat(small.reliesOnOthers()).isEqualTo(!hasDisk);
+
+        large.delete("k", 295);
+        run(600);
+        assertThat(small.replica.isReady()).isTrue();
+        assertThat(small.keys()).isEqualTo(large.keys());
     }
 
     @Test
