@@ -8,7 +8,7 @@ final class RolloutBugs {
     static final List<PlantedBug> ALL = List.of(
             new PlantedBug(
                     "rollouts: a member that is too small trims records that only it has",
-                    9180,
+                    24956,
                     "protocol/Retention.java",
                     "&& membership.isTooSmall(name);",
                     "&& false;"),
