@@ -546,10 +546,6 @@ final class Membership implements Roster {
         return !tooSmall.isEmpty();
     }
 
-    boolean isTooSmall(String name) {
-        return tooSmall.stream().anyMatch(origin -> origin.name().equals(name));
-    }
-
     /// Whether the member is present, but may be unable to confirm records.
     boolean isFaulty(Member member) {
         return (tooSmall.contains(member.origin()) || withDiskFault.contains(member.origin())) && !isAbsent(member);

@@ -112,7 +112,7 @@ public final class Node implements Links.Listener, Routing.Listener {
                 routes,
                 new Summaries(context, logs, membership, announcer));
         this.branches = new Branches(context, directory, logs, membership, waits);
-        this.retention = new Retention(context, settings, logs, membership, liveness::unreachable);
+        this.retention = new Retention(context, settings, logs, membership, presence, liveness::unreachable);
         WriteThrottle throttle =
                 new WriteThrottle(context, logs, retention, () -> links.all().forEach(antiEntropy::requestVector));
         this.publisher =

@@ -1,5 +1,6 @@
 package dev.rumor.protocol;
 
+import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
 import java.time.Duration;
@@ -48,7 +49,7 @@ final class Retention {
 
     private final Context context;
     private final Settings.Retention limits;
-    private final String name;
+    private final Presence presence;
     private final Logs logs;
     private final Membership membership;
     private final Supplier<List<Member>> unreachable;
@@ -77,11 +78,16 @@ final class Retention {
     private long appliedAt = Long.MIN_VALUE;
 
     Retention(
-            Context context, Settings settings, Logs logs, Membership membership, Supplier<List<Member>> unreachable) {
+            Context context,
+            Settings settings,
+            Logs logs,
+            Membership membership,
+            Presence presence,
+            Supplier<List<Member>> unreachable) {
         this.membership = membership;
         this.context = context;
         this.limits = settings.retention();
-        this.name = settings.name();
+        this.presence = presence;
         this.logs = logs;
         this.unreachable = unreachable;
     }
@@ -240,9 +246,11 @@ final class Retention {
         return Math.max(removableBySetting(log), storedWithoutFaulty(log));
     }
 
-    /// A node that is too small has no map that keeps the keys of its removed records.
+    /// A node that is too small has no map that keeps the keys of its removed records. Its entry in the member
+    /// list states this later, and not at all at the cluster version 0.2.
     private long removableBySetting(OriginLog log) {
-        boolean needsMajority = limits.whenFull() == Settings.WhenFull.TRIM && membership.isTooSmall(name);
+        boolean isTooSmall = presence.details().has(Details.TOO_SMALL);
+        boolean needsMajority = limits.whenFull() == Settings.WhenFull.TRIM && isTooSmall;
         return switch (needsMajority ? Settings.WhenFull.MAJORITY : limits.whenFull()) {
             case MAJORITY -> Math.max(log.majority, committed(log));
             case REFUSE -> committed(log);

@@ -10,7 +10,7 @@ final class RolloutBugs {
                     "rollouts: a member that is too small trims records that only it has",
                     24956,
                     "protocol/Retention.java",
-                    "&& membership.isTooSmall(name);",
+                    "&& isTooSmall;",
                     "&& false;"),
             new PlantedBug(
                     "rollouts: members of later stages show the staged values",

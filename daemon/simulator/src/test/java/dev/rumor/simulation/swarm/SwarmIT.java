@@ -15,6 +15,8 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SwarmIT {
 
@@ -60,6 +62,18 @@ class SwarmIT {
                 .containsKeys("failed", "aborted", "superseded", "paused", "resumed", "promoted", "undone");
         assertThat(swarm.rollouts().get("completed"))
                 .isGreaterThan(2 * swarm.rollouts().get("promoted"));
+    }
+
+    /// With `--when-full trim`, at a cluster version at which a member cannot state that it is too small.
+    @ParameterizedTest
+    @ValueSource(longs = {160_208, 1_665_220, 1_839_400, 2_066_607})
+    void aSmallMemberKeepsTheLastCopyOfAWrite(long seed) throws InterruptedException {
+        Swarm swarm = new Swarm(seed, seed + 1, Set.of(Feature.UNSTAGED), TRACES);
+
+        swarm.run(1, () -> false);
+
+        assertThat(swarm.failures().stream().map(swarm::report).toList()).isEmpty();
+        assertThat(swarm.completed()).isOne();
     }
 
     @Test

@@ -73,12 +73,13 @@ record MemberCapacities(
         long heldDerived = 0;
         boolean needsDerived = false;
         int holders = 0;
+        int persistentHolders = 0;
         int ownRank = STATING_MEMBERS;
         for (MemberStatus each : status.members()) {
             Details details = each.member().details();
             if (each.member().origin().equals(status.origin())) {
-                ownRank = holders++;
                 isEphemeral = each.member().isEphemeral();
+                ownRank = isEphemeral ? holders : persistentHolders;
                 continue;
             }
             hasUnloaded |= details.get(Details.TOO_SMALL).equals(UNLOADED);
@@ -93,11 +94,14 @@ record MemberCapacities(
 
             heldMemory = Math.max(heldMemory, number(details, MEMORY));
             heldDerived = Math.max(heldDerived, number(details, DERIVED_MEMORY));
-            hasPersistentHolder |= number(details, MEMORY) > 0 && !each.member().isEphemeral();
+            boolean isPersistent = !each.member().isEphemeral();
             holders += each.member().isActive() ? 1 : 0;
+            persistentHolders += each.member().isActive() && isPersistent ? 1 : 0;
             // Release 0.2 applies every change. A later one can be too small, and cannot state it in this cluster.
-            hasOlderHolder |= each.member().isActive()
+            boolean isOlderHolder = each.member().isActive()
                     && ClusterVersion.supportedBy(each.member().software()).equals(ClusterVersion.V0_2);
+            hasOlderHolder |= isOlderHolder;
+            hasPersistentHolder |= isPersistent && (isOlderHolder || number(details, MEMORY) > 0);
         }
         return new MemberCapacities(
                 heaps(status, ignored),
@@ -105,7 +109,7 @@ record MemberCapacities(
                 hasUnloaded,
                 hasOlderHolder ? UNKNOWN : heldMemory,
                 heldDerived,
-                hasOlderHolder || hasPersistentHolder || isEphemeral && heldMemory > 0,
+                hasPersistentHolder || isEphemeral && (hasOlderHolder || heldMemory > 0),
                 needsDerived,
                 hasTooSmall && ownRank < STATING_MEMBERS);
     }
