@@ -31,6 +31,7 @@ final class DiskHealth {
             "the disk of this node hangs: it has not finished a write for " + HANGING_CHECKS + " s");
 
     private final Context context;
+    private final Directory directory;
     private final Logs logs;
     private final Fetcher fetcher;
     private final Presence presence;
@@ -46,8 +47,9 @@ final class DiskHealth {
     /// Since when this node lacks records, or 0.
     private long behindMillis;
 
-    DiskHealth(Context context, Logs logs, Fetcher fetcher, Presence presence) {
+    DiskHealth(Context context, Directory directory, Logs logs, Fetcher fetcher, Presence presence) {
         this.context = context;
+        this.directory = directory;
         this.logs = logs;
         this.fetcher = fetcher;
         this.presence = presence;
@@ -126,7 +128,17 @@ final class DiskHealth {
             behindMillis = 0;
         }
         presence.setDetail(Details.DISK, fault.label());
+        boolean isStopped = !isWritable() || fault == DiskFault.HANGING;
+        presence.setDetail(Details.LAST_RECORD, isStopped ? Long.toString(lastOwnRecord()) : "");
         presence.setDetail(Details.BEHIND, faultAt == Context.NEVER ? "" : Long.toString(behindMillis));
+    }
+
+    private long lastOwnRecord() {
+        return logs.all().stream()
+                .filter(each -> directory.isOwn(each.origin))
+                .mapToLong(each -> each.stored().number())
+                .max()
+                .orElse(0);
     }
 
     private boolean lacksRecords() {

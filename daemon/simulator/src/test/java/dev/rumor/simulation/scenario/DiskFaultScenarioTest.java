@@ -158,6 +158,30 @@ class DiskFaultScenarioTest {
     }
 
     @Test
+    void aTombstoneRemainsUntilTheOlderWritesOfAFaultyMemberHaveArrived() {
+        KeyCluster cluster = KeyCluster.started(2, KeyCluster.TIGHT);
+        cluster.write(0, KeyCluster.put("a", "1"), KeyCluster.put("b", "1"));
+        cluster.run(10);
+        cluster.simulation.limitBandwidth(cluster.host(1), cluster.host(0), 500_000);
+        for (int k = 0; k < 200; k++) {
+            cluster.host(1).broadcast(1, 100_000);
+            cluster.runMillis(10);
+        }
+        cluster.write(1, KeyCluster.put("a", "older"));
+        cluster.runMillis(100);
+        cluster.host(1).fillDisk();
+        cluster.write(0, Draft.delete("a"));
+
+        cluster.run(25);
+
+        assertThat(detail(cluster.host(0), cluster.host(1), Details.DISK)).isEqualTo("full");
+        assertThat(cluster.map(0).find("a")).as("the tombstone").isNotNull();
+        cluster.host(1).freeDisk();
+        cluster.run(60);
+        cluster.assertAllHave("a", null);
+    }
+
+    @Test
     void aStoreOfKeysThatFailsOrHangsIsAnnounced() {
         KeyCluster cluster = KeyCluster.started(3, KeyCluster.ROOMY);
         cluster.host(1).refuseCommits(Duration.ofSeconds(60));

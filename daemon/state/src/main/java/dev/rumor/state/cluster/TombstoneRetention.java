@@ -2,6 +2,7 @@ package dev.rumor.state.cluster;
 
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.cluster.Details;
+import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Hash;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
@@ -13,6 +14,7 @@ import dev.rumor.state.entry.Rank;
 import dev.rumor.state.entry.RolloutKeys;
 import dev.rumor.state.map.StateMap;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -36,7 +38,7 @@ public record TombstoneRetention(ReplicaContext context, MemoryShortage shortage
     /// About this many members announce their timestamps in one update, see [#mayAnnounce].
     private static final int ANNOUNCERS = 100;
 
-    /// The stored records of a reachable member arrive within this time.
+    /// The entry with which a reachable member ends its disk fault arrives within this time.
     private static final long DELIVERY_MILLIS = 10_000;
 
     /// A node that is alone may not have reached its cluster yet. It needs its tombstones to detect conflicts
@@ -65,7 +67,7 @@ public record TombstoneRetention(ReplicaContext context, MemoryShortage shortage
             return; // the records behind a gap can be older than a tombstone, even if their writer was removed
         }
         boolean hasRoom = usesLessThan(2);
-        Set<Origin> faulty = hasRoom ? new TreeSet<>() : withDiskFault(status);
+        List<Member> faulty = hasRoom ? List.of() : withDiskFault(status);
         Map<Origin, Long> committed = new TreeMap<>();
         // A member that is too small confirms nothing, and needs the room.
         if (shortage.hasRoomFor(1) && faulty.isEmpty()) {
@@ -78,8 +80,12 @@ public record TombstoneRetention(ReplicaContext context, MemoryShortage shortage
                         && !mayBeUndone(tombstone);
         StateMap map = context.map();
         long delivered = context.wallMillis() - DELIVERY_MILLIS << Run.CLOCK_COUNTER_BITS;
+        Set<Origin> complete = faulty.stream()
+                .filter(this::hasAllRecordsOf)
+                .map(Member::origin)
+                .collect(Collectors.toCollection(TreeSet::new));
         ToLongFunction<Origin> announced =
-                origin -> Math.max(map.timestamp(origin), faulty.contains(origin) ? delivered : 0);
+                origin -> Math.max(map.timestamp(origin), complete.contains(origin) ? delivered : 0);
         if (!hasRoom) {
             // The deleted value can still be on its way if its writer is not a member.
             map.removeTombstones(
@@ -90,12 +96,20 @@ public record TombstoneRetention(ReplicaContext context, MemoryShortage shortage
 
     /// These members can neither announce a timestamp nor confirm a deletion, so their tombstones would fill the maps
     /// of all members. They refuse new writes. One that had already begun was not acknowledged, and arrives late.
-    private Set<Origin> withDiskFault(Status status) {
+    private static List<Member> withDiskFault(Status status) {
         return status.members().stream()
                 .filter(each -> each.isReached() && each.member().details().has(Details.DISK))
-                .map(each -> each.member().origin())
-                .filter(origin -> !follower.isBehind(origin))
-                .collect(Collectors.toCollection(TreeSet::new));
+                .map(Status.MemberStatus::member)
+                .toList();
+    }
+
+    private boolean hasAllRecordsOf(Member faulty) {
+        try {
+            long last = Long.parseLong(faulty.details().get(Details.LAST_RECORD));
+            return follower.position(faulty.origin()) >= last && !follower.isBehind(faulty.origin());
+        } catch (NumberFormatException _) {
+            return false; // it states no number while it can still write, and then announces its timestamps itself
+        }
     }
 
     /// A late abort restores a key that its rollout has deleted. Only the tombstone shows that no client has
