@@ -97,7 +97,7 @@ public final class Node implements Links.Listener, Routing.Listener {
         this.announcer = new CommitAnnouncer(context, directory, logs, routes, relay);
         this.waits = new QuorumWaits(context, membership, table, liveness::isAwaited);
         this.receipts = new ReceiptCollector(
-                context, logs, routes, membership, table, receiptSender, announcer, waits, receiptQueries);
+                context, settings, logs, routes, membership, table, receiptSender, announcer, waits, receiptQueries);
         this.statusQueries =
                 new StatusQueries(context, logs, routes, membership, table, checkpoints, liveness::isAwaited);
         this.relayed = new RelayedStatements(logs, relay, receipts, receiptSender, announcer, fetcher);

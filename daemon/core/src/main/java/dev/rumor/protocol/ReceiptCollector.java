@@ -27,6 +27,7 @@ final class ReceiptCollector {
     private static final long COUNT_NANOS = Duration.ofMillis(200).toNanos();
 
     private final Context context;
+    private final boolean allowsGaps;
     private final Logs logs;
     private final Routing routes;
     private final Membership membership;
@@ -49,6 +50,7 @@ final class ReceiptCollector {
 
     ReceiptCollector(
             Context context,
+            Settings settings,
             Logs logs,
             Routing routes,
             Membership membership,
@@ -59,6 +61,7 @@ final class ReceiptCollector {
             ReceiptQueries queries) {
         this.queries = queries;
         this.context = context;
+        this.allowsGaps = settings.retention().whenFull() != Settings.WhenFull.REFUSE;
         this.logs = logs;
         this.routes = routes;
         this.membership = membership;
@@ -324,7 +327,8 @@ final class ReceiptCollector {
 
     /// @param isConfirmed whether members have confirmed a checkpoint since the last time
     private void evaluate(OriginLog log, boolean isConfirmed) {
-        if (membership.hasFaulty()) {
+        // The commit outlives a disk fault, and the recovered member may still lack the records.
+        if (membership.hasFaulty() && (allowsGaps || !membership.hasDiskFault())) {
             evaluateWithoutSmall(log);
         }
         boolean isCurrent = log.committedVersion == membership.activeVersion();

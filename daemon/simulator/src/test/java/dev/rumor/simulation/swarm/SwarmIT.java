@@ -68,6 +68,17 @@ class SwarmIT {
     @ParameterizedTest
     @ValueSource(longs = {160_208, 1_665_220, 1_839_400, 2_066_607})
     void aSmallMemberKeepsTheLastCopyOfAWrite(long seed) throws InterruptedException {
+        assertSucceedsWithRollouts(seed);
+    }
+
+    /// With `--when-full refuse`, while another member is too small.
+    @ParameterizedTest
+    @ValueSource(longs = {3_050_380, 3_152_344, 3_272_280})
+    void aFullLogWaitsForAMemberWhoseDiskHasJustRecovered(long seed) throws InterruptedException {
+        assertSucceedsWithRollouts(seed);
+    }
+
+    private static void assertSucceedsWithRollouts(long seed) throws InterruptedException {
         Swarm swarm = new Swarm(seed, seed + 1, Set.of(Feature.UNSTAGED), TRACES);
 
         swarm.run(1, () -> false);
