@@ -60,6 +60,7 @@ public final class Node implements Links.Listener, Routing.Listener {
     private int membersVersion = -1;
     private int listVersion = -1;
     private long publishedVersion;
+    private boolean isBehind;
     private long alarm = Context.NEVER;
 
     /// Creates a node without security, which believes all peers.
@@ -576,7 +577,11 @@ public final class Node implements Links.Listener, Routing.Listener {
             // All peers need a branch before the records that belong to it. A leaving member waits until all peers
             // know its removal.
             boolean isForAll = entries.stream().anyMatch(each -> each instanceof Branch || each instanceof Removal);
-            List<Link> receivers = isForAll ? List.copyOf(links.all()) : routes.memberLinks();
+            // The entry that moves this node in the tree cannot use the new route, because no other member knows it
+            // yet.
+            boolean hasMoved = isBehind != presence.details().has(Details.BEHIND);
+            isBehind = presence.details().has(Details.BEHIND);
+            List<Link> receivers = isForAll || hasMoved ? List.copyOf(links.all()) : routes.memberLinks();
             context.send(receivers, new Message.Entries(entries, false));
             departures.entriesSent();
         }

@@ -139,6 +139,26 @@ class DiskFaultScenarioTest {
     }
 
     @Test
+    void allMembersOfATreeLearnAtOnceThatOneHasRecovered() {
+        TestCluster cluster = TestCluster.started(smallLogs(12, Settings.WhenFull.MAJORITY, 2));
+        for (SimulatedHost sick : cluster.simulation.hosts()) {
+            cluster.run(60);
+            sick.fillDisk();
+            cluster.run(20);
+            sick.freeDisk();
+            for (int k = 0; k < 300 && !detail(sick, sick, Details.BEHIND).isEmpty(); k++) {
+                cluster.simulation.run(Duration.ofMillis(100));
+            }
+
+            cluster.run(1);
+
+            assertThat(cluster.simulation.hosts())
+                    .as("after the recovery of %s", sick)
+                    .allMatch(host -> detail(host, sick, Details.BEHIND).isEmpty());
+        }
+    }
+
+    @Test
     void tombstonesDoNotFillTheMapsOfTheOthers() {
         KeyCluster cluster = KeyCluster.started(3, KeyCluster.TIGHT);
         cluster.write(0, KeyCluster.put("old", "1"));
