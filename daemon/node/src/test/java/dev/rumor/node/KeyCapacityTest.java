@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -145,17 +146,36 @@ class KeyCapacityTest {
                         && restarted.instances("").size() == 50);
     }
 
+    /// Returns two large members, and a durable one that is too small for the three keys of the cluster.
+    private List<Rumor> outgrowDurableMember(boolean areOthersEphemeral) throws IOException {
+        Map<String, String> log = Map.of("retain-bytes", "2MiB", "retain-hard", "16MiB", "ignore-capacity-of", "small");
+        Function<String, Map<String, String>> storage = name -> areOthersEphemeral
+                ? new HashMap<>()
+                : durable("data-dir", directory.resolve(name).toString());
+        Map<String, String> large = storage.apply("large");
+        large.putAll(log);
+        String seed = TestNodes.address(nodes.start("large", large));
+        Map<String, String> other = storage.apply("other");
+        other.put("seeds", seed);
+        nodes.start("other", other);
+        Map<String, String> small =
+                durable("data-dir", directory.resolve("small").toString(), "seeds", seed, "key-capacity", "1MiB");
+        small.putAll(log);
+        nodes.start("small", small);
+        List<Rumor> members = List.copyOf(nodes.all());
+        await().until(() -> members.stream()
+                .allMatch(each ->
+                        TestNodes.seesCompleteCluster(each, 3) && each.health().synchronised()));
+        set(members.getFirst(), "k", 3);
+        await().until(() -> keys(members.getLast()).problem().contains("too small"));
+        return members;
+    }
+
     @Test
     void aSmallMemberConfirmsNothingAndKeepsItsLogSmall() throws IOException {
-        Map<String, String> log = Map.of("retain-bytes", "2MiB", "retain-hard", "16MiB", "ignore-capacity-of", "small");
-        Rumor large = nodes.start("large", log);
-        nodes.start("other", large);
-        Map<String, String> settings = durable("seeds", TestNodes.address(large), "key-capacity", "1MiB");
-        settings.putAll(log);
-        Rumor small = nodes.start("small", settings);
-        await().until(() -> nodes.all().stream().allMatch(each -> TestNodes.seesCompleteCluster(each, 3)));
-        set(large, "k", 3);
-        await().until(() -> keys(small).problem().contains("too small"));
+        List<Rumor> members = outgrowDurableMember(false);
+        Rumor large = members.getFirst();
+        Rumor small = members.getLast();
         List<KeyChange> change = List.of(KeyChange.set("k0", new byte[1]));
         assertThat(large.write(change, Wait.all(Duration.ofMillis(300))).join().missing())
                 .contains("small");
@@ -164,6 +184,31 @@ class KeyCapacityTest {
         await().until(() -> small.status().logs().stream().anyMatch(each -> each.begin() > 0)
                 && small.status().bytes() < 16 * MIB);
         assertThat(keys(small).memory()).isLessThanOrEqualTo(2 * MIB);
+    }
+
+    @Test
+    void aSmallMemberKeepsTheKeysThatOnlyEphemeralMembersHaveApplied() throws IOException {
+        List<Rumor> members = outgrowDurableMember(true);
+        Rumor large = members.getFirst();
+        Rumor small = members.getLast();
+        for (int k = 0; k < 30; k++) {
+            large.set("more" + k, new byte[1_000_000]).join();
+            long written = stored(large, "large");
+            await().pollInterval(Duration.ofMillis(10)).until(() -> stored(small, "large") >= written);
+        }
+        assertThat(small.status().bytes()).isGreaterThan(30_000_000);
+
+        members.forEach(Rumor::close);
+        Rumor enlarged = nodes.start(
+                "small", durable("data-dir", directory.resolve("small").toString()));
+        await().ignoreExceptions().until(() -> enlarged.list("").size() == 33);
+    }
+
+    private static long stored(Rumor node, String writer) {
+        return node.status().logs().stream()
+                .filter(each -> each.origin().startsWith(writer + "~"))
+                .mapToLong(each -> each.stored())
+                .sum();
     }
 
     @Test
