@@ -100,7 +100,7 @@ public final class Replica {
         contact = new Contact(context, commits, notes, clock, members, returning);
         shortage = new MemoryShortage(
                 context, follower, commits, records.limits(), saved.map().unloadedMemory());
-        tombstones = new TombstoneRetention(context, shortage, follower);
+        tombstones = new TombstoneRetention(context, shortage, follower, records);
         catchUp = new CatchUp(context, follower, commits, contact, shortage);
         rollouts = new RolloutEngine(context, gates, records, clock, commits, saved.notes());
     }
@@ -363,6 +363,8 @@ public final class Replica {
             // The source of a copy may not know the branch yet, and its numbers then refer to the other continuation.
             catchUp.copier().cancel();
             publish(map.branchFound(branch), false);
+        } else if (entry instanceof Member member) {
+            tombstones.stateUnwrittenKeys(member);
         }
         updateSoon();
     }
@@ -445,6 +447,7 @@ public final class Replica {
             records.repeatUnlessWriting(Retirement.nextWrites(map, status, expired));
         }
         shortage.update(status, hasAllKeys);
+        status.members().forEach(each -> tombstones.stateUnwrittenKeys(each.member()));
         if (phase().isTooSmall()) {
             makeRoom(own);
         } else if (context.may(Action.MAINTAIN) && !tombstones.keepsAll(status)) {

@@ -15,6 +15,7 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// One member has a full or hanging disk.
 @NullMarked
@@ -199,6 +200,34 @@ class DiskFaultScenarioTest {
         cluster.host(1).freeDisk();
         cluster.run(60);
         cluster.assertAllHave("a", null);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"full", "hanging"})
+    void onlyTheTombstonesOfUnfinishedWritesWaitForAFaultyMember(String fault) {
+        KeyCluster cluster = KeyCluster.started(2, KeyCluster.TIGHT);
+        cluster.write(0, KeyCluster.put("a", "1"), KeyCluster.put("b", "1"));
+        cluster.run(10);
+        SimulatedHost sick = cluster.host(1);
+        sick.setSyncDelay(Delay.constant(fault.equals("full") ? Duration.ofMillis(50) : Duration.ofDays(1)));
+        cluster.write(1, KeyCluster.put("a", "older"));
+        cluster.runMillis(10);
+        if (fault.equals("full")) {
+            sick.fillDisk();
+        }
+        cluster.runMillis(100);
+        cluster.write(0, Draft.delete("a"), Draft.delete("b"));
+
+        cluster.run(60);
+
+        assertThat(detail(cluster.host(0), sick, Details.DISK)).isEqualTo(fault);
+        assertThat(cluster.map(0).find("b")).as("the other tombstone").isNull();
+        assertThat(cluster.map(0).find("a")).as("the tombstone").isNotNull();
+        sick.setSyncDelay(Delay.NONE);
+        sick.freeDisk();
+        cluster.run(60);
+        cluster.assertAllHave("a", null);
+        assertThat(detail(cluster.host(0), sick, "unwritten-keys")).isEmpty();
     }
 
     @Test

@@ -86,6 +86,14 @@ public final class OwnRecords {
         return writes.isWriting(key);
     }
 
+    /// The keys of all records that the map has not applied yet.
+    public List<String> writingKeys() {
+        return unapplied.values().stream()
+                .flatMap(record -> record.changes().stream())
+                .map(change -> change.key())
+                .toList();
+    }
+
     /// The record was not written to the log.
     public void rejected(StateRecord record) {
         if (unapplied.remove(record.timestamp()) != null) {

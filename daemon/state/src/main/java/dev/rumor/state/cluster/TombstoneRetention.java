@@ -1,5 +1,6 @@
 package dev.rumor.state.cluster;
 
+import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.cluster.Member;
@@ -7,6 +8,7 @@ import dev.rumor.protocol.log.Hash;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.state.apply.LogFollower;
+import dev.rumor.state.apply.OwnRecords;
 import dev.rumor.state.apply.ReplicaContext;
 import dev.rumor.state.entry.Entries;
 import dev.rumor.state.entry.KeyEntry;
@@ -26,7 +28,8 @@ import org.jspecify.annotations.NullMarked;
 
 /// Decides which tombstones remain although no member can send an older write any more.
 @NullMarked
-public record TombstoneRetention(ReplicaContext context, MemoryShortage shortage, LogFollower follower) {
+public record TombstoneRetention(
+        ReplicaContext context, MemoryShortage shortage, LogFollower follower, OwnRecords records) {
 
     /// The newest tombstones remain while there is room, because a removed member, a backup or a copy of a
     /// directory can bring an older write at any time.
@@ -75,9 +78,13 @@ public record TombstoneRetention(ReplicaContext context, MemoryShortage shortage
                     .filter(log -> log.committed() < follower.available(log.origin()))
                     .forEach(log -> committed.put(log.origin(), log.committed()));
         }
+        List<Predicate<String>> unwritten = faulty.stream()
+                .map(each -> UnwrittenKeys.decode(each.details().get(UnwrittenKeys.DETAIL)))
+                .toList();
         Predicate<KeyEntry> isRemovable =
                 tombstone -> tombstone.id().number() <= committed.getOrDefault(tombstone.writer(), Long.MAX_VALUE)
-                        && !mayBeUndone(tombstone);
+                        && !mayBeUndone(tombstone)
+                        && unwritten.stream().noneMatch(keys -> keys.test(tombstone.key()));
         StateMap map = context.map();
         long delivered = context.wallMillis() - DELIVERY_MILLIS << Run.CLOCK_COUNTER_BITS;
         Set<Origin> complete = faulty.stream()
@@ -95,12 +102,25 @@ public record TombstoneRetention(ReplicaContext context, MemoryShortage shortage
     }
 
     /// These members can neither announce a timestamp nor confirm a deletion, so their tombstones would fill the maps
-    /// of all members. They refuse new writes. One that had already begun was not acknowledged, and arrives late.
+    /// of all members. They refuse new writes. One that had already begun arrives late, see [UnwrittenKeys].
     private static List<Member> withDiskFault(Status status) {
         return status.members().stream()
                 .filter(each -> each.isReached() && each.member().details().has(Details.DISK))
                 .map(Status.MemberStatus::member)
                 .toList();
+    }
+
+    /// Lets the other members keep the tombstones that the unfinished writes of this node need.
+    ///
+    /// @param member any entry of the member list; only that of this node has an effect
+    public void stateUnwrittenKeys(Member member) {
+        if (!member.origin().equals(records.origin())) {
+            return;
+        }
+        String keys = member.details().has(Details.LAST_RECORD) ? UnwrittenKeys.encode(records.writingKeys()) : "";
+        if (!keys.equals(member.details().get(UnwrittenKeys.DETAIL))) {
+            context.post(new Event.DetailChanged(UnwrittenKeys.DETAIL, keys));
+        }
     }
 
     private boolean hasAllRecordsOf(Member faulty) {
