@@ -41,6 +41,11 @@ final class Membership implements Roster {
     /// compared for a long time.
     private static final long MAX_AHEAD_MILLIS = 10_000;
 
+    /// A change that is further ahead when it arrives does not become recent later either. Members that have seen
+    /// different versions of a quickly changing entry would have different hashes until the clock passes the last
+    /// one. The few changes at a start stay below this limit, so all members treat them in the same way.
+    private static final long MAX_NOTED_AHEAD_MILLIS = 3 * MAX_AHEAD_MILLIS;
+
     /// Entries of other members are collected for this time before they are forwarded.
     private static final long FORWARD_NANOS = Duration.ofMillis(100).toNanos();
 
@@ -179,7 +184,9 @@ final class Membership implements Roster {
         if (recent.size() > MAX_RECENT) {
             recent.remove();
         }
-        hashDifferences.merge(millis / PERIOD_MILLIS, hash - before, Long::sum);
+        if (millis <= context.wallMillis() + MAX_NOTED_AHEAD_MILLIS) {
+            hashDifferences.merge(millis / PERIOD_MILLIS, hash - before, Long::sum);
+        }
         if (hashDifferences.size() > MAX_RECENT) {
             hashDifferences.remove(hashDifferences.keySet().iterator().next());
         }

@@ -6,6 +6,7 @@ import dev.rumor.protocol.Effect;
 import dev.rumor.protocol.Quorum;
 import dev.rumor.protocol.Settings;
 import dev.rumor.protocol.cluster.Details;
+import dev.rumor.protocol.message.Message;
 import dev.rumor.simulation.SimulatedHost;
 import dev.rumor.simulation.SimulationOptions;
 import dev.rumor.simulation.time.Delay;
@@ -228,6 +229,27 @@ class DiskFaultScenarioTest {
         cluster.run(60);
         cluster.assertAllHave("a", null);
         assertThat(detail(cluster.host(0), sick, "unwritten-keys")).isEmpty();
+    }
+
+    /// Each change moves the version of the entry further ahead of the clock, and the other member sees only the last.
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void theMemberListsAreEqualAfterAFaultHasComeAndGoneOften(int number) {
+        TestCluster cluster = TestCluster.started(SimulationOptions.of(2, 1));
+        cluster.run(10);
+        SimulatedHost sick = cluster.host(number);
+        cluster.host(1 - number).kill();
+        for (int k = 0; k < 40; k++) {
+            sick.fillDisk();
+            cluster.simulation.run(Duration.ofNanos(100_000));
+            sick.freeDisk();
+            cluster.simulation.run(Duration.ofMillis(200));
+        }
+        cluster.host(1 - number).start();
+        cluster.run(60);
+
+        assertThat(sick.status().members()).anyMatch(each -> each.member().version() > sick.wallMillis() + 120_000);
+        assertThat(cluster.sentWithin(120)).doesNotHaveAnyElementsOfTypes(Message.Entries.class);
     }
 
     @Test
