@@ -20,7 +20,7 @@ final class RolloutBugs {
                     "targets.get(k).stage() <= stage + 1;"),
             new PlantedBug(
                     "rollouts: a stage begins while members of the previous one are soaking",
-                    3,
+                    1,
                     "state/rollout/RolloutTally.java",
                     "&& hosts(HostPhase.SOAKING).isEmpty() && !isTooSilent()",
                     "&& !hosts(HostPhase.HEALTHY).isEmpty() && !isTooSilent()"),
