@@ -1,7 +1,9 @@
 package dev.rumor.state.rollout;
 
 import dev.rumor.protocol.cluster.Member;
+import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 import org.jspecify.annotations.NullMarked;
 
 /// What the rollouts ask their node. No call has an effect. The defaults describe a node without gates.
@@ -13,7 +15,37 @@ public interface RolloutHost {
     /// @param name unique on this member, also after a restart, such as `check web`
     /// @param isCommand a command always counts. A check counts only if it was passing before the stage began
     /// @param detail why the gate fails
-    record Gate(String name, boolean isCommand, Verdict verdict, String detail) {}
+    /// @param keys the keys of the rollout that a command applies
+    /// @param service the service of a check; empty for a check of the member itself
+    /// @param period the interval or the TTL of a check
+    record Gate(
+            String name,
+            boolean isCommand,
+            Verdict verdict,
+            String detail,
+            List<String> keys,
+            String service,
+            Duration period) {
+        public Gate(String name, boolean isCommand, Verdict verdict, String detail) {
+            this(name, isCommand, verdict, detail, List.of(), "", Duration.ZERO);
+        }
+
+        public static Gate command(String name, Verdict verdict, String detail, List<String> keys) {
+            return new Gate(name, true, verdict, detail, keys, "", Duration.ZERO);
+        }
+
+        public static Gate check(String name, Verdict verdict, String detail, String service, Duration period) {
+            return new Gate(name, false, verdict, detail, List.of(), service, period);
+        }
+    }
+
+    /// What the catalogue says about some services of one member.
+    ///
+    /// @param passing the number of passing checks
+    /// @param isInMaintenance whether the member, or each of these instances, is in maintenance
+    record Checks(boolean hasInstance, int passing, int failing, boolean isInMaintenance) {
+        public static final Checks NONE = new Checks(false, 0, 0, false);
+    }
 
     enum Verdict {
         PASSING,
@@ -33,6 +65,18 @@ public interface RolloutHost {
     /// Whether this member is known to have a gate for these keys. Only the start of a rollout asks.
     default boolean hasGates(Member member, List<String> keys) {
         return false;
+    }
+
+    /// Only the start of a rollout asks.
+    ///
+    /// @param services empty for all services, and the checks of the member itself
+    default Checks checks(Member member, List<String> services) {
+        return Checks.NONE;
+    }
+
+    /// When a program on this member has first received the staged value of this key.
+    default OptionalLong receivedNanos(String key) {
+        return OptionalLong.empty();
     }
 
     /// @param tag the text after `tag:` in a stage

@@ -7,9 +7,12 @@ import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.Lifetime;
 import dev.rumor.state.entry.RolloutKeys;
+import dev.rumor.state.rollout.RolloutProgress.Coverage;
 import dev.rumor.state.rollout.RolloutProgress.HostPhase;
 import dev.rumor.state.rollout.RolloutProgress.HostProgress;
+import dev.rumor.state.rollout.RolloutProgress.Outlook;
 import dev.rumor.state.rollout.RolloutProgress.Phase;
+import dev.rumor.state.rollout.RolloutProgress.Role;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +56,7 @@ final class RolloutTally {
             } else if (report != null && phase == HostPhase.HEALTHY) {
                 reason = report.reason();
             }
-            hosts.add(new HostProgress(origin, target.stage(), target.hasGates(), phase, reason));
+            hosts.add(new HostProgress(origin, target.stage(), target.hasGates(), phase, reason, Role.MEMBER));
         }
     }
 
@@ -150,6 +153,10 @@ final class RolloutTally {
                 rollout.definition.soak(),
                 rollout.tolerated(),
                 rollout.advancer(),
-                endEntry == null ? 0 : endEntry.wallMillis());
+                endEntry == null ? 0 : endEntry.wallMillis(),
+                rollout.keys.stream().map(key -> Coverage.UNKNOWN).toList(),
+                List.of(),
+                null,
+                Outlook.ENDED);
     }
 }

@@ -18,6 +18,7 @@ import dev.rumor.state.rollout.RolloutHost.Verdict;
 import dev.rumor.state.rollout.RolloutProgress.HostPhase;
 import dev.rumor.state.rollout.RolloutProgress.HostProgress;
 import dev.rumor.state.rollout.RolloutProgress.Phase;
+import dev.rumor.state.rollout.RolloutProgress.Role;
 import dev.rumor.state.store.RowStore;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -97,8 +98,8 @@ class RolloutEngineTest {
         start("tag:b,2");
         assertThat(status(canary).hosts())
                 .containsExactly(
-                        new HostProgress(second.origin, 0, false, HostPhase.SOAKING, ""),
-                        new HostProgress(third.origin, 1, true, HostPhase.WAITING, ""));
+                        new HostProgress(second.origin, 0, false, HostPhase.SOAKING, "", Role.MEMBER),
+                        new HostProgress(third.origin, 1, true, HostPhase.WAITING, "", Role.MEMBER));
     }
 
     @Test

@@ -1,0 +1,25 @@
+package dev.rumor.state.usage;
+
+import org.jspecify.annotations.NullMarked;
+
+/// The strongest use of one key on one member. A later constant shows a new value sooner. The order is part of the
+/// protocol.
+
+@NullMarked
+public enum Use {
+    NONE,
+    /// The table of the member is incomplete, and lacks the key.
+    UNKNOWN,
+    /// A program has read the key in the last 30 days.
+    READ,
+    /// A program reads the key repeatedly, and has done so in the last minutes.
+    POLL,
+    /// A watcher or a blocked query covers the key.
+    WATCH,
+    /// A watcher runs a command for each change of the key.
+    COMMAND;
+
+    public boolean isUser() {
+        return this != NONE && this != UNKNOWN;
+    }
+}
