@@ -4,8 +4,13 @@ package dev.rumor.api;
 ///
 /// @param user the name of the user; may be empty. The name of a token or certificate replaces it. A long name is cut
 /// @param message the reason for the write, at most [#MAX_MESSAGE_BYTES]; may be empty
-public record WriteNote(String user, String message) {
+/// @param isRestore whether the values come from a backup. The restore of an admin is exempt from [Schemas]
+public record WriteNote(String user, String message, boolean isRestore) {
 
     public static final WriteNote NONE = new WriteNote("", "");
     public static final int MAX_MESSAGE_BYTES = 1_024;
+
+    public WriteNote(String user, String message) {
+        this(user, message, false);
+    }
 }
