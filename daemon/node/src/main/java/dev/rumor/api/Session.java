@@ -6,6 +6,7 @@ import dev.rumor.client.DoctorReport;
 import dev.rumor.client.Health;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
+import dev.rumor.client.KeyUsage;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.Member;
 import dev.rumor.client.MemberDiagnosis;
@@ -116,6 +117,27 @@ public interface Session {
 
     /// Fails with [dev.rumor.client.ErrorCode#NOT_KNOWN] if the node does not know which members have the record.
     CompletableFuture<Receipts> receipts(RecordId id);
+
+    // --- the users of keys
+
+    /// A session of the same client with the name that it states, such as a user or a `User-Agent`. The name counts
+    /// only without credentials, and the node shortens it. It may be empty.
+    Session named(String stated);
+
+    /// A session of the same client whose reads and watchers do not make it a user of the keys. This also applies to a
+    /// [#stable] session.
+    Session inspecting();
+
+    /// Asks all members which of their clients use a key or a prefix. Needs the right to get the key or to watch the
+    /// prefix. This takes a few seconds if a member is silent.
+    CompletableFuture<KeyUsage> usage(String key, boolean isPrefix);
+
+    /// Makes the command of a watcher a gate of this member, for the keys with this prefix that the client may get.
+    /// Needs the right to watch the prefix. The future is complete when this method returns.
+    ///
+    /// @param program describes the command in the reason of a failure
+    /// @param sharesOutput whether each client that may get the whole prefix sees the output, and not only admins
+    CompletableFuture<WatcherGate> openGate(String prefix, String program, boolean sharesOutput);
 
     // --- rollouts
 

@@ -13,8 +13,8 @@ import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Change;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.KeyEntry;
-import dev.rumor.state.entry.KeyUsage;
 import dev.rumor.state.entry.Lifetime;
+import dev.rumor.state.entry.MapUsage;
 import dev.rumor.state.entry.Preparation;
 import dev.rumor.state.entry.StateEvent;
 import dev.rumor.state.entry.StateRecordId;
@@ -75,7 +75,7 @@ public final class KeyMapper {
         return new KeyEvent.Conflict(value(event.lost()), value(event.winner()));
     }
 
-    public static Health.Keys usage(KeyUsage usage, String ownName, boolean isEphemeral, Optional<String> refusal) {
+    public static Health.Keys usage(MapUsage usage, String ownName, boolean isEphemeral, Optional<String> refusal) {
         return new Health.Keys(
                 usage.keys(),
                 usage.limits().maxKeys(),

@@ -1,7 +1,7 @@
 package dev.rumor.host;
 
 import dev.rumor.client.text.Quantity;
-import dev.rumor.state.entry.KeyUsage;
+import dev.rumor.state.entry.MapUsage;
 import org.jspecify.annotations.NullMarked;
 
 /// The part of a heap that keys can use.
@@ -38,7 +38,7 @@ public final class KeyMemory {
     }
 
     /// Returns an empty string if the node can hold the keys.
-    public static String describeProblem(KeyUsage usage, boolean isEphemeral) {
+    public static String describeProblem(MapUsage usage, boolean isEphemeral) {
         if (!usage.isTooSmall()) {
             return "";
         }

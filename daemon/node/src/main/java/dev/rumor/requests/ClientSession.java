@@ -5,16 +5,20 @@ import dev.rumor.api.Batches;
 import dev.rumor.api.EncodedBroadcast;
 import dev.rumor.api.History;
 import dev.rumor.api.KeyView;
+import dev.rumor.api.NodeException;
 import dev.rumor.api.Principal;
 import dev.rumor.api.Rollouts;
 import dev.rumor.api.Services;
 import dev.rumor.api.Session;
+import dev.rumor.api.WatcherGate;
 import dev.rumor.api.WriteNote;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.AttributedValue;
 import dev.rumor.client.DoctorReport;
+import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
+import dev.rumor.client.KeyUsage;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.MemberDiagnosis;
 import dev.rumor.client.ReadOptions;
@@ -182,6 +186,29 @@ sealed class ClientSession implements Session permits ApplicationSession {
     @Override
     public CompletableFuture<Receipts> receipts(RecordId id) {
         return query(answer -> records.receipts(id, answer, keys), maxWait);
+    }
+
+    @Override
+    public Session named(String stated) {
+        return this;
+    }
+
+    @Override
+    public Session inspecting() {
+        return this;
+    }
+
+    @Override
+    public CompletableFuture<KeyUsage> usage(String key, boolean isPrefix) {
+        return CompletableFuture.failedFuture(new NodeException(ErrorCode.NOT_KNOWN, "the node has noted no reads"));
+    }
+
+    @Override
+    public CompletableFuture<WatcherGate> openGate(String prefix, String program, boolean sharesOutput) {
+        return start(answer -> {
+            Checks.allow(keys.client().rights().watchDenial(prefix));
+            answer.succeeded((WatcherGate) parts.rollouts().openGate(prefix, program, keys.client()));
+        });
     }
 
     @Override

@@ -1,8 +1,11 @@
 package dev.rumor.rollouts;
 
+import dev.rumor.api.Batches;
 import dev.rumor.api.NodeException;
 import dev.rumor.api.Rollouts;
+import dev.rumor.api.WatcherGate;
 import dev.rumor.client.ErrorCode;
+import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.client.security.Rights;
 import dev.rumor.state.map.StagedValues;
 import dev.rumor.state.rollout.RolloutHost.Gate;
@@ -103,7 +106,7 @@ final class CommandGates {
         return new String(kept, 0, kept.length);
     }
 
-    private final class Command implements Rollouts.Gate {
+    private final class Command implements Rollouts.Gate, WatcherGate {
 
         private final String prefix;
         private final String name;
@@ -134,6 +137,16 @@ final class CommandGates {
                 return new Gate(name, true, Verdict.FAILING, "its watcher has ended");
             }
             return new Gate(name, true, !isClosed && applied.contains(mark) ? Verdict.PASSING : Verdict.PENDING, "");
+        }
+
+        @Override
+        public Batches<KeyBatch> follow(Batches<KeyBatch> batches) {
+            return batches;
+        }
+
+        @Override
+        public void failed(String cursor, String reason, String output) {
+            failed(cursor, reason);
         }
 
         @Override

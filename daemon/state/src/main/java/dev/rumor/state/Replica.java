@@ -32,8 +32,8 @@ import dev.rumor.state.cluster.ReturningValues;
 import dev.rumor.state.cluster.TombstoneRetention;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Draft;
-import dev.rumor.state.entry.KeyUsage;
 import dev.rumor.state.entry.LoggedRecord;
+import dev.rumor.state.entry.MapUsage;
 import dev.rumor.state.entry.Preparation;
 import dev.rumor.state.entry.RolloutKeys;
 import dev.rumor.state.entry.StateEvent;
@@ -137,7 +137,7 @@ public final class Replica {
         return records.limits();
     }
 
-    public KeyUsage usage() {
+    public MapUsage usage() {
         return shortage.usage();
     }
 

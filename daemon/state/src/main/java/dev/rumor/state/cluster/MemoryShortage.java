@@ -10,8 +10,8 @@ import dev.rumor.state.apply.Phase;
 import dev.rumor.state.apply.ReplicaContext;
 import dev.rumor.state.apply.WriteLimits;
 import dev.rumor.state.entry.Entries;
-import dev.rumor.state.entry.KeyUsage;
 import dev.rumor.state.entry.Limits;
+import dev.rumor.state.entry.MapUsage;
 import dev.rumor.state.entry.StateRecord;
 import java.time.Duration;
 import java.util.List;
@@ -112,10 +112,10 @@ public final class MemoryShortage {
                 && context.map().entries().memory() < writeLimits.smallest().getKey() / factor;
     }
 
-    public KeyUsage usage() {
+    public MapUsage usage() {
         Entries entries = context.map().entries();
         Map.Entry<Long, String> smallest = writeLimits.smallest();
-        return new KeyUsage(
+        return new MapUsage(
                 limits.withDerived(entries.derivedMemory()),
                 entries.keys(),
                 entries.cost(),

@@ -11,7 +11,7 @@ import org.jspecify.annotations.NullMarked;
 /// @param limitedBy the member that has this capacity; empty for this node
 /// @param neededMemory 0 if this node can hold the keys of its cluster. Otherwise they need at least this memory
 @NullMarked
-public record KeyUsage(
+public record MapUsage(
         Limits limits, int keys, long bytes, long memory, long capacity, String limitedBy, long neededMemory) {
 
     public boolean isTooSmall() {
