@@ -2,8 +2,8 @@ package dev.rumor;
 
 import ch.qos.logback.classic.Level;
 import dev.rumor.client.Address;
-import dev.rumor.client.cli.ExitCode;
-import dev.rumor.client.cli.Stdio;
+import dev.rumor.client.cli.common.ExitCode;
+import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.consul.ConsulSettings;
 import dev.rumor.host.KeyMemory;
 import dev.rumor.http.api.HttpSettings;

@@ -2,7 +2,7 @@ package dev.rumor;
 
 import dev.rumor.bench.KeyServer;
 import dev.rumor.bench.LoadConnection;
-import dev.rumor.client.cli.Stdio;
+import dev.rumor.client.cli.common.Stdio;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

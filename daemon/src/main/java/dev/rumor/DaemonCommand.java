@@ -1,6 +1,6 @@
 package dev.rumor;
 
-import dev.rumor.client.cli.Stdio;
+import dev.rumor.client.cli.common.Stdio;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;

@@ -2,9 +2,9 @@ package dev.rumor;
 
 import ch.qos.logback.classic.Level;
 import dev.rumor.client.Address;
-import dev.rumor.client.cli.ExitCode;
-import dev.rumor.client.cli.Hangup;
-import dev.rumor.client.cli.Stdio;
+import dev.rumor.client.cli.common.ExitCode;
+import dev.rumor.client.cli.common.Hangup;
+import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.host.NodeObserver;
 import dev.rumor.http.api.HttpSettings;
 import dev.rumor.node.Config;

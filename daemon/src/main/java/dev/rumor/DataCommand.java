@@ -1,8 +1,8 @@
 package dev.rumor;
 
 import ch.qos.logback.classic.Level;
-import dev.rumor.client.cli.ExitCode;
-import dev.rumor.client.cli.Stdio;
+import dev.rumor.client.cli.common.ExitCode;
+import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.text.TerminalText;
 import dev.rumor.node.Config;

@@ -1,8 +1,8 @@
 package dev.rumor;
 
 import dev.rumor.client.RumorException;
-import dev.rumor.client.cli.ExitCode;
-import dev.rumor.client.cli.Stdio;
+import dev.rumor.client.cli.common.ExitCode;
+import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.maelstrom.MaelstromHost;
 import dev.rumor.maelstrom.MaelstromProcess;
 import dev.rumor.maelstrom.Workload;

@@ -2,9 +2,9 @@ package dev.rumor;
 
 import dev.rumor.backup.BackupFiles;
 import dev.rumor.client.cli.ClientCommands;
-import dev.rumor.client.cli.CommandLineSetup;
 import dev.rumor.client.cli.RestoreCommand;
-import dev.rumor.client.cli.Stdio;
+import dev.rumor.client.cli.common.CommandLineSetup;
+import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.node.Version;
 import java.util.LinkedHashMap;
 import java.util.Map;

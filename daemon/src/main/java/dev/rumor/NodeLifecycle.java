@@ -1,6 +1,6 @@
 package dev.rumor;
 
-import dev.rumor.client.cli.ExitCode;
+import dev.rumor.client.cli.common.ExitCode;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;

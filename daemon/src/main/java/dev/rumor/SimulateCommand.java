@@ -1,8 +1,8 @@
 package dev.rumor;
 
 import dev.rumor.client.RolloutStage;
-import dev.rumor.client.cli.ExitCode;
-import dev.rumor.client.cli.Stdio;
+import dev.rumor.client.cli.common.ExitCode;
+import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.node.NodeSettings;
 import dev.rumor.protocol.Quorum;

@@ -2,7 +2,7 @@ package dev.rumor;
 
 import ch.qos.logback.classic.Level;
 import dev.rumor.client.cli.ClientCommands;
-import dev.rumor.client.cli.Stdio;
+import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.security.ClusterSecrets;
 import dev.rumor.client.security.Token;
 import dev.rumor.host.NodeObserver;

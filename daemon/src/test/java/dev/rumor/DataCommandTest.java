@@ -10,7 +10,7 @@ import ch.qos.logback.core.joran.spi.JoranException;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
-import dev.rumor.client.cli.Stdio;
+import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
 import dev.rumor.node.TestTimeout;

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.RolloutPlan;
-import dev.rumor.client.cli.Stdio;
+import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.text.Timestamps;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;

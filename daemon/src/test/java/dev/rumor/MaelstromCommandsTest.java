@@ -3,7 +3,7 @@ package dev.rumor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import dev.rumor.client.cli.Stdio;
+import dev.rumor.client.cli.common.Stdio;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

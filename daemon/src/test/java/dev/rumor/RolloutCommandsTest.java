@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.rumor.client.Address;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.RumorClient;
-import dev.rumor.client.cli.Stdio;
+import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;
 import dev.rumor.node.TestTimeout;

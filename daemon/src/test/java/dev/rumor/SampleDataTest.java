@@ -10,7 +10,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rumor.client.Member;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.Wait;
-import dev.rumor.client.cli.Stdio;
+import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.http.api.HttpTestClient;
 import dev.rumor.node.Rumor;
 import dev.rumor.node.TestNodes;

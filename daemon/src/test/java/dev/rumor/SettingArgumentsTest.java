@@ -2,7 +2,7 @@ package dev.rumor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rumor.client.cli.Stdio;
+import dev.rumor.client.cli.common.Stdio;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.Map;

@@ -3,7 +3,7 @@ package dev.rumor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import dev.rumor.client.cli.Stdio;
+import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.deploy.Checkout;
 import dev.rumor.node.NodeSettings;
 import dev.rumor.settings.ConfigSources;

@@ -2,8 +2,8 @@ package dev.rumor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rumor.client.cli.CommandLineSetup;
-import dev.rumor.client.cli.Stdio;
+import dev.rumor.client.cli.common.CommandLineSetup;
+import dev.rumor.client.cli.common.Stdio;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package dev.rumor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.acceptance.Browser;
-import dev.rumor.client.cli.Stdio;
+import dev.rumor.client.cli.common.Stdio;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package dev.rumor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.client.cli.ClientCommands;
-import dev.rumor.client.cli.CommandLineSetup;
-import dev.rumor.client.cli.Stdio;
+import dev.rumor.client.cli.common.CommandLineSetup;
+import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.node.Rumor;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -1,8 +1,8 @@
 package dev.rumor.bench;
 
 import dev.rumor.bench.Benchmark.Round;
-import dev.rumor.client.cli.Output;
-import dev.rumor.client.cli.Table;
+import dev.rumor.client.cli.common.Output;
+import dev.rumor.client.cli.common.Table;
 import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.text.Quantity;
 import java.nio.file.Path;

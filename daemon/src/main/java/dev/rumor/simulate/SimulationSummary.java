@@ -1,7 +1,7 @@
 package dev.rumor.simulate;
 
-import dev.rumor.client.cli.Output;
-import dev.rumor.client.cli.Table;
+import dev.rumor.client.cli.common.Output;
+import dev.rumor.client.cli.common.Table;
 import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.compat.program.Release01Program;

@@ -3,7 +3,7 @@ package dev.rumor.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.bench.Benchmark.Round;
-import dev.rumor.client.cli.Stdio;
+import dev.rumor.client.cli.common.Stdio;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;

@@ -1,5 +1,8 @@
 package dev.rumor.client.cli;
 
+import dev.rumor.client.cli.common.Stdio;
+import dev.rumor.client.cli.deploy.RolloutCommand;
+import dev.rumor.client.cli.watch.WatchCommand;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Supplier;

@@ -1,5 +1,7 @@
 package dev.rumor.client.cli;
 
+import dev.rumor.client.cli.common.CommandLineSetup;
+import dev.rumor.client.cli.common.Stdio;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 

@@ -2,6 +2,8 @@ package dev.rumor.client.cli;
 
 import dev.rumor.client.Member;
 import dev.rumor.client.MemberDiagnosis;
+import dev.rumor.client.cli.common.Output;
+import dev.rumor.client.cli.common.Table;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.client.text.Timestamps;
 import org.jspecify.annotations.NullMarked;

@@ -3,6 +3,7 @@ package dev.rumor.client.cli;
 import dev.rumor.client.Health;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
+import dev.rumor.client.cli.common.Stdio;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 

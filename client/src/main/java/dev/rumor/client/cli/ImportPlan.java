@@ -4,6 +4,8 @@ import dev.rumor.client.AttributedValue;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.RumorException;
+import dev.rumor.client.cli.formats.InputKey;
+import dev.rumor.client.cli.formats.KeyDiff;
 import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.text.Quantity;
 import java.util.ArrayList;

@@ -1,6 +1,9 @@
 package dev.rumor.client.cli;
 
 import dev.rumor.client.RumorException;
+import dev.rumor.client.cli.common.CommandBuilder;
+import dev.rumor.client.cli.common.ExitCode;
+import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.security.ClusterSecrets;
 import dev.rumor.client.security.CredentialFiles;
 import dev.rumor.client.security.Token;

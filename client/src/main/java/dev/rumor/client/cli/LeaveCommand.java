@@ -1,6 +1,10 @@
 package dev.rumor.client.cli;
 
 import dev.rumor.client.RumorClient;
+import dev.rumor.client.cli.common.CommandBuilder;
+import dev.rumor.client.cli.common.ExitCode;
+import dev.rumor.client.cli.common.NodeOptions;
+import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.text.Quantity;
 import java.time.Duration;

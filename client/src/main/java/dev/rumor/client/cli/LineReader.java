@@ -1,6 +1,7 @@
 package dev.rumor.client.cli;
 
 import dev.rumor.client.RumorException;
+import dev.rumor.client.cli.formats.KeyLines;
 import dev.rumor.client.text.Utf8;
 import java.io.IOException;
 import java.io.InputStream;

@@ -2,6 +2,11 @@ package dev.rumor.client.cli;
 
 import dev.rumor.client.KeyValue;
 import dev.rumor.client.RumorClient;
+import dev.rumor.client.cli.common.CommandBuilder;
+import dev.rumor.client.cli.common.ExitCode;
+import dev.rumor.client.cli.common.NodeOptions;
+import dev.rumor.client.cli.common.Stdio;
+import dev.rumor.client.cli.common.Table;
 import dev.rumor.client.text.JsonFormat;
 import dev.rumor.client.text.TerminalText;
 import java.util.concurrent.Callable;

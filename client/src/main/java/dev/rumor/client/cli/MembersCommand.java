@@ -1,6 +1,6 @@
 package dev.rumor.client.cli;
 
-import static dev.rumor.client.cli.CommandBuilder.positional;
+import static dev.rumor.client.cli.common.CommandBuilder.positional;
 
 import dev.rumor.client.CatalogMember;
 import dev.rumor.client.Health;
@@ -10,6 +10,11 @@ import dev.rumor.client.MemberFault;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.Versions;
+import dev.rumor.client.cli.common.CommandBuilder;
+import dev.rumor.client.cli.common.ExitCode;
+import dev.rumor.client.cli.common.NodeOptions;
+import dev.rumor.client.cli.common.Stdio;
+import dev.rumor.client.cli.common.Table;
 import dev.rumor.client.text.DiagnosisJson;
 import dev.rumor.client.text.JsonFormat;
 import dev.rumor.client.text.Timestamps;

@@ -2,6 +2,8 @@ package dev.rumor.client.cli;
 
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.Wait;
+import dev.rumor.client.cli.common.ExitCode;
+import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.text.Quantity;
 import java.util.Set;
 import java.util.TreeSet;

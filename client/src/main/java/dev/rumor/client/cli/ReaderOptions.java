@@ -2,6 +2,9 @@ package dev.rumor.client.cli;
 
 import dev.rumor.client.ReadEvent;
 import dev.rumor.client.ReadOptions;
+import dev.rumor.client.cli.common.CommandBuilder;
+import dev.rumor.client.cli.common.CursorArgument;
+import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.text.JsonFormat;
 import dev.rumor.client.text.TerminalText;
 import java.util.Optional;

@@ -1,8 +1,15 @@
 package dev.rumor.client.cli;
 
-import static dev.rumor.client.cli.CommandBuilder.named;
+import static dev.rumor.client.cli.common.CommandBuilder.named;
 
 import dev.rumor.client.BackupSummary;
+import dev.rumor.client.cli.common.CommandBuilder;
+import dev.rumor.client.cli.common.ExitCode;
+import dev.rumor.client.cli.common.MessageOption;
+import dev.rumor.client.cli.common.NodeOptions;
+import dev.rumor.client.cli.common.Progress;
+import dev.rumor.client.cli.common.Stdio;
+import dev.rumor.client.cli.formats.InputKey;
 import dev.rumor.client.text.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;

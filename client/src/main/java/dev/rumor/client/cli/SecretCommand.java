@@ -1,5 +1,8 @@
 package dev.rumor.client.cli;
 
+import dev.rumor.client.cli.common.CommandBuilder;
+import dev.rumor.client.cli.common.ExitCode;
+import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.security.ClusterSecrets;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.CommandSpec;

@@ -1,12 +1,14 @@
 package dev.rumor.client.cli;
 
-import static dev.rumor.client.cli.CommandBuilder.named;
-import static dev.rumor.client.cli.CommandBuilder.positional;
+import static dev.rumor.client.cli.common.CommandBuilder.named;
+import static dev.rumor.client.cli.common.CommandBuilder.positional;
 
 import dev.rumor.client.CheckDefinition;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.ServiceDefinition;
 import dev.rumor.client.ServiceLimits;
+import dev.rumor.client.cli.common.CommandBuilder;
+import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.text.Quantity;
 import java.time.Duration;

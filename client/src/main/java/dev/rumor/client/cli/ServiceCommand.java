@@ -1,5 +1,9 @@
 package dev.rumor.client.cli;
 
+import dev.rumor.client.cli.common.CommandBuilder;
+import dev.rumor.client.cli.common.ExitCode;
+import dev.rumor.client.cli.common.NodeOptions;
+import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.text.TerminalText;
 import java.util.List;

@@ -1,12 +1,16 @@
 package dev.rumor.client.cli;
 
-import static dev.rumor.client.cli.CommandBuilder.positional;
+import static dev.rumor.client.cli.common.CommandBuilder.positional;
 
 import dev.rumor.client.CheckState;
 import dev.rumor.client.CheckStatus;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.ServiceInstance;
 import dev.rumor.client.ServiceLimits;
+import dev.rumor.client.cli.common.CommandBuilder;
+import dev.rumor.client.cli.common.Stdio;
+import dev.rumor.client.cli.common.Table;
+import dev.rumor.client.cli.watch.InstanceLine;
 import dev.rumor.client.text.ServiceJson;
 import java.util.List;
 import java.util.stream.Collectors;

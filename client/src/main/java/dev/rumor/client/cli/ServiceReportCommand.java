@@ -1,10 +1,12 @@
 package dev.rumor.client.cli;
 
-import static dev.rumor.client.cli.CommandBuilder.named;
-import static dev.rumor.client.cli.CommandBuilder.positional;
+import static dev.rumor.client.cli.common.CommandBuilder.named;
+import static dev.rumor.client.cli.common.CommandBuilder.positional;
 
 import dev.rumor.client.CheckStatus;
 import dev.rumor.client.RumorClient;
+import dev.rumor.client.cli.common.CommandBuilder;
+import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.text.JsonObject;
 import org.jspecify.annotations.NullMarked;
 

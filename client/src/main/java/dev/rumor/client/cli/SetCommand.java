@@ -5,11 +5,17 @@ import dev.rumor.client.KeyChange;
 import dev.rumor.client.RecordId;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.Wait;
+import dev.rumor.client.cli.common.CommandBuilder;
+import dev.rumor.client.cli.common.MessageOption;
+import dev.rumor.client.cli.common.NodeOptions;
+import dev.rumor.client.cli.common.Stdio;
+import dev.rumor.client.cli.formats.InputKey;
+import dev.rumor.client.cli.formats.KeyLines;
+import dev.rumor.client.cli.formats.ValueArgument;
 import dev.rumor.client.text.JsonFormat;
 import dev.rumor.client.text.Quantity;
 import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -139,25 +145,12 @@ public final class SetCommand implements Callable<Integer> {
     }
 
     private KeyChange change() throws IOException {
-        KeyChange change =
-                KeyChange.set(key, readValue(value, file, stdio)).ttl(ttl).whileUp(whileUp);
+        KeyChange change = KeyChange.set(key, ValueArgument.read(value, file, stdio))
+                .ttl(ttl)
+                .whileUp(whileUp);
         if (ifAbsent) {
             return change.ifAbsent();
         }
         return expected == null ? change : change.ifMatch(expected);
-    }
-
-    /// Reads standard input if both the value and the file are null.
-    static byte[] readValue(String value, File file, Stdio stdio) throws IOException {
-        if (value != null) {
-            return value.getBytes(StandardCharsets.UTF_8);
-        }
-        if (file != null) {
-            return KeyLines.readFile(file);
-        }
-        if (stdio.isInteractive()) {
-            stdio.writeError("Reading the value from standard input. Press Ctrl-D to finish.\n");
-        }
-        return stdio.in().readNBytes(RumorClient.MAX_PAYLOAD_BYTES + 1);
     }
 }

@@ -1,6 +1,11 @@
 package dev.rumor.client.cli;
 
 import dev.rumor.client.Subscription;
+import dev.rumor.client.cli.common.CommandBuilder;
+import dev.rumor.client.cli.common.CursorArgument;
+import dev.rumor.client.cli.common.ExitCode;
+import dev.rumor.client.cli.common.NodeOptions;
+import dev.rumor.client.cli.common.Stdio;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;

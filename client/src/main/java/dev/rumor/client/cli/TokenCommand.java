@@ -1,8 +1,11 @@
 package dev.rumor.client.cli;
 
-import static dev.rumor.client.cli.CommandBuilder.named;
+import static dev.rumor.client.cli.common.CommandBuilder.named;
 
 import dev.rumor.client.RumorException;
+import dev.rumor.client.cli.common.CommandBuilder;
+import dev.rumor.client.cli.common.ExitCode;
+import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.security.Certificates;
 import dev.rumor.client.security.ClusterSecrets;
 import dev.rumor.client.security.CredentialFiles;

@@ -1,6 +1,7 @@
 package dev.rumor.client.cli;
 
 import dev.rumor.client.Wait;
+import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.text.Quantity;
 import java.time.Duration;
 import picocli.CommandLine.Model.CommandSpec;

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.client.FakeDaemon;
 import dev.rumor.client.cli.Cli.Result;
+import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest;
 import dev.rumor.proto.client.v2.Failure;

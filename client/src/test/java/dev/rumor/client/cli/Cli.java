@@ -3,6 +3,8 @@ package dev.rumor.client.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rumor.client.FakeDaemon;
+import dev.rumor.client.cli.common.CommandLineSetup;
+import dev.rumor.client.cli.common.Stdio;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
@@ -12,18 +14,18 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /// Runs the commands of the client in the process of the test.
-final class Cli {
+public final class Cli {
 
     @Command(name = "rumor")
     static final class Root {}
 
-    record Result(int code, String out, String err) {}
+    public record Result(int code, String out, String err) {}
 
-    static Result run(FakeDaemon daemon, String input, String... arguments) {
+    public static Result run(FakeDaemon daemon, String input, String... arguments) {
         return run(daemon, new ByteArrayInputStream(input.getBytes(UTF_8)), arguments);
     }
 
-    static Result run(FakeDaemon daemon, InputStream input, String... arguments) {
+    public static Result run(FakeDaemon daemon, InputStream input, String... arguments) {
         return run(input, false, withNode(daemon, arguments));
     }
 
@@ -32,7 +34,7 @@ final class Cli {
         return run(new ByteArrayInputStream(input.getBytes(UTF_8)), true, withNode(daemon, arguments));
     }
 
-    static Result run(String... arguments) {
+    public static Result run(String... arguments) {
         return run(InputStream.nullInputStream(), false, arguments);
     }
 
@@ -49,7 +51,7 @@ final class Cli {
         return new Result(code, out.toString(UTF_8), err.toString(UTF_8));
     }
 
-    static CommandLine command(Stdio stdio) {
+    public static CommandLine command(Stdio stdio) {
         CommandLine rumor = new CommandLine(new Root());
         ClientCommands.of(stdio).values().forEach(each -> rumor.addSubcommand(each.get()));
         return CommandLineSetup.configure(rumor, stdio);

@@ -30,16 +30,16 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /// Makes a [FakeDaemon] answer watches with the events that a test defines.
-final class FakeKeys {
+public final class FakeKeys {
 
-    static final KeyEvent.Live LIVE = new KeyEvent.Live("a cursor");
+    public static final KeyEvent.Live LIVE = new KeyEvent.Live("a cursor");
 
     /// Sends the events of one watch.
-    interface Script {
+    public interface Script {
         void run(Events events) throws IOException;
     }
 
-    static final class Events {
+    public static final class Events {
         private final ClientRequest request;
         private final ClientConnection connection;
 
@@ -48,7 +48,7 @@ final class FakeKeys {
             this.connection = connection;
         }
 
-        Events send(KeyEvent... events) throws IOException {
+        public Events send(KeyEvent... events) throws IOException {
             return reply(new KeyBatch(List.of(events), false));
         }
 
@@ -57,7 +57,7 @@ final class FakeKeys {
             return this;
         }
 
-        void loseConnection() throws IOException {
+        public void loseConnection() throws IOException {
             connection.close();
         }
     }
@@ -66,7 +66,7 @@ final class FakeKeys {
     private final List<KeyChange> written = new CopyOnWriteArrayList<>();
     private volatile List<KeyValue> listed = List.of();
 
-    FakeKeys(FakeDaemon daemon) {
+    public FakeKeys(FakeDaemon daemon) {
         daemon.on(WATCH, this::watch);
         daemon.on(WRITE, this::write);
         daemon.on(
@@ -80,25 +80,25 @@ final class FakeKeys {
     }
 
     /// The next watch receives these events, and then it ends.
-    FakeKeys onWatch(Script script) {
+    public FakeKeys onWatch(Script script) {
         watches.add(script);
         return this;
     }
 
     /// The next watch receives one complete state, and then it ends. `texts` contains keys and values.
-    FakeKeys onWatch(String... texts) {
+    public FakeKeys onWatch(String... texts) {
         return onWatch(events -> {
             events.send(state(texts));
         });
     }
 
     /// From now on, these are the values that a client can list.
-    void onList(KeyValue... values) {
+    public void onList(KeyValue... values) {
         listed = List.of(values);
     }
 
     /// The keys that a client has written.
-    List<KeyChange> written() {
+    public List<KeyChange> written() {
         return written;
     }
 
@@ -131,7 +131,7 @@ final class FakeKeys {
     }
 
     /// A complete state: keys and values in turn.
-    static KeyEvent[] state(String... texts) {
+    public static KeyEvent[] state(String... texts) {
         List<KeyEvent> events = new ArrayList<>();
         for (int k = 0; k < texts.length; k += 2) {
             events.add(set(texts[k], texts[k + 1]));
@@ -140,16 +140,16 @@ final class FakeKeys {
         return events.toArray(KeyEvent[]::new);
     }
 
-    static KeyEvent set(String key, String value) {
+    public static KeyEvent set(String key, String value) {
         return new KeyEvent.Changed(value(key, value));
     }
 
-    static KeyEvent delete(String key) {
+    public static KeyEvent delete(String key) {
         return new KeyEvent.Changed(value(key, null));
     }
 
     /// Equal values have the same id.
-    static KeyValue value(String key, String text) {
+    public static KeyValue value(String key, String text) {
         byte[] bytes = text == null ? null : text.getBytes(UTF_8);
         return new KeyValue(
                 key,

@@ -3,6 +3,8 @@ package dev.rumor.client.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.client.Address;
+import dev.rumor.client.cli.common.CredentialOptions;
+import dev.rumor.client.cli.common.LocalTokens;
 import dev.rumor.client.security.ClusterSecrets;
 import dev.rumor.client.security.Token;
 import java.io.IOException;

@@ -1,0 +1,153 @@
+package dev.rumor.client.cli.common;
+
+import dev.rumor.client.Address;
+import dev.rumor.client.ConnectOptions;
+import dev.rumor.client.RumorClient;
+import dev.rumor.client.RumorException;
+import dev.rumor.client.text.Quantity;
+import dev.rumor.client.text.UserText;
+import java.net.ConnectException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+
+/// The options that every client command has: the node to connect to, the credentials, and the timeout.
+public final class NodeOptions {
+
+    private static final String VARIABLE = "RUMOR_NODE";
+
+    private static final Address DEFAULT = new Address("127.0.0.1", Address.DEFAULT_PORT);
+
+    private static final Duration RETRY_TIME = Duration.ofSeconds(2);
+    private static final Duration RETRY_PAUSE = Duration.ofMillis(100);
+
+    /// Picocli collects the values, because the option can be repeated.
+    private final OptionSpec nodes = OptionSpec.builder("--node")
+            .paramLabel("HOST[:PORT]")
+            .type(List.class)
+            .auxiliaryTypes(Address.class)
+            .splitRegex(",")
+            .converters(new CommandBuilder.Converter<>(text -> Address.parse(UserText.value(text))))
+            .description("The node to connect to. Of several nodes, the command uses the first that it can reach. The "
+                    + "default port is 7400. Default: $RUMOR_NODE, or 127.0.0.1.")
+            .build();
+
+    private Duration timeout;
+    private final CredentialOptions credentials = new CredentialOptions(System.getenv());
+    private CommandSpec spec;
+
+    /// Adds these options after the command's own options.
+    public CommandSpec addTo(CommandBuilder command) {
+        credentials.addTo(command.option(nodes));
+        spec = command.option(
+                        OptionSpec.builder("--timeout")
+                                .paramLabel("DURATION")
+                                .defaultValue("10s")
+                                .description("How long to wait for a connection and for each answer: 1ms to 24h, for "
+                                        + "example 500ms, 2s or 1m. Default: ${DEFAULT-VALUE}."),
+                        Quantity::parseTimeout,
+                        value -> timeout = value)
+                .spec();
+        return spec;
+    }
+
+    public RumorClient connect() {
+        return whenListening(this::connectOnce);
+    }
+
+    /// Opens a connection, and waits briefly for a daemon that is starting. A refused connection has carried no
+    /// request, so nothing is sent twice.
+    ///
+    /// @param open must call [#addresses] and [#options] itself, because a new daemon writes its local token
+    public <T> T whenListening(Supplier<T> open) {
+        try {
+            return open.get();
+        } catch (RumorException failed) {
+            if (!isRefused(failed)) {
+                throw failed;
+            }
+            long deadline = System.nanoTime() + Math.min(timeout.toNanos(), RETRY_TIME.toNanos());
+            while (deadline - System.nanoTime() > 0 && !Thread.currentThread().isInterrupted()) {
+                LockSupport.parkNanos(Math.min(RETRY_PAUSE.toNanos(), deadline - System.nanoTime()));
+                if (isListening()) {
+                    return open.get();
+                }
+            }
+            throw failed;
+        }
+    }
+
+    /// Waits for any answer, because a daemon opens its port before it writes its local token.
+    private boolean isListening() {
+        try (RumorClient client = connectOnce()) {
+            client.status();
+            return true;
+        } catch (RumorException failed) {
+            return !isRefused(failed);
+        }
+    }
+
+    private static boolean isRefused(RumorException failure) {
+        return failure.getCause() instanceof ConnectException;
+    }
+
+    private RumorClient connectOnce() {
+        List<Address> addresses = addresses();
+        ConnectOptions options = options();
+        for (Address each : addresses.subList(0, addresses.size() - 1)) {
+            try {
+                return RumorClient.connect(each, options);
+            } catch (RumorException unreachable) {
+                // Try the next node. Only the error of the last node is reported.
+            }
+        }
+        return RumorClient.connect(addresses.get(addresses.size() - 1), options);
+    }
+
+    public ConnectOptions options() {
+        try {
+            return new ConnectOptions(timeout, credentials.credentials());
+        } catch (IllegalArgumentException invalid) {
+            throw new ParameterException(spec.commandLine(), invalid.getMessage());
+        }
+    }
+
+    /// The environment in which another client command uses the same node.
+    public Map<String, String> environment() {
+        Map<String, String> all = new HashMap<>(credentials.environment());
+        all.put(VARIABLE, addresses().stream().map(Address::toString).collect(Collectors.joining(",")));
+        return all;
+    }
+
+    public Duration timeout() {
+        return timeout;
+    }
+
+    /// Contains at least one address.
+    public List<Address> addresses() {
+        List<Address> chosen = nodes.getValue();
+        return chosen == null ? defaultAddresses() : chosen;
+    }
+
+    private List<Address> defaultAddresses() {
+        String value = UserText.value(UserText.withoutComment(System.getenv().getOrDefault(VARIABLE, "")));
+        try {
+            return value.isEmpty()
+                    ? credentials.localNodes(DEFAULT)
+                    : Stream.of(value.split(",", -1))
+                            .map(UserText::value)
+                            .map(Address::parse)
+                            .toList();
+        } catch (IllegalArgumentException invalid) {
+            throw new ParameterException(spec.commandLine(), VARIABLE + ": " + invalid.getMessage());
+        }
+    }
+}

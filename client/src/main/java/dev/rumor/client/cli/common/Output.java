@@ -1,0 +1,82 @@
+package dev.rumor.client.cli.common;
+
+import dev.rumor.client.RumorException;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.Pipe;
+import java.nio.charset.StandardCharsets;
+
+/// Standard output: buffered and in UTF-8. Unlike a `PrintStream`, it reports failed writes.
+public final class Output {
+
+    private static final int BUFFER_BYTES = 64 << 10;
+
+    /// The program that reads the output has closed the pipe, for example `head` after ten lines. This is not an
+    /// error.
+    public static final class PipeClosedException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        PipeClosedException(IOException cause) {
+            super(cause);
+        }
+    }
+
+    private final OutputStream stream;
+
+    Output(OutputStream stream) {
+        this.stream = new BufferedOutputStream(stream, BUFFER_BYTES);
+    }
+
+    public void println(Object line) {
+        try {
+            stream.write(line.toString().getBytes(StandardCharsets.UTF_8));
+            stream.write('\n');
+        } catch (IOException e) {
+            throw failure(e);
+        }
+    }
+
+    /// Writes bytes without a line break.
+    public void print(byte[] bytes) {
+        try {
+            stream.write(bytes);
+        } catch (IOException e) {
+            throw failure(e);
+        }
+    }
+
+    public void flush() {
+        try {
+            stream.flush();
+        } catch (IOException e) {
+            throw failure(e);
+        }
+    }
+
+    private static RuntimeException failure(IOException e) {
+        String reason = String.valueOf(e.getMessage());
+        return reason.equals(closedPipeMessage())
+                ? new PipeClosedException(e)
+                : RumorException.failed("cannot write to standard output: " + reason);
+    }
+
+    /// Returns the system's error message for a closed pipe, in the user's language.
+    ///
+    /// Java reports a closed pipe and a full disk by the same `IOException` without an error number. Only the
+    /// message differs. Therefore this method closes a pipe, writes to it, and returns the message of the
+    /// exception.
+    private static String closedPipeMessage() {
+        try {
+            Pipe pipe = Pipe.open();
+            pipe.source().close();
+            try (Pipe.SinkChannel sink = pipe.sink()) {
+                sink.write(ByteBuffer.allocate(1));
+            }
+            return "";
+        } catch (IOException closed) {
+            return String.valueOf(closed.getMessage());
+        }
+    }
+}

@@ -1,0 +1,123 @@
+package dev.rumor.client.cli.formats;
+
+import dev.rumor.client.RumorException;
+import dev.rumor.client.cli.common.CommandBuilder;
+import dev.rumor.client.cli.common.Stdio;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.AccessDeniedException;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
+
+/// The options of `import` that select the input and name its keys.
+@NullMarked
+public final class ImportSource {
+
+    private static final String STANDARD_INPUT = "-";
+
+    private String path = STANDARD_INPUT;
+    private @Nullable ImportFormat format;
+    private String prefix = "";
+    private String stripped = "";
+
+    public CommandBuilder addTo(CommandBuilder command) {
+        return command.option(
+                        OptionSpec.builder("--format")
+                                .paramLabel("FORMAT")
+                                .description(ImportFormat.NAMES + ". Default: detected from the content and name."),
+                        ImportFormat::parse,
+                        value -> format = value)
+                .option(
+                        OptionSpec.builder("--prefix")
+                                .paramLabel("PREFIX")
+                                .description("Put this text before each key, for example app/."),
+                        ImportSource::parsePrefix,
+                        text -> prefix = text)
+                .option(
+                        OptionSpec.builder("--strip-prefix")
+                                .paramLabel("PREFIX")
+                                .description("First remove this text from the start of each key."),
+                        text -> text,
+                        text -> stripped = text)
+                .parameter(
+                        PositionalParamSpec.builder()
+                                .arity("0..1")
+                                .paramLabel("FILE")
+                                .description("A file or a directory. Default: standard input."),
+                        text -> text,
+                        text -> path = text);
+    }
+
+    /// The prefix `app` would create `appdb/host`, and prune `apple/`.
+    private static String parsePrefix(String text) {
+        if (!text.isEmpty() && Character.isLetterOrDigit(text.codePointBefore(text.length()))) {
+            throw new IllegalArgumentException("must end with a separator, as in " + text + "/");
+        }
+        return text;
+    }
+
+    public String prefix() {
+        return prefix;
+    }
+
+    public List<InputKey> read(Stdio stdio) {
+        List<InputKey> keys;
+        try {
+            keys = readPath(stdio);
+        } catch (AccessDeniedException e) {
+            throw RumorException.failed("cannot read " + e.getFile() + " (Permission denied)");
+        } catch (IOException e) {
+            throw RumorException.failed("cannot read the input: " + e.getMessage());
+        }
+        if (!prefix.isEmpty()
+                && stripped.isEmpty()
+                && !keys.isEmpty()
+                && keys.stream().allMatch(each -> each.key().startsWith(prefix))) {
+            stdio.printError("the keys already begin with " + prefix + ", so they get it twice; to avoid this, add "
+                    + "--strip-prefix " + prefix);
+        }
+        return prefix.isEmpty() && stripped.isEmpty()
+                ? keys
+                : keys.stream().map(this::rename).toList();
+    }
+
+    private InputKey rename(InputKey input) {
+        if (!input.key().startsWith(stripped)) {
+            throw input.invalid("does not begin with " + stripped + " (--strip-prefix)");
+        }
+        return input.withKey(prefix + input.key().substring(stripped.length()));
+    }
+
+    private List<InputKey> readPath(Stdio stdio) throws IOException {
+        if (path.isEmpty()) {
+            // An unset variable of a script must not select the current directory.
+            throw RumorException.failed("the name of the file is empty");
+        }
+        if (path.equals(STANDARD_INPUT)) {
+            if (stdio.isInteractive()) {
+                stdio.writeError("Reading the keys from standard input. Press Ctrl-D to finish.\n");
+            }
+            return readStream(stdio.in(), "", stdio);
+        }
+        File file = new File(path).getAbsoluteFile();
+        if (!file.isDirectory()) {
+            try (InputStream input = KeyLines.open(file)) {
+                return readStream(input, file.getName(), stdio);
+            }
+        }
+        if (format != null) {
+            throw RumorException.failed("--format does not apply to a directory: each file becomes one value");
+        }
+        return DirectoryKeys.read(file.toPath(), stdio::printError);
+    }
+
+    private List<InputKey> readStream(InputStream input, String name, Stdio stdio) throws IOException {
+        return format == null
+                ? FormatDetection.read(input, name, stdio::printError)
+                : format.read(input, stdio::printError);
+    }
+}

@@ -1,0 +1,127 @@
+package dev.rumor.client.cli.formats;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.rumor.client.Acknowledgement;
+import dev.rumor.client.KeyAttributes;
+import dev.rumor.client.KeyChange;
+import dev.rumor.client.RumorClient;
+import dev.rumor.client.RumorException;
+import dev.rumor.client.Wait;
+import dev.rumor.client.text.Quantity;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// A change of a key, and its place in the input.
+///
+/// @param line counts from 1; 0 if the line is not known
+/// @param writer the node that wrote the value, if the input names it
+/// @param readNanos the lifetime of the change counts from this [System#nanoTime]
+@NullMarked
+public record InputKey(
+        KeyChange change,
+        KeyAttributes attributes,
+        int line,
+        @Nullable String writer,
+        long readNanos) {
+
+    private static final int MAX_KEY_BYTES = 512;
+    private static final int MAX_SHOWN_CHARACTERS = 200;
+
+    static InputKey set(String key, byte[] value, int line) {
+        return new InputKey(KeyChange.set(key, value), KeyAttributes.NONE, line, null, 0);
+    }
+
+    static InputKey set(String key, String text, int line) {
+        if (!isUnicode(text)) {
+            throw error(line, "the value of '" + shorten(key) + "' is not valid Unicode");
+        }
+        return set(key, text.getBytes(UTF_8), line);
+    }
+
+    public static InputKey delete(String key) {
+        return new InputKey(KeyChange.delete(key), KeyAttributes.NONE, 0, null, 0);
+    }
+
+    static RumorException error(int line, String problem) {
+        return RumorException.failed(line > 0 ? "line " + line + ": " + problem : problem);
+    }
+
+    public static String count(long keys) {
+        return Quantity.number(keys) + (keys == 1 ? " key" : " keys");
+    }
+
+    public static String shorten(String text) {
+        return text.codePointCount(0, text.length()) <= MAX_SHOWN_CHARACTERS
+                ? text
+                : text.substring(0, text.offsetByCodePoints(0, MAX_SHOWN_CHARACTERS)) + "...";
+    }
+
+    private static boolean isUnicode(String text) {
+        return text.codePoints().noneMatch(each -> Character.getType(each) == Character.SURROGATE);
+    }
+
+    public String key() {
+        return change.key();
+    }
+
+    public int valueBytes() {
+        return change.value() == null ? 0 : change.value().length;
+    }
+
+    public String place() {
+        return line > 0 ? "line " + line + " ('" + key() + "')" : "'" + key() + "'";
+    }
+
+    InputKey withKey(String key) {
+        KeyChange renamed = new KeyChange(key, change.value(), change.ttl(), change.whileUp(), change.expected());
+        return new InputKey(renamed, attributes, line, writer, readNanos);
+    }
+
+    InputKey withFlags(String number) {
+        try {
+            return new InputKey(change, attributes.withFlags(Long.parseUnsignedLong(number)), line, writer, readNanos);
+        } catch (NumberFormatException malformed) {
+            throw invalid("must have flags from 0 to " + Long.toUnsignedString(-1));
+        }
+    }
+
+    /// Writes the keys in one record.
+    public static Acknowledgement write(RumorClient client, List<InputKey> keys, String message, Wait wait) {
+        Map<String, KeyAttributes> attributes = new HashMap<>();
+        keys.forEach(each -> attributes.put(each.key(), each.attributes()));
+        return client.write(keys.stream().map(InputKey::withRemainingLifetime).toList(), attributes, message, wait);
+    }
+
+    /// A long import must not extend a lifetime. At least a millisecond remains, because zero means "no limit".
+    KeyChange withRemainingLifetime() {
+        long millis = change.ttl().minusNanos(System.nanoTime() - readNanos).toMillis();
+        return change.ttl().isZero() ? change : change.ttl(Duration.ofMillis(Math.max(1, millis)));
+    }
+
+    /// Applies the rules of the node, which would notice a violation only after it has stored earlier batches.
+    public void check(long maxValueBytes) {
+        int keyBytes = key().getBytes(UTF_8).length;
+        if (keyBytes == 0 || keyBytes > MAX_KEY_BYTES) {
+            throw invalid("has " + keyBytes + " bytes, but a key must have 1 to " + MAX_KEY_BYTES);
+        }
+        if (key().chars().anyMatch(Character::isISOControl) || !isUnicode(key())) {
+            throw invalid("contains a control character or invalid Unicode");
+        }
+        if (valueBytes() > maxValueBytes) {
+            throw invalid("has a value of " + Quantity.number(valueBytes()) + " bytes, and the limit is "
+                    + Quantity.number(maxValueBytes) + " (--max-payload)");
+        }
+        if (change.ttl().compareTo(Duration.ofDays(Quantity.MAX_TTL_DAYS)) > 0) {
+            throw invalid("must expire within " + Quantity.number(Quantity.MAX_TTL_DAYS) + " days");
+        }
+    }
+
+    public RumorException invalid(String problem) {
+        return error(line, "the key '" + shorten(key()) + "' " + problem);
+    }
+}

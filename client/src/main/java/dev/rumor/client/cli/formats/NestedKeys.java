@@ -1,0 +1,71 @@
+package dev.rumor.client.cli.formats;
+
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.StringJoiner;
+import org.jspecify.annotations.NullMarked;
+
+/// Converts a JSON or YAML document to keys. The names on the path to a value, joined by `/`, are its key.
+@NullMarked
+final class NestedKeys {
+
+    private final Map<String, InputKey> keys = new LinkedHashMap<>();
+
+    private NestedKeys() {}
+
+    static List<InputKey> of(List<DocumentNode> documents) {
+        if (documents.isEmpty()) {
+            return List.of();
+        }
+        if (documents.size() > 1) {
+            throw InputKey.error(documents.get(1).line(), "a second document begins: import each one separately");
+        }
+        if (!(documents.get(0) instanceof DocumentNode.Mapping root)) {
+            throw InputKey.error(
+                    documents.get(0).line(),
+                    "the document must consist of names and values; for an array of keys, use --format consul if "
+                            + "the values are Base64, and otherwise convert it with jq -c '.[]'");
+        }
+        NestedKeys nested = new NestedKeys();
+        root.fields().forEach((name, value) -> nested.add(name, value, 1));
+        return List.copyOf(nested.keys.values());
+    }
+
+    /// Aliases can make a document deeper than its text, so the depth is checked again.
+    private void add(String key, DocumentNode node, int depth) {
+        DocumentNode.checkDepth(depth, node.line());
+        if (node instanceof DocumentNode.Mapping mapping && !mapping.fields().isEmpty()) {
+            mapping.fields().forEach((name, value) -> add(key + "/" + name, value, depth + 1));
+            return;
+        }
+        String text = node instanceof DocumentNode.Scalar scalar ? scalar.text() : json(node, depth);
+        InputKey added = InputKey.set(key, text, node.line());
+        if (node instanceof DocumentNode.Scalar scalar && scalar.isNull()) {
+            throw added.invalid("is null: remove it, or write \"\" or \"null\"");
+        }
+        if (keys.put(key, added) != null) {
+            throw added.invalid("occurs twice");
+        }
+    }
+
+    private static String json(DocumentNode node, int depth) {
+        DocumentNode.checkDepth(depth, node.line());
+        if (node instanceof DocumentNode.Scalar scalar) {
+            return scalar.isLiteral() ? scalar.text() : quote(scalar.text());
+        }
+        if (node instanceof DocumentNode.Mapping mapping) {
+            StringJoiner object = new StringJoiner(",", "{", "}");
+            mapping.fields().forEach((name, value) -> object.add(quote(name) + ":" + json(value, depth + 1)));
+            return object.toString();
+        }
+        StringJoiner array = new StringJoiner(",", "[", "]");
+        ((DocumentNode.Sequence) node).items().forEach(item -> array.add(json(item, depth + 1)));
+        return array.toString();
+    }
+
+    private static String quote(String text) {
+        return '"' + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + '"';
+    }
+}

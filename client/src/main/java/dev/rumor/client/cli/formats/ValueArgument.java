@@ -1,0 +1,30 @@
+package dev.rumor.client.cli.formats;
+
+import dev.rumor.client.RumorClient;
+import dev.rumor.client.cli.common.Stdio;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// The value of a single key: an argument, the content of a file, or standard input.
+@NullMarked
+public final class ValueArgument {
+
+    private ValueArgument() {}
+
+    /// Reads standard input if both the value and the file are null.
+    public static byte[] read(@Nullable String value, @Nullable File file, Stdio stdio) throws IOException {
+        if (value != null) {
+            return value.getBytes(StandardCharsets.UTF_8);
+        }
+        if (file != null) {
+            return KeyLines.readFile(file);
+        }
+        if (stdio.isInteractive()) {
+            stdio.writeError("Reading the value from standard input. Press Ctrl-D to finish.\n");
+        }
+        return stdio.in().readNBytes(RumorClient.MAX_PAYLOAD_BYTES + 1);
+    }
+}

@@ -1,0 +1,90 @@
+package dev.rumor.client.cli.watch;
+
+import dev.rumor.client.KeyWatch;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// Reports the results of `watch --exec` to the node, for which the command is a gate of rollouts. A thread of its
+/// own sends them, because the node stops reading from a watcher that does not read.
+///
+/// Only the newest failure and the newest success wait. They include the earlier results: a result counts for the
+/// staged values of its cursor that the node still shows, and each later cursor names these values too.
+@NullMarked
+final class CommandGate implements AutoCloseable {
+
+    /// @param failure empty after a success
+    record Report(String cursor, Optional<String> failure) {}
+
+    private final Consumer<Report> node;
+    private final ExecutorService sender = Executors.newSingleThreadExecutor();
+    private @Nullable KeyState newest;
+    private @Nullable KeyState attempted;
+    private Optional<String> failure = Optional.empty();
+    private @Nullable Report unsentFailure;
+    private @Nullable Report unsentSuccess;
+
+    CommandGate(KeyWatch watch) {
+        this(report -> report.failure()
+                .ifPresentOrElse(
+                        reason -> watch.reportFailure(report.cursor(), reason),
+                        () -> watch.reportSuccess(report.cursor())));
+    }
+
+    /// @param node can block
+    CommandGate(Consumer<Report> node) {
+        this.node = node;
+    }
+
+    /// Only the program, because all members store the name, and arguments and variables can contain secrets.
+    static String name(String command) {
+        String word = command.strip().split("[\\s;]", 2)[0];
+        return word.matches("[\\w./-]{1,64}") ? word : "sh";
+    }
+
+    /// The command does not run for a repeated state, but the gate of a new connection needs its result.
+    synchronized void received(KeyState state) {
+        newest = state;
+        if (attempted != null && state.repeats(attempted)) {
+            send(state.liveCursor(), failure);
+        }
+    }
+
+    /// @param result the reason of a failure; empty after a success
+    synchronized void finished(KeyState state, Optional<String> result) {
+        attempted = state;
+        failure = result;
+        send(newest != null && newest.repeats(state) ? newest.liveCursor() : state.liveCursor(), result);
+    }
+
+    private void send(String cursor, Optional<String> result) {
+        if (unsentFailure == null && unsentSuccess == null && !sender.isShutdown()) {
+            sender.execute(() -> takeUnsent().forEach(node));
+        }
+        if (result.isPresent()) {
+            unsentFailure = new Report(cursor, result);
+        } else {
+            unsentSuccess = new Report(cursor, result);
+        }
+    }
+
+    /// The failure comes first, so that a successful retry cannot make the member healthy.
+    private synchronized List<Report> takeUnsent() {
+        List<Report> reports = new ArrayList<>();
+        Optional.ofNullable(unsentFailure).ifPresent(reports::add);
+        Optional.ofNullable(unsentSuccess).ifPresent(reports::add);
+        unsentFailure = null;
+        unsentSuccess = null;
+        return reports;
+    }
+
+    @Override
+    public synchronized void close() {
+        sender.shutdown();
+    }
+}

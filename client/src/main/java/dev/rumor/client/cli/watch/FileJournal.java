@@ -1,0 +1,206 @@
+package dev.rumor.client.cli.watch;
+
+import dev.rumor.client.RumorException;
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.StringWriter;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.NullMarked;
+
+/// The state of `rumor watch --write` that survives a restart, in the subdirectory `.rumor-watch`. All maps have
+/// relative paths as their keys.
+///
+/// Release 0.2 reads the file `last-good`, and would take a new type of line for a file. So all other state is in
+/// the file `notes`.
+@NullMarked
+final class FileJournal implements AutoCloseable {
+
+    private static final String COMPLETE = "complete";
+    private static final String INCOMPLETE = "incomplete";
+    private static final String NO_FILE = "-";
+    private static final String ACCESS = "access/";
+    private static final String PLANNED = "planned/";
+
+    /// The last good version of the files that the watcher has written.
+    final SortedMap<String, byte[]> good = new TreeMap<>();
+
+    /// The previous content of the other files of the current change; empty if the file did not exist.
+    final SortedMap<String, Optional<byte[]>> replaced = new TreeMap<>();
+
+    /// The hashes of the new content of these files.
+    final Map<String, String> planned = new HashMap<>();
+
+    /// The last known access of files and directories, including deleted ones.
+    final Map<String, FileAccess> access = new HashMap<>();
+
+    final StagedFiles staged;
+
+    /// The cursor of the keys that the files were compared with, or an empty string.
+    String cursor = "";
+
+    /// Whether a change has begun, and is neither committed nor undone.
+    boolean isChanging;
+
+    private final Path directory;
+    private final Path own;
+    private final String prefix;
+    private final FileChannel lock;
+    private Properties savedNotes = new Properties();
+
+    private FileJournal(Path directory, String prefix) throws IOException {
+        this.directory = directory;
+        this.prefix = prefix;
+        staged = new StagedFiles(prefix);
+        own = directory.resolve(FilePaths.RESERVED);
+        if (!Files.isDirectory(own, LinkOption.NOFOLLOW_LINKS)) {
+            Files.createDirectory(own);
+            if (FileAccess.IS_SUPPORTED) {
+                Files.setPosixFilePermissions(own, PosixFilePermissions.fromString("rwx------"));
+            }
+        }
+        lock = FileChannel.open(own.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    }
+
+    /// @throws RumorException if the directory contains the files of another watch
+    static FileJournal open(Path directory, String prefix) throws IOException {
+        FileJournal journal = new FileJournal(directory, prefix);
+        try {
+            journal.lock();
+            journal.load();
+            return journal;
+        } catch (IOException | RuntimeException e) {
+            journal.close();
+            throw e;
+        }
+    }
+
+    private void lock() throws IOException {
+        boolean isLocked;
+        try {
+            isLocked = lock.tryLock() != null;
+        } catch (OverlappingFileLockException sameProcess) {
+            isLocked = false;
+        }
+        if (!isLocked) {
+            throw RumorException.failed("another rumor watch is writing to " + directory);
+        }
+    }
+
+    private void load() throws IOException {
+        try {
+            if (Files.exists(own.resolve("last-good"))) {
+                loadFiles(Files.readAllLines(own.resolve("last-good")));
+            }
+            if (Files.exists(own.resolve("notes"))) {
+                loadNotes(Files.readString(own.resolve("notes")));
+            }
+        } catch (IllegalArgumentException | IndexOutOfBoundsException | CharacterCodingException e) {
+            throw RumorException.failed("the saved state of the watcher is damaged: delete " + own
+                    + ", and then the files of keys that no longer exist");
+        }
+    }
+
+    private void loadFiles(List<String> lines) {
+        isChanging = lines.get(1).equals(INCOMPLETE);
+        if (!lines.get(0).equals(prefix)) {
+            String keys = lines.get(0).isEmpty() ? "all keys" : "the keys '" + lines.get(0) + "'";
+            throw RumorException.failed(directory + " contains the files of " + keys
+                    + ": use another directory, or delete " + own + " to keep these files");
+        }
+        for (String line : lines.subList(2, lines.size())) {
+            String[] parts = line.split(" ", 3);
+            if (parts[0].equals("good")) {
+                good.put(parts[2], Base64.getDecoder().decode(parts[1]));
+            } else if (parts[1].equals(NO_FILE)) {
+                replaced.put(parts[2], Optional.empty());
+            } else {
+                replaced.put(parts[2], Optional.of(Base64.getDecoder().decode(parts[1])));
+            }
+        }
+    }
+
+    private void loadNotes(String text) throws IOException {
+        savedNotes.load(new StringReader(text));
+        cursor = savedNotes.getProperty("cursor", "");
+        for (String name : savedNotes.stringPropertyNames()) {
+            String value = savedNotes.getProperty(name, "");
+            if (name.startsWith(ACCESS)) {
+                access.put(name.substring(ACCESS.length()), FileAccess.decode(value));
+            } else if (name.startsWith(PLANNED)) {
+                planned.put(name.substring(PLANNED.length()), value);
+            } else {
+                staged.load(name, value);
+            }
+        }
+    }
+
+    /// Saves all that is needed to undo a change.
+    void begin() throws IOException {
+        saveNotes();
+        saveFiles(INCOMPLETE);
+        isChanging = true;
+    }
+
+    /// Saves a new last good version while the change remains incomplete.
+    void saveGood() throws IOException {
+        saveFiles(INCOMPLETE);
+    }
+
+    void finish() throws IOException {
+        replaced.clear();
+        planned.clear();
+        isChanging = false;
+        saveFiles(COMPLETE);
+        saveNotes();
+    }
+
+    /// Writes one line for each file: its type, its content in Base64, and its path.
+    private void saveFiles(String status) throws IOException {
+        Base64.Encoder base64 = Base64.getEncoder();
+        List<String> lines = new ArrayList<>(List.of(prefix, status));
+        good.forEach((path, content) -> lines.add("good " + base64.encodeToString(content) + " " + path));
+        replaced.forEach((path, content) ->
+                lines.add("replaced " + content.map(base64::encodeToString).orElse(NO_FILE) + " " + path));
+        save("last-good", String.join("\n", lines));
+    }
+
+    void saveNotes() throws IOException {
+        Properties notes = new Properties();
+        notes.setProperty("cursor", cursor);
+        access.forEach((path, each) -> notes.setProperty(ACCESS + path, each.encode()));
+        planned.forEach((path, hash) -> notes.setProperty(PLANNED + path, hash));
+        staged.saveTo(notes);
+        if (!notes.equals(savedNotes)) {
+            StringWriter text = new StringWriter();
+            notes.store(text, "Written by rumor watch.");
+            save("notes", text.toString());
+            savedNotes = notes;
+        }
+    }
+
+    private void save(String name, String text) throws IOException {
+        FileWrites.replaceAtomically(own.resolve(name), text.getBytes(StandardCharsets.UTF_8), FileAccess.NONE);
+    }
+
+    @Override
+    public void close() throws IOException {
+        lock.close();
+    }
+}

@@ -1,0 +1,461 @@
+package dev.rumor.client.cli.watch;
+
+import dev.rumor.client.KeyValue;
+import dev.rumor.client.RumorException;
+import dev.rumor.client.cli.watch.StagedFiles.Version;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+
+/// Files in a directory that contain the values of keys, for `rumor watch --write`.
+///
+/// The last good version of the files is also in a [FileJournal], so a change that was interrupted is undone at
+/// the next start. Only files that this class has written are deleted. A problem with one path affects only
+/// that file. [StagedFiles] knows the versions that replace the values of a rollout.
+@NullMarked
+final class KeyFiles implements ChangeTarget, AutoCloseable {
+
+    private static final int MAX_ORDINARY_ACCESS_ENTRIES = 10_000;
+
+    private interface FileAction {
+        void run() throws IOException;
+    }
+
+    private final String prefix;
+    private final Consumer<String> log;
+    private final FileJournal journal;
+    private final StagedFiles staged;
+    private final FileTree tree;
+
+    /// The access that the options demand.
+    private final FileAccess chosen;
+
+    /// The access of a file without a history.
+    private final FileAccess ordinary;
+
+    /// The files that the directory should contain, by relative path.
+    private SortedMap<String, byte[]> wanted = new TreeMap<>();
+
+    /// The paths that differ from [#wanted]. After [#write], the paths that it has changed.
+    private final SortedSet<String> changed = new TreeSet<>();
+
+    /// The paths of the [#returnedKeys].
+    private final Set<String> returned = new HashSet<>();
+
+    /// Whether the restored files differ from those that the command has seen.
+    private boolean hasRestoredAny;
+
+    private final Set<String> blocked = new HashSet<>();
+    private int refusedKeys;
+    private boolean wasInterrupted;
+
+    /// A problem is logged once while it lasts.
+    private Set<String> problems = new HashSet<>();
+
+    private Set<String> earlierProblems = Set.of();
+
+    private KeyFiles(Path directory, String prefix, AccessOptions options, Consumer<String> log, FileJournal journal)
+            throws IOException {
+        this.prefix = prefix;
+        this.log = log;
+        this.journal = journal;
+        staged = journal.staged;
+        tree = new FileTree(directory, journal.access);
+        Path scratch = directory.resolve(FilePaths.RESERVED).resolve("scratch");
+        Files.deleteIfExists(scratch);
+        chosen = options.resolve(Files.createFile(scratch));
+        ordinary = chosen.or(FileAccess.of(scratch));
+        Files.delete(scratch);
+    }
+
+    /// @param path created if it does not exist
+    /// @param prefix the path of a file is the key without this prefix
+    /// @param log called with a message for each file that cannot follow its key
+    /// @throws RumorException if the directory contains the files of another watch
+    static KeyFiles open(Path path, String prefix, AccessOptions options, Consumer<String> log) throws IOException {
+        Path directory = (Files.isDirectory(path) ? path : Files.createDirectories(path)).toRealPath();
+        FileJournal journal = FileJournal.open(directory, prefix);
+        try {
+            KeyFiles files = new KeyFiles(directory, prefix, options, log, journal);
+            if (journal.isChanging) {
+                files.wasInterrupted = true;
+                files.undoInterruptedChange();
+            }
+            return files;
+        } catch (IOException | RuntimeException e) {
+            journal.close();
+            throw e;
+        }
+    }
+
+    private void undoInterruptedChange() throws IOException {
+        boolean changesGood = !staged.fallbacks().isEmpty();
+        restoreFiles();
+        if (changesGood) {
+            journal.saveGood();
+        }
+    }
+
+    /// The cursor of the keys that the files belong to, or an empty string.
+    String cursor() {
+        return journal.cursor;
+    }
+
+    @Override
+    public boolean isUncertain() {
+        return wasInterrupted;
+    }
+
+    @Override
+    public Optional<String> goodText(String key) {
+        byte[] good = journal.good.getOrDefault(key.substring(prefix.length()), new byte[0]);
+        return Optional.of(new String(good, StandardCharsets.UTF_8));
+    }
+
+    @Override
+    public int refusedKeys() {
+        return refusedKeys;
+    }
+
+    @Override
+    public int blockedFiles() {
+        return blocked.size();
+    }
+
+    @Override
+    public boolean isReturn(KeyState next) {
+        return next.hadKeys() && staged.isReturn(next.writes());
+    }
+
+    @Override
+    public SortedSet<String> returnedKeys() {
+        return keys(hasRestoredAny ? returned : Set.of());
+    }
+
+    @Override
+    public void confirmReturn() throws IOException {
+        staged.unconfirmed.removeAll(returned);
+        journal.saveNotes();
+    }
+
+    @Override
+    public boolean prepare(KeyState next) throws IOException {
+        earlierProblems = problems;
+        problems = new HashSet<>();
+        blocked.clear();
+        changed.clear();
+        returned.clear();
+        hasRestoredAny = false;
+        journal.replaced.clear();
+        SortedSet<String> paths = new TreeSet<>(wanted.keySet());
+        wanted = files(next);
+        paths.addAll(wanted.keySet());
+        paths.addAll(journal.good.keySet());
+        for (String path : paths) {
+            attempt(path, () -> compare(path));
+        }
+        if (next.hadKeys()) {
+            followRollouts(next.writes());
+        }
+        if (changed.isEmpty() && staged.unconfirmed.isEmpty()) {
+            forgetWithdrawn();
+            journal.saveNotes();
+            return false;
+        }
+        return true;
+    }
+
+    private void followRollouts(KeyWrites writes) throws IOException {
+        Set<String> paths = new HashSet<>(wanted.keySet());
+        paths.addAll(journal.good.keySet());
+        staged.follow(writes, paths);
+        for (KeyValue value : writes.staged().values()) {
+            String path = value.key().substring(prefix.length());
+            if (paths.contains(path) && !staged.contains(path)) {
+                attempt(path, () -> staged.add(path, value, goodVersion(path)));
+            }
+        }
+        staged.fallbacks().keySet().stream().filter(changed::contains).forEach(staged.unconfirmed::add);
+    }
+
+    private Version goodVersion(String path) throws IOException {
+        byte[] good = journal.good.get(path);
+        if (good != null) {
+            return Version.own(good);
+        }
+        byte[] content = tree.read(path);
+        return content == null ? Version.ABSENT : new Version(content, false, FileAccess.of(tree.file(path)));
+    }
+
+    private void forgetWithdrawn() {
+        staged.fallbacks().keySet().stream()
+                .filter(path -> !blocked.contains(path))
+                .forEach(staged::markReplaced);
+    }
+
+    private SortedMap<String, byte[]> files(KeyState state) {
+        refusedKeys = 0;
+        if (!state.hadKeys()) {
+            if (!journal.good.isEmpty()) {
+                report("the node has no keys with the prefix '" + prefix
+                        + "', but it may have lost its data; the files remain until one of these keys is set");
+            }
+            return new TreeMap<>(journal.good);
+        }
+        journal.cursor = state.cursor();
+        return FilePaths.of(prefix, state.values(), (key, problem) -> {
+            refusedKeys++;
+            report("cannot write the key '" + key + "' to a file: " + problem);
+        });
+    }
+
+    private void compare(String path) throws IOException {
+        byte[] value = wanted.get(path);
+        byte[] good = journal.good.get(path);
+        if (value == null && good == null) {
+            if (Files.isRegularFile(tree.file(path))) {
+                reportKept(path);
+            }
+            return;
+        }
+        byte[] content = tree.read(path);
+        tree.rememberAccess(path);
+        boolean isNewValue = good != null && !Arrays.equals(good, value);
+        if (isNewValue || !Arrays.equals(content, value) || !chosen.isMetBy(tree.lastAccess(path))) {
+            changed.add(path);
+        }
+    }
+
+    @Override
+    public SortedSet<String> write() throws IOException {
+        journal.planned.clear();
+        for (String path : changed) {
+            attempt(path, () -> plan(path));
+        }
+        changed.removeAll(blocked);
+        changed.stream().filter(staged::contains).forEach(staged.unconfirmed::add);
+        journal.begin();
+        SortedMap<String, Version> fallbacks = staged.fallbacks();
+        // A new file can have the name of a directory that contained deleted files.
+        for (String path : changed) {
+            if (!wanted.containsKey(path) && journal.good.containsKey(path)) {
+                attempt(path, () -> release(path, fallbacks.getOrDefault(path, Version.ABSENT)));
+            }
+        }
+        for (String path : changed) {
+            byte[] value = wanted.get(path);
+            if (value != null) {
+                attempt(path, () -> tree.write(path, value, chosen.or(tree.lastAccess(path))));
+            }
+        }
+        changed.removeAll(blocked);
+        Set<String> paths = new HashSet<>(staged.unconfirmed);
+        paths.removeAll(blocked);
+        paths.addAll(changed);
+        return keys(paths);
+    }
+
+    private SortedSet<String> keys(Collection<String> paths) {
+        SortedSet<String> keys = new TreeSet<>();
+        paths.forEach(path -> keys.add(prefix + path));
+        return keys;
+    }
+
+    private void plan(String path) throws IOException {
+        byte[] content = tree.read(path);
+        byte[] value = wanted.get(path);
+        if (value != null && !journal.good.containsKey(path)) {
+            journal.replaced.put(path, Optional.ofNullable(content));
+            journal.planned.put(path, KeyState.hash(value));
+        } else if (value == null && content != null && !Arrays.equals(content, journal.good.get(path))) {
+            journal.good.remove(path);
+            reportKept(path);
+        }
+    }
+
+    /// Deletes a file of the watcher, or restores the file of another program that a rollout has replaced.
+    private void release(String path, Version original) throws IOException {
+        byte[] content = tree.read(path);
+        byte[] wantedContent = original.isOwn() ? null : original.content();
+        if (wantedContent != null) {
+            tree.write(path, wantedContent, original.access());
+        } else if (content != null) {
+            Files.delete(tree.file(path));
+        }
+    }
+
+    @Override
+    public void commit() throws IOException {
+        SortedMap<String, byte[]> deleted = new TreeMap<>(journal.good);
+        deleted.keySet().removeIf(path -> wanted.containsKey(path) || !changed.contains(path));
+        staged.markDeleted(deleted);
+        staged.unconfirmed.clear();
+        forgetWithdrawn();
+        for (String path : changed) {
+            byte[] value = wanted.get(path);
+            if (value == null) {
+                journal.good.remove(path);
+            } else {
+                journal.good.put(path, value);
+                attempt(path, () -> tree.rememberAccess(path));
+            }
+        }
+        if (journal.access.size() > MAX_ORDINARY_ACCESS_ENTRIES) {
+            journal.access.values().removeIf(ordinary::equals);
+        }
+        wasInterrupted = false;
+        journal.finish();
+    }
+
+    @Override
+    public void restore() throws IOException {
+        if (journal.isChanging) {
+            restoreFiles();
+            journal.finish();
+        }
+    }
+
+    private void restoreFiles() throws IOException {
+        SortedMap<String, Version> fallbacks = staged.fallbacks();
+        SortedMap<String, byte[]> previous = new TreeMap<>(journal.good);
+        for (Map.Entry<String, Optional<byte[]>> each : journal.replaced.entrySet()) {
+            if (fallbacks.getOrDefault(each.getKey(), Version.ABSENT).isOwn()) {
+                continue;
+            }
+            if (each.getValue().isPresent()) {
+                previous.put(each.getKey(), each.getValue().get());
+            } else {
+                attempt(each.getKey(), () -> deleteNewFile(each.getKey()));
+            }
+        }
+        Set<String> untouched = Set.copyOf(blocked);
+        previous.keySet().removeIf(path -> fallbacks.containsKey(path) && journal.good.containsKey(path));
+        replaceWithdrawn(fallbacks);
+        restoreAll(previous);
+        for (String path : blocked) {
+            // The journal has the only copy of such a file, and must not be finished.
+            if (!untouched.contains(path)
+                    && journal.replaced.getOrDefault(path, Optional.empty()).isPresent()) {
+                throw RumorException.failed("cannot restore " + tree.file(path)
+                        + "; repair this path, and the next start restores the original content");
+            }
+        }
+    }
+
+    /// Deletions come first, because a restored file can have the name of a directory.
+    private void replaceWithdrawn(SortedMap<String, Version> fallbacks) throws IOException {
+        List<String> paths = new ArrayList<>(fallbacks.keySet());
+        paths.sort(Comparator.comparing(
+                path -> fallbacks.getOrDefault(path, Version.ABSENT).content() != null));
+        for (String path : paths) {
+            attempt(path, () -> replaceWithdrawn(path, fallbacks.getOrDefault(path, Version.ABSENT)));
+        }
+    }
+
+    private void replaceWithdrawn(String path, Version fallback) throws IOException {
+        byte[] content = fallback.content();
+        if (content != null && fallback.isOwn()) {
+            restoreFile(path, content);
+            journal.good.put(path, content);
+        } else if (journal.good.containsKey(path)) {
+            hasRestoredAny |= !Arrays.equals(tree.read(path), content);
+            release(path, fallback);
+            journal.good.remove(path);
+        }
+        staged.markReplaced(path);
+        if (staged.unconfirmed.contains(path)) {
+            returned.add(path);
+        }
+    }
+
+    /// The command may have edited a file of the current change. After a restart, only the content shows that the
+    /// watcher has written a file. Release 0.2 has saved no hashes.
+    private void deleteNewFile(String path) throws IOException {
+        byte[] content = tree.read(path);
+        if (content == null) {
+            return;
+        }
+        String planned = journal.planned.get(path);
+        if (changed.contains(path) || planned == null || planned.equals(KeyState.hash(content))) {
+            tree.rememberAccess(path);
+            Files.delete(tree.file(path));
+            hasRestoredAny = true;
+        } else {
+            reportKept(path);
+        }
+    }
+
+    @Override
+    public void repair() throws IOException {
+        if (staged.fallbacks().isEmpty()) {
+            restoreAll(journal.good);
+        } else {
+            journal.begin();
+            restore();
+        }
+    }
+
+    private void restoreAll(SortedMap<String, byte[]> files) throws IOException {
+        for (Map.Entry<String, byte[]> each : files.entrySet()) {
+            attempt(each.getKey(), () -> restoreFile(each.getKey(), each.getValue()));
+        }
+    }
+
+    private void restoreFile(String path, byte[] previous) throws IOException {
+        byte[] content = tree.read(path);
+        // The options may have opened a private file, and must not expose its previous content.
+        if (chosen.equals(FileAccess.NONE)) {
+            tree.rememberAccess(path);
+        }
+        FileAccess actual = content == null ? chosen : FileAccess.of(tree.file(path));
+        if (!Arrays.equals(content, previous) || !tree.lastAccess(path).isMetBy(actual)) {
+            tree.write(path, previous, tree.lastAccess(path).or(actual));
+            hasRestoredAny = true;
+        }
+    }
+
+    /// Reports a problem of this path. A full or failing disk concerns all files, so it fails the change.
+    private void attempt(String path, FileAction action) throws IOException {
+        try {
+            action.run();
+        } catch (FileSystemException e) {
+            if (FileWrites.isDiskFull(e)) {
+                throw e;
+            }
+            blocked.add(path);
+            report("skipped the key '" + prefix + path + "': " + FileWrites.message(e));
+        }
+    }
+
+    private void reportKept(String path) {
+        report("did not delete " + tree.file(path) + ", because another program has written it");
+    }
+
+    private void report(String problem) {
+        if (problems.add(problem) && !earlierProblems.contains(problem)) {
+            log.accept(problem);
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        journal.close();
+    }
+}

@@ -1,0 +1,17 @@
+package dev.rumor.client.cli.watch;
+
+import dev.rumor.client.KeyValue;
+import dev.rumor.client.RecordId;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+
+/// The writes that have produced a [KeyState], by key.
+///
+/// @param values the keys that exist
+/// @param staged the staged values, and the staged deletions that the watch has received
+/// @param completed the last staged value that has become stable, because a busy watcher skips states
+@NullMarked
+record KeyWrites(Map<String, KeyValue> values, Map<String, KeyValue> staged, Map<String, RecordId> completed) {
+
+    static final KeyWrites NONE = new KeyWrites(Map.of(), Map.of(), Map.of());
+}

@@ -1,0 +1,4 @@
+/// `rumor watch`, which prints changes or applies them on a host: it writes files and runs a command.
+///
+/// This package is internal and can change in any release.
+package dev.rumor.client.cli.watch;

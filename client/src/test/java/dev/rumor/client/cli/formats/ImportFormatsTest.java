@@ -1,0 +1,177 @@
+package dev.rumor.client.cli.formats;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rumor.client.FakeDaemon;
+import dev.rumor.client.cli.Cli;
+import dev.rumor.client.cli.Cli.Result;
+import dev.rumor.client.cli.FakeKeys;
+import dev.rumor.client.text.TerminalText;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// The resources in `import/` are the output of Consul 1.7.3 and etcd 3.4.16. The tables use `¶` for a line end.
+class ImportFormatsTest {
+
+    private static final String[] STORED = {
+        "app/binary=\\xff\\u0000\\xfe", "app/db/host=10.0.0.7", "app/empty=", "app/zürich=grüezi"
+    };
+
+    private final FakeDaemon daemon = FakeDaemon.start();
+    private final FakeKeys keys = new FakeKeys(daemon);
+
+    @TempDir
+    private Path directory;
+
+    @AfterEach
+    void stop() {
+        daemon.close();
+    }
+
+    private Result importPath(Path path) {
+        return Cli.run(daemon, "", "import", path.toString());
+    }
+
+    private Result importFile(String name, String text) throws IOException {
+        return importPath(Files.writeString(directory.resolve(name), text.replace('¶', '\n')));
+    }
+
+    private Result importResource(String name) throws IOException {
+        try (InputStream input = getClass().getResourceAsStream("/import/" + name)) {
+            return Cli.run(daemon, input, "import");
+        }
+    }
+
+    private List<String> written(Result result) {
+        assertThat(result.code()).as(result.err()).isZero();
+        List<String> written = keys.written().stream()
+                .map(each -> each.key() + "=" + TerminalText.escape(each.value()))
+                .toList();
+        keys.written().clear();
+        return written;
+    }
+
+    private void assertRefused(Result result, String problem) {
+        assertThat(result.code()).isEqualTo(1);
+        assertThat(result.err()).contains(problem).hasSizeLessThan(400);
+        assertThat(keys.written()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"consul.json", "consul-http.json"})
+    void consulValuesAreDecoded(String name) throws IOException {
+        Result result = importResource(name);
+        assertThat(written(result)).containsExactly(STORED);
+        assertThat(result.err()).contains("1 key that Consul uses for folders").doesNotContain("flags");
+    }
+
+    @Test
+    void etcdKeysAndValuesAreDecoded() throws IOException {
+        Result result = importResource("etcd.json");
+        assertThat(written(result)).hasSize(5).contains(STORED).contains("app/lock=held");
+        assertThat(result.err()).contains("the leases of 1 key");
+        assertThat(written(importResource("etcd-empty.json"))).isEmpty();
+        assertRefused(importResource("etcd-limit.json"), "without --limit");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiterString = " | ", quoteCharacter = '`', textBlock = """
+        a.yaml       | db:¶  a: no¶  b: 1.10¶  c: 007 # x¶  on: 12:30    | db/a=no;db/b=1.10;db/c=007;db/on=12:30
+        a.yml        | a:¶b: 'null'¶c: {}¶NULL: 🦊¶---                   | a=;b=null;c={};NULL=🦊
+        a.yaml       | a: [no, 007, 1.10, '1', ~, {b: true}]             | a=["no","007",1.10,"1",null,{"b":true}]
+        a.yaml       | a: &x {b: 1, c: 2}¶d:¶  <<: *x¶  b: 3             | a/b=1;a/c=2;d/b=3;d/c=2
+        a.yaml       | ---¶a: |¶  x¶  y                                  | a=x\\ny\\n
+        a.json       | {"db": {"v": 1.10, "l": [1e3, "é"],}} // x        | db/v=1.10;db/l=[1e3,"é"]
+        a.json       | {¶"key": "a",¶"header": "b"}                      | key=a;header=b
+        a.json       | {"key":"a","value":"b24="}                        | a=b24=
+        a.csv        | {"key":"a","value":"1"}¶{"key":"a","value":"2"}   | a=2
+        a.jsonl      | {"key":"a","flags":0,"value":"b24="}              | a=on
+        .env         | export A = 007 # x¶B=p#w=¶C= # x¶D=$A¶E=#fff      | A=007;B=p#w=;C=;D=$A;E=#fff
+        .env.local   | A='x # \\d' # y¶B="1¶2\\"\\$"¶export=1            | A=x # \\d;B=1\\n2"$;export=1
+        a.properties | db.host = é¶! x¶db.port: 0\\¶  07                 | db.host=é;db.port=007
+        """)
+    void valuesKeepTheirText(String name, String text, String expected) throws IOException {
+        assertThat(written(importFile(name, text + "¶"))).containsExactly(expected.split(";"));
+        String fromWindows = ("\uFEFF# comment¶¶" + text + "¶¶").replace("¶", "\r\n");
+        assertThat(written(Cli.run(daemon, fromWindows, "import"))).containsExactly(expected.split(";"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        a.yaml       | a: 1¶a: 2                            | line 2: the name 'a' occurs twice
+        a.yaml       | a/b: 1¶a: {b: 2}                     | line 2: the key 'a/b' occurs twice
+        a.yaml       | a: 1¶b: ~                            | line 2: the key 'b' is null
+        a.yaml       | a: 1¶---¶b: 2                        | line 3: a second document
+        a.yaml       | a: 1¶b: c: d                         | line 2: invalid YAML
+        a.yaml       | a:¶  b:\u00a01                       | line 2: YAML reads a no-break space
+        a.yaml       | a: !vault x                          | the tag !vault
+        a.yaml       | a: &x [*x]                           | the alias *x
+        a.yaml       | a: {{ b }}                           | a name must be text
+        a.json       | {"a": [1,                            | the JSON is incomplete
+        a.json       | {"a": "\\ud83e"}                     | not valid Unicode
+        a.json       | {"a\\n": 1}                          | control character
+        a.json       | {"": 1}                              | a key must have 1 to 512
+        a.json       | [{"key":"a","value":"true"}]         | --format consul
+        a.json       | [{"key":"a","flags":0,"value":"on"}] | not valid Base64
+        a.json       | {"key":"a","vaule":"1"}              | unknown field 'vaule'
+        a.env        | A="1¶2"¶B                            | line 3: expected NAME=value
+        a.env        | A=1¶B="2¶C=3                         | line 2: the closing quote is missing
+        a.env        | A='1'2                               | after the closing quote
+        a.properties | a=C:\\users                          | four hexadecimal digits
+        a.toml       | a = 1                                | cannot detect the format
+        a            | <html>                               | cannot detect the format
+        """)
+    void anErrorNamesItsCause(String name, String text, String problem) throws IOException {
+        assertRefused(importFile(name, text), problem);
+    }
+
+    @Test
+    void anotherEncodingIsNamed() throws IOException {
+        Path file = Files.writeString(directory.resolve("a.env"), "A=1\nB=café", ISO_8859_1);
+        assertRefused(importPath(file), "line 2: the text is not valid UTF-8");
+    }
+
+    @Test
+    void anExceededLimitHasAShortError() throws IOException {
+        String deep = "{\"a\":".repeat(5_000) + "1" + "}".repeat(5_000);
+        assertRefused(importFile("a.json", deep), "100 levels of nesting");
+        assertRefused(importFile("a.yaml", deep), "100 levels of nesting");
+        assertRefused(importFile("a.yaml", "a: 1¶b: " + "🦊".repeat(300_000)), "1,200,000 bytes");
+        assertRefused(importFile("a.env", "A=1¶B=" + "x".repeat(1_200_000)), "line 2: the key 'B' has a value");
+        String aliases = IntStream.range(0, 40)
+                .mapToObj(k -> "a%2$s: &a%2$s [*a%1$s, *a%1$s]¶".formatted(k, k + 1))
+                .collect(Collectors.joining());
+        assertRefused(importFile("a.yaml", "a: &a0 x¶" + aliases), "the aliases expand to more than 64 MiB");
+    }
+
+    @Test
+    void theFilesOfADirectoryKeepTheirBytes() throws IOException {
+        Files.writeString(Files.createDirectory(directory.resolve(".git")).resolve("config"), "x");
+        Files.writeString(Files.createDirectory(directory.resolve("..data")).resolve("b.yaml"), "b: 1\r\n");
+        Files.createSymbolicLink(directory.resolve("a"), Path.of("..data"));
+        Result result = importPath(directory);
+        assertThat(written(result)).containsExactly("a/b.yaml=b: 1\\r\\n");
+        assertThat(result.err()).contains("skipped hidden files: ..data");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"../other, leaves", ".git, leaves", "., contains it", "absent, missing file"})
+    void aLinkMustLeadToAnImportedFile(String target, String problem) throws IOException {
+        Files.writeString(directory.resolve("other"), "x");
+        Files.createDirectories(directory.resolve("tree/.git"));
+        Files.createSymbolicLink(directory.resolve("tree/link"), Path.of(target));
+        assertRefused(importPath(directory.resolve("tree")), problem);
+    }
+}

@@ -1,0 +1,51 @@
+package dev.rumor.client.cli.watch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rumor.client.cli.watch.CommandGate.Report;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+class CommandGateTest {
+
+    private static final Optional<String> FAILURE = Optional.of("exit code 1");
+
+    private final BlockingQueue<Report> sent = new LinkedBlockingQueue<>();
+    private final CompletableFuture<Void> nodeReads = new CompletableFuture<>();
+
+    private static KeyState state(int number) {
+        return new KeyState("s" + number, new TreeMap<>(), true, "", "c" + number, 0);
+    }
+
+    private void send(Report report) {
+        sent.add(report);
+        nodeReads.join();
+    }
+
+    private Report next() throws InterruptedException {
+        return sent.poll(1, TimeUnit.MINUTES);
+    }
+
+    @Test
+    void aNodeThatDoesNotReadGetsTheNewestFailureAndThenTheNewestSuccess() throws InterruptedException {
+        try (CommandGate gate = new CommandGate(this::send)) {
+            gate.finished(state(0), Optional.empty());
+            assertThat(next().cursor()).isEqualTo("c0");
+            for (int k = 1; k < 1_000; k++) {
+                gate.finished(state(k), k % 100 == 0 ? FAILURE : Optional.empty());
+                gate.received(state(k).at("repeated" + k, 0));
+            }
+            nodeReads.complete(null);
+
+            assertThat(next()).isEqualTo(new Report("repeated900", FAILURE));
+            assertThat(next()).isEqualTo(new Report("repeated999", Optional.empty()));
+            gate.finished(state(1_000), FAILURE);
+        }
+        assertThat(next()).isEqualTo(new Report("c1000", FAILURE));
+    }
+}
