@@ -1,7 +1,9 @@
 package dev.rumor.simulation;
 
+import dev.rumor.state.rollout.RolloutHost.Checks;
 import dev.rumor.state.rollout.RolloutHost.Gate;
 import java.util.List;
+import java.util.OptionalLong;
 import org.jspecify.annotations.NullMarked;
 
 /// The health checks and commands that judge staged values on the hosts.
@@ -9,7 +11,16 @@ import org.jspecify.annotations.NullMarked;
 @FunctionalInterface
 public interface SimulatedGates {
 
-    SimulatedGates NONE = (host, rollout) -> List.of();
+    SimulatedGates NONE = (host, rollout, sinceNanos) -> List.of();
 
-    List<Gate> of(SimulatedHost host, String rollout);
+    /// See [dev.rumor.state.rollout.RolloutHost] for all methods.
+    List<Gate> of(SimulatedHost host, String rollout, long sinceNanos);
+
+    default Checks checks(String member, List<String> services) {
+        return Checks.NONE;
+    }
+
+    default OptionalLong receivedNanos(SimulatedHost host, String key) {
+        return OptionalLong.empty();
+    }
 }

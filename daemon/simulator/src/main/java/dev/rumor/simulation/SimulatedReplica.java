@@ -33,6 +33,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Function;
 
 /// The replicated map of a process. It gets the events and effects of the core, like the one of a daemon.
@@ -280,7 +281,17 @@ public final class SimulatedReplica implements ReplicaInputs, RolloutHost {
 
     @Override
     public List<Gate> gates(String rollout, List<String> keys, long sinceNanos) {
-        return simulation.gates().of(host, rollout);
+        return simulation.gates().of(host, rollout, sinceNanos);
+    }
+
+    @Override
+    public Checks checks(Member member, List<String> services) {
+        return simulation.gates().checks(member.name(), services);
+    }
+
+    @Override
+    public OptionalLong receivedNanos(String key) {
+        return simulation.gates().receivedNanos(host, key);
     }
 
     /// The only tag of a simulated member is its name.

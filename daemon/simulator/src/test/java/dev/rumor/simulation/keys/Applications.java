@@ -88,11 +88,14 @@ public final class Applications implements SimulatedGates, SimulationObserver {
 
     /// Each host also has a check that always fails, which is not the fault of a rollout.
     @Override
-    public List<Gate> of(SimulatedHost host, String rollout) {
+    public List<Gate> of(SimulatedHost host, String rollout, long sinceNanos) {
         Use use = uses(host).get(rollout);
+        Verdict verdict = use == null ? Verdict.PASSING : use.verdict;
         return List.of(
-                new Gate("web", host.number() % 3 == 2, use == null ? Verdict.PASSING : use.verdict, "status 500"),
-                new Gate("unrelated", false, Verdict.FAILING, "always"));
+                host.number() % 3 == 2
+                        ? Gate.command("web", verdict, "status 500", List.of("a", "b", "c"))
+                        : Gate.check("web", verdict, "status 500", "web", Duration.ZERO),
+                Gate.check("unrelated", Verdict.FAILING, "always", "unrelated", Duration.ZERO));
     }
 
     @Override

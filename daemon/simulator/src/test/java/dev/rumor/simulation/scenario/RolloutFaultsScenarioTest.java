@@ -96,9 +96,9 @@ class RolloutFaultsScenarioTest {
         SimulatedHost member = cluster.host(1);
         RolloutRequest request = new RolloutRequest(
                 List.of(put("a", "new")), List.of("tag:n2", "tag:n3"), Duration.ofSeconds(1), 0, Attributes.NONE);
-        cluster.simulation.useGates((host, _) -> host == member
+        cluster.simulation.useGates((host, _, _) -> host == member
                 ? List.of()
-                : List.of(new RolloutHost.Gate("slow", true, RolloutHost.Verdict.PENDING, "")));
+                : List.of(RolloutHost.Gate.command("slow", RolloutHost.Verdict.PENDING, "", List.of("a"))));
         request(0, rollouts -> rollouts.start("r", request));
         cluster.damageLastRecord(0);
         cluster.run(2);
