@@ -64,12 +64,14 @@ final class Connection implements AutoCloseable {
     }
 
     /// Tries all IP addresses of the host in turn, each for at most `timeout`.
-    static Connection open(Address address, ConnectOptions options) {
+    static Connection open(Address address, ConnectOptions options, ClientIdentity identity) {
         Duration timeout = options.timeout();
         IOException first = null;
         for (InetAddress each : resolve(address)) {
             try {
-                return open(address, new InetSocketAddress(each, address.port()), options, true);
+                Connection connection = open(address, new InetSocketAddress(each, address.port()), options, true);
+                connection.sendVersion(identity);
+                return connection;
             } catch (IOException e) {
                 first = first == null ? e : first;
             }
@@ -104,9 +106,7 @@ final class Connection implements AutoCloseable {
                 data = TlsSocket.open(socket, options.credentials());
             }
             data.getOutputStream().write(PREFACE);
-            Connection connection = new Connection(address, options.timeout(), socket, data);
-            connection.sendVersion();
-            return connection;
+            return new Connection(address, options.timeout(), socket, data);
         } catch (IOException e) {
             socket.close();
             boolean wasSlow = socket.isConnected() && System.nanoTime() - start > SLOW_HANDSHAKE_NANOS;
@@ -129,9 +129,9 @@ final class Connection implements AutoCloseable {
         return address;
     }
 
-    private void sendVersion() {
+    private void sendVersion(ClientIdentity identity) {
         try {
-            send(List.of(VersionExchange.firstRequest()));
+            send(List.of(VersionExchange.firstRequest(identity)));
         } catch (IOException ignored) {
             // A daemon that refuses a connection first sends the reason, which the next read finds.
         }

@@ -1,5 +1,6 @@
 package dev.rumor.client;
 
+import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -8,14 +9,16 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class KeyAttributes {
 
-    public static final KeyAttributes NONE = new KeyAttributes(0, "");
+    public static final KeyAttributes NONE = new KeyAttributes(0, "", false);
 
     private final long flags;
     private final String rollout;
+    private final boolean isRevert;
 
-    private KeyAttributes(long flags, String rollout) {
+    private KeyAttributes(long flags, String rollout, boolean isRevert) {
         this.flags = flags;
         this.rollout = rollout;
+        this.isRevert = isRevert;
     }
 
     /// The `Flags` of the Consul API: 64 bits that Rumor does not interpret.
@@ -24,7 +27,7 @@ public final class KeyAttributes {
     }
 
     public KeyAttributes withFlags(long newFlags) {
-        return newFlags == flags ? this : new KeyAttributes(newFlags, rollout);
+        return newFlags == flags ? this : new KeyAttributes(newFlags, rollout, isRevert);
     }
 
     /// The id of the rollout that has staged this value; empty for a stable value. A write ignores it.
@@ -38,7 +41,16 @@ public final class KeyAttributes {
     }
 
     public KeyAttributes withRollout(String id) {
-        return Arguments.required(id, "id").equals(rollout) ? this : new KeyAttributes(flags, id);
+        return Arguments.required(id, "id").equals(rollout) ? this : new KeyAttributes(flags, id, isRevert);
+    }
+
+    /// Whether a revert or an undo has written this value or deletion. A write ignores it.
+    public boolean isRevert() {
+        return isRevert;
+    }
+
+    public KeyAttributes withRevert(boolean isMarked) {
+        return isMarked == isRevert ? this : new KeyAttributes(flags, rollout, isMarked);
     }
 
     public boolean isEmpty() {
@@ -47,16 +59,20 @@ public final class KeyAttributes {
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof KeyAttributes that && flags == that.flags && rollout.equals(that.rollout);
+        return other instanceof KeyAttributes that
+                && flags == that.flags
+                && rollout.equals(that.rollout)
+                && isRevert == that.isRevert;
     }
 
     @Override
     public int hashCode() {
-        return 31 * Long.hashCode(flags) + rollout.hashCode();
+        return Objects.hash(flags, rollout, isRevert);
     }
 
     @Override
     public String toString() {
-        return "flags " + Long.toUnsignedString(flags) + (isStaged() ? ", staged by " + rollout : "");
+        return "flags " + Long.toUnsignedString(flags) + (isStaged() ? ", staged by " + rollout : "")
+                + (isRevert ? ", reverted" : "");
     }
 }

@@ -18,6 +18,9 @@ import java.util.function.Consumer;
 /// Use a watch on one thread. Only [#close], [#reconnect] and the reports of a gate may be called on another thread.
 public final class KeyWatch implements Iterator<KeyEvent>, AutoCloseable {
 
+    /// A node keeps no more of an output.
+    private static final int MAX_OUTPUT_CHARACTERS = 2_000;
+
     private final String prefix;
     private final Reconnector<KeyReader> reconnector;
     private CursorTracker position;
@@ -38,10 +41,19 @@ public final class KeyWatch implements Iterator<KeyEvent>, AutoCloseable {
     /// The name of the gate; empty if this watch is none.
     private String gate = "";
 
-    private KeyWatch(String prefix, String cursor, List<Address> nodes, ConnectOptions connect, Consumer<String> log) {
+    private boolean sharesOutput;
+
+    private KeyWatch(
+            String prefix,
+            String cursor,
+            List<Address> nodes,
+            ConnectOptions connect,
+            ClientIdentity identity,
+            Consumer<String> log) {
         this.prefix = Arguments.required(prefix, "prefix");
         this.position = new CursorTracker(cursor == null ? "" : cursor);
-        this.reconnector = new Reconnector<>(nodes, connect, log, this::start);
+        this.reconnector =
+                new Reconnector<>(nodes, connect, Arguments.required(identity, "identity"), log, this::start);
     }
 
     /// Connects to the first node that can be reached.
@@ -59,7 +71,18 @@ public final class KeyWatch implements Iterator<KeyEvent>, AutoCloseable {
     /// Like [#open(String, String, List, Duration, Consumer)], but the nodes can use encryption.
     public static KeyWatch open(
             String prefix, String cursor, List<Address> nodes, ConnectOptions connect, Consumer<String> log) {
-        KeyWatch watch = new KeyWatch(prefix, cursor, nodes, connect, log);
+        return open(prefix, cursor, nodes, connect, ClientIdentity.UNNAMED, log);
+    }
+
+    /// Like [#open(String, String, List, ConnectOptions, Consumer)], and states who watches.
+    public static KeyWatch open(
+            String prefix,
+            String cursor,
+            List<Address> nodes,
+            ConnectOptions connect,
+            ClientIdentity identity,
+            Consumer<String> log) {
+        KeyWatch watch = new KeyWatch(prefix, cursor, nodes, connect, identity, log);
         watch.reconnector.open();
         return watch;
     }
@@ -67,14 +90,27 @@ public final class KeyWatch implements Iterator<KeyEvent>, AutoCloseable {
     /// Opens a watch that is a gate of rollouts. Its member becomes healthy only after the application has applied
     /// the staged values. Call [#reportSuccess] or [#reportFailure] after each [KeyEvent.Live].
     ///
-    /// @param name describes the application in the reason of a failure
+    /// @param name describes the application in the reason of a failure, and among the users of the keys
     public static KeyWatch openGate(
             String prefix, String name, List<Address> nodes, ConnectOptions connect, Consumer<String> log) {
+        return openGate(prefix, name, nodes, connect, log, false);
+    }
+
+    /// @param sharesOutput whether each client that may get the whole prefix sees the output of a failure, and not
+    ///     only admins
+    public static KeyWatch openGate(
+            String prefix,
+            String name,
+            List<Address> nodes,
+            ConnectOptions connect,
+            Consumer<String> log,
+            boolean sharesOutput) {
         if (Arguments.required(name, "name").isEmpty()) {
             throw new IllegalArgumentException("a gate needs a name");
         }
-        KeyWatch watch = new KeyWatch(prefix, "", nodes, connect, log);
+        KeyWatch watch = new KeyWatch(prefix, "", nodes, connect, ClientIdentity.named(name), log);
         watch.gate = name;
+        watch.sharesOutput = sharesOutput;
         watch.reconnector.open();
         return watch;
     }
@@ -88,7 +124,17 @@ public final class KeyWatch implements Iterator<KeyEvent>, AutoCloseable {
     ///
     /// @param reason is stored on all members
     public void reportFailure(String cursor, String reason) {
-        report(cursor, GateReport.newBuilder().setFailure(Arguments.required(reason, "reason")));
+        reportFailure(cursor, reason, "");
+    }
+
+    /// Like [#reportFailure(String, String)], with details that only this node keeps. It shows them to admins.
+    ///
+    /// @param output the last lines of a command; of a long text, the node keeps the end
+    public void reportFailure(String cursor, String reason, String output) {
+        Arguments.required(reason, "reason");
+        String end =
+                Arguments.required(output, "output").substring(Math.max(0, output.length() - MAX_OUTPUT_CHARACTERS));
+        report(cursor, GateReport.newBuilder().setFailure(reason).setOutput(end));
     }
 
     private void report(String cursor, GateReport.Builder report) {
@@ -106,7 +152,8 @@ public final class KeyWatch implements Iterator<KeyEvent>, AutoCloseable {
         needsReset = hasStarted && cursor.isEmpty();
         WatchRequest.Builder request =
                 WatchRequest.newBuilder().setPrefix(prefix).setAfter(cursor).setCursorSuffixes(true);
-        KeyReader reader = KeyReader.start(connection, request.setFollow(true).setGate(gate));
+        KeyReader reader = KeyReader.start(
+                connection, request.setFollow(true).setGate(gate).setShareOutput(sharesOutput));
         reader.receive();
         return reader;
     }

@@ -19,6 +19,7 @@ final class Reconnector<R extends AutoCloseable> {
 
     private final List<Address> nodes;
     private volatile ConnectOptions options;
+    private final ClientIdentity identity;
     private final Consumer<String> log;
     private final Function<Connection, R> start;
     private final CountDownLatch closed = new CountDownLatch(1);
@@ -28,9 +29,15 @@ final class Reconnector<R extends AutoCloseable> {
     private volatile Connection connection;
 
     /// @param start starts to read at the position of the application, and waits for the first reply
-    Reconnector(List<Address> nodes, ConnectOptions options, Consumer<String> log, Function<Connection, R> start) {
+    Reconnector(
+            List<Address> nodes,
+            ConnectOptions options,
+            ClientIdentity identity,
+            Consumer<String> log,
+            Function<Connection, R> start) {
         this.nodes = List.copyOf(Arguments.allRequired(nodes, "nodes"));
         this.options = Arguments.required(options, "connect");
+        this.identity = identity;
         this.log = log == null ? message -> {} : log;
         this.start = start;
     }
@@ -52,7 +59,7 @@ final class Reconnector<R extends AutoCloseable> {
         RumorException first = null;
         for (int attempts = 0; attempts < nodes.size(); attempts++) {
             try {
-                connection = Connection.open(nodes.get(currentNode), options);
+                connection = Connection.open(nodes.get(currentNode), options, identity);
                 if (isClosed()) {
                     connection.close();
                 }

@@ -1,46 +1,64 @@
 package dev.rumor.client;
 
+import dev.rumor.client.protocol.DeployMapper;
 import dev.rumor.client.protocol.RolloutCall;
+import dev.rumor.client.protocol.RolloutCall.Action;
 import dev.rumor.client.protocol.RolloutMapper;
 import dev.rumor.proto.client.v2.ClientReply;
 import dev.rumor.proto.client.v2.ClientRequest;
 import dev.rumor.proto.client.v2.RolloutReply;
 import dev.rumor.proto.client.v2.RolloutRequest;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
 /// The requests of a [RumorClient] about rollouts.
 ///
-/// @param exchange sends a request and returns its reply
+/// @param exchange sends a request that can take some extra time, and returns its reply
 @NullMarked
-record RolloutClient(Address address, Function<ClientRequest.Builder, ClientReply> exchange) {
+record RolloutClient(Address address, BiFunction<ClientRequest.Builder, Duration, ClientReply> exchange) {
 
     /// Short requests leave the connection free for other threads.
     private static final int POLL_MILLIS = 200;
 
-    RolloutStatus start(RolloutPlan plan) {
-        Optional<RolloutPlan> given = Optional.of(Arguments.required(plan, "plan"));
-        return status(send(RolloutCall.Action.START, "", given, OptionalInt.empty()), List.of());
+    /// Before a start, the daemon validates the values and asks the members for their users.
+    private static final Duration PLANNING = Duration.ofSeconds(15);
+
+    RolloutReport start(RolloutPlan plan, List<String> services) {
+        DeployPlan given = DeployPlan.of(Arguments.required(plan, "plan")).services(services);
+        return report(RolloutCall.of(Action.START, given), List.of());
     }
 
-    RolloutStatus resume(String id, int tolerated) {
-        return status(send(RolloutCall.Action.RESUME, id, Optional.empty(), OptionalInt.of(tolerated)), List.of());
+    DeployResult deploy(DeployPlan plan, boolean isDryRun) {
+        RolloutCall call = RolloutCall.of(isDryRun ? Action.DRY_RUN : Action.DEPLOY, plan);
+        return send(call, reply -> DeployMapper.result(reply, isDryRun));
     }
 
-    RolloutStatus call(RolloutCall.Action action, String id) {
-        return status(send(action, id), List.of());
+    RolloutReport resume(String id, int tolerated) {
+        return report(new RolloutCall(Action.RESUME, id, Optional.empty(), OptionalInt.of(tolerated), ""), List.of());
     }
 
-    List<RolloutStatus> list() {
-        List<RolloutStatus> all = new ArrayList<>();
-        for (String id : send(RolloutCall.Action.LIST, "").getIdsList()) {
+    RolloutReport undo(String id, String message) {
+        Arguments.required(message, "message");
+        return report(new RolloutCall(Action.UNDO, id, Optional.empty(), OptionalInt.empty(), message), List.of());
+    }
+
+    RolloutReport call(Action action, String id) {
+        return report(RolloutCall.of(action, id), List.of());
+    }
+
+    List<RolloutReport> list() {
+        List<RolloutReport> all = new ArrayList<>();
+        for (String id : send(RolloutCall.of(Action.LIST, ""), RolloutReply::getIdsList)) {
             try {
-                all.add(call(RolloutCall.Action.STATUS, id));
+                all.add(call(Action.STATUS, id));
             } catch (RumorException e) {
                 // The cluster can remove an old rollout between the two requests.
                 if (e.code() != ErrorCode.NOT_KNOWN) {
@@ -51,19 +69,32 @@ record RolloutClient(Address address, Function<ClientRequest.Builder, ClientRepl
         return all;
     }
 
-    RolloutStatus await(String id, Consumer<? super RolloutStatus> progress) {
+    RolloutStatus awaitStatus(String id, Consumer<? super RolloutStatus> progress) {
         Arguments.required(progress, "progress");
-        RolloutStatus last = call(RolloutCall.Action.STATUS, id);
+        AtomicReference<RolloutStatus> last = new AtomicReference<>();
+        Consumer<RolloutReport> ifChanged = report -> {
+            if (!report.status().equals(last.getAndSet(report.status()))) {
+                progress.accept(report.status());
+            }
+        };
+        return await(id, ifChanged).status();
+    }
+
+    RolloutReport await(String id, Consumer<? super RolloutReport> progress) {
+        Arguments.required(progress, "progress");
+        RolloutReport last = call(Action.STATUS, id);
         progress.accept(last);
-        while (!last.state().hasEnded()) {
+        while (!last.status().state().hasEnded()) {
             try {
                 Thread.sleep(POLL_MILLIS);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw RumorException.failed("interrupted while waiting for the rollout " + id);
             }
-            RolloutStatus next = status(send(RolloutCall.Action.PROGRESS, id), last.changes());
-            if (!next.equals(last)) {
+            RolloutReport next =
+                    report(RolloutCall.of(Action.PROGRESS, id), last.status().changes());
+            if (next.hasChangedSince(last)
+                    || next.remaining().toSeconds() != last.remaining().toSeconds()) {
                 progress.accept(next);
             }
             last = next;
@@ -71,28 +102,31 @@ record RolloutClient(Address address, Function<ClientRequest.Builder, ClientRepl
         return last;
     }
 
-    private RolloutReply send(RolloutCall.Action action, String id) {
-        return send(action, id, Optional.empty(), OptionalInt.empty());
+    private RolloutReport report(RolloutCall call, List<KeyChange> knownChanges) {
+        Arguments.required(call.rollout(), "id");
+        return send(call, reply -> DeployMapper.report(reply.getStatus(), knownChanges));
     }
 
-    private RolloutReply send(RolloutCall.Action action, String id, Optional<RolloutPlan> plan, OptionalInt tolerated) {
-        RolloutRequest request =
-                RolloutMapper.toProtobuf(new RolloutCall(action, Arguments.required(id, "id"), plan, tolerated));
+    private <T> T send(RolloutCall call, Function<RolloutReply, T> decode) {
+        ClientRequest.Builder request = request(call);
+        Duration extraTime = call.plan().isPresent() ? PLANNING : Duration.ZERO;
+        String feature = call.needsDeployments() ? "deployments, approvals, undo and --service" : "rollouts";
+        ClientReply reply = VersionExchange.requiring(feature, address, () -> exchange.apply(request, extraTime));
+        try {
+            return decode.apply(reply.getRollout());
+        } catch (IllegalArgumentException invalid) {
+            throw RumorException.failed(address + " sent an invalid answer: " + invalid.getMessage());
+        }
+    }
+
+    private static ClientRequest.Builder request(RolloutCall call) {
+        RolloutRequest request = RolloutMapper.toProtobuf(call);
         if (request.getSerializedSize() > RumorClient.MAX_PAYLOAD_BYTES) {
             throw RumorException.of(
                     ErrorCode.TOO_LARGE,
                     "the rollout exceeds the limit of a request, " + RumorClient.MAX_PAYLOAD_BYTES + " bytes");
         }
-        ClientRequest.Builder message = ClientRequest.newBuilder().setRollout(request);
-        return VersionExchange.requiring("rollouts", address, () -> exchange.apply(message))
-                .getRollout();
-    }
-
-    private RolloutStatus status(RolloutReply reply, List<KeyChange> knownChanges) {
-        try {
-            return RolloutMapper.fromProtobuf(reply.getStatus(), knownChanges);
-        } catch (IllegalArgumentException invalid) {
-            throw RumorException.failed(address + " sent an invalid answer: " + invalid.getMessage());
-        }
+        ClientRequest.Builder message = ClientRequest.newBuilder();
+        return call.needsDeployments() ? message.setDeployment(request) : message.setRollout(request);
     }
 }

@@ -81,6 +81,7 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
 
     private final Address address;
     private final ConnectOptions options;
+    private final ClientIdentity identity;
     private final PendingRequests requests;
 
     private final Object sequenceLock = new Object();
@@ -91,10 +92,15 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     /// Whether the daemon itself refuses the broadcasts of a sequence that follow a failed one.
     private boolean daemonStopsSequence;
 
-    private RumorClient(Address address, ConnectOptions options) {
+    private RumorClient(Address address, ConnectOptions options, ClientIdentity identity) {
         this.address = address;
         this.options = options;
-        this.requests = new PendingRequests(Connection.open(address, options)).start();
+        this.identity = identity;
+        this.requests = new PendingRequests(open()).start();
+    }
+
+    private Connection open() {
+        return Connection.open(address, options, identity);
     }
 
     /// Connects to a node that does not use encryption.
@@ -107,9 +113,14 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
 
     /// @throws RumorException if the daemon cannot be reached, is not trusted, or refuses the credentials
     public static RumorClient connect(Address address, ConnectOptions options) {
+        return connect(address, options, ClientIdentity.UNNAMED);
+    }
+
+    /// Like [#connect(Address, ConnectOptions)]. The identity applies to all reads and watches of keys.
+    public static RumorClient connect(Address address, ConnectOptions options, ClientIdentity identity) {
         Arguments.required(address, "address");
         Arguments.required(options, "options");
-        return new RumorClient(address, options);
+        return new RumorClient(address, options, Arguments.required(identity, "identity"));
     }
 
     /// Broadcasts one record and waits until the daemon has stored it.
@@ -270,7 +281,7 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
 
     private RecordReader startReader(ReadOptions read) {
         Arguments.required(read, "options");
-        return RecordReader.start(Connection.open(address, options), read, false);
+        return RecordReader.start(open(), read, false);
     }
 
     /// Reads the stored records like [#read], and then new records in the order in which they arrive at the
@@ -347,11 +358,26 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     /// Writes keys with both attributes and a message.
     public Acknowledgement write(
             List<KeyChange> changes, Map<String, KeyAttributes> attributes, String message, Wait wait) {
+        return write(changes, attributes, message, wait, false);
+    }
+
+    /// Like [#write(List, Map, String, Wait)], for values from a backup. No [SchemaRule] applies to those of an admin.
+    public Acknowledgement restore(
+            List<KeyChange> changes, Map<String, KeyAttributes> attributes, String message, Wait wait) {
+        return write(changes, attributes, message, wait, true);
+    }
+
+    private Acknowledgement write(
+            List<KeyChange> changes,
+            Map<String, KeyAttributes> attributes,
+            String message,
+            Wait wait,
+            boolean isRestore) {
         Arguments.required(message, "message");
         Arguments.required(attributes, "attributes");
         Arguments.allRequired(changes, "changes");
         Arguments.required(wait, "wait");
-        boolean hasFlags = !attributes.values().stream().allMatch(KeyAttributes::isEmpty);
+        boolean hasFlags = attributes.values().stream().anyMatch(each -> each.flags() != 0);
         if ((hasFlags || !message.isEmpty()) && versions().daemon().startsWith("0.2.")) {
             throw RumorException.of(
                     ErrorCode.NEEDS_UPGRADE,
@@ -360,8 +386,8 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
         }
         ClientRequest.Builder request =
                 ClientRequest.newBuilder().setWrite(ProtobufMapper.toProtobuf(changes, attributes, wait));
-        if (!message.isEmpty()) {
-            request.getWriteBuilder().setMessage(message);
+        if (isRestore || !message.isEmpty()) {
+            request.getWriteBuilder().setMessage(message).setRestore(isRestore);
         }
         return ProtobufMapper.fromProtobuf(
                 request(request, wait.within(), AnsweredCase.WRITE).getWrite().getWritten(), wait);
@@ -397,8 +423,10 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
         Arguments.required(within, "within");
         GetReply reply = get(
                 GetRequest.newBuilder().setKey(key).setStable(isStable).setAfter(cursor == null ? "" : cursor), within);
-        KeyAttributes attributes =
-                KeyAttributes.NONE.withFlags(reply.getFlags()).withRollout(reply.getRollout());
+        KeyAttributes attributes = KeyAttributes.NONE
+                .withFlags(reply.getFlags())
+                .withRollout(reply.getRollout())
+                .withRevert(reply.getRevert());
         return reply.getValuesCount() > 0
                 ? Optional.of(new AttributedValue(ProtobufMapper.fromProtobuf(reply.getValues(0)), attributes))
                 : Optional.empty();
@@ -451,13 +479,13 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     public BackupSummary backup(OutputStream file, BiConsumer<Integer, Integer> progress) throws IOException {
         Arguments.required(file, "file");
         Arguments.required(progress, "progress");
-        try (Connection connection = Connection.open(address, options)) {
+        try (Connection connection = open()) {
             return new BackupDownload(connection).copyTo(file, progress);
         }
     }
 
     private void forEach(WatchRequest.Builder request, Consumer<? super AttributedValue> action) {
-        try (KeyReader reader = KeyReader.start(Connection.open(address, options), request)) {
+        try (KeyReader reader = KeyReader.start(open(), request)) {
             while (reader.hasNext()) {
                 if (reader.next() instanceof KeyEvent.Changed changed) {
                     action.accept(reader.withAttributes(changed.value()));
@@ -485,7 +513,7 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     ///     values
     /// @param others other daemons of the same cluster
     public KeyWatch watch(String prefix, String cursor, Address... others) {
-        return KeyWatch.open(prefix, cursor, nodes(others), options, message -> {});
+        return KeyWatch.open(prefix, cursor, nodes(others), options, identity, message -> {});
     }
 
     // --- history
@@ -628,7 +656,7 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     }
 
     private CatalogBatch catalog(CatalogRequest.Builder request) {
-        try (CatalogReader reader = new CatalogReader(Connection.open(address, options), request)) {
+        try (CatalogReader reader = new CatalogReader(open(), request)) {
             return reader.next();
         }
     }
@@ -644,37 +672,77 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
 
     /// Changes keys in stages. The daemon advances the rollout, also when this client is closed.
     public RolloutStatus startRollout(RolloutPlan plan) {
-        return rolloutClient().start(plan);
+        return startRollout(plan, List.of()).status();
+    }
+
+    /// @param services their members are the users of the keys, and their checks are gates; empty to ask the members
+    public RolloutReport startRollout(RolloutPlan plan, List<String> services) {
+        return rolloutClient().start(plan, services);
+    }
+
+    /// Starts a rollout of the values that differ, which their users must test. Follow it with [#awaitRolloutReport].
+    ///
+    /// @throws RumorException with [ErrorCode#NEEDS_UPGRADE] if a member runs a release before 0.4
+    public DeployResult deploy(DeployPlan plan) {
+        return rolloutClient().deploy(plan, false);
+    }
+
+    /// Checks a plan like [#deploy], returns the changes and the chosen hosts, and writes nothing.
+    public DeployResult planDeployment(DeployPlan plan) {
+        return rolloutClient().deploy(plan, true);
+    }
+
+    /// Continues a deployment that waits for an approval.
+    public RolloutReport approveRollout(String id) {
+        return rolloutClient().call(RolloutCall.Action.APPROVE, id);
+    }
+
+    /// Writes the values that a completed rollout has replaced, on all members at once.
+    ///
+    /// @param message for the history; may be empty
+    /// @throws RumorException with [ErrorCode#CONDITION_FAILED] if one of the keys has changed since
+    public RolloutReport undoRollout(String id, String message) {
+        return rolloutClient().undo(id, message);
+    }
+
+    /// Like [#rollout], with the tests of the keys and the next steps.
+    public RolloutReport rolloutReport(String id) {
+        return rolloutClient().call(RolloutCall.Action.STATUS, id);
+    }
+
+    /// Like [#rollouts], with the tests of the keys and the next steps.
+    public List<RolloutReport> rolloutReports() {
+        return rolloutClient().list();
     }
 
     /// @throws RumorException with [ErrorCode#NOT_KNOWN] if the daemon does not have this rollout
     public RolloutStatus rollout(String id) {
-        return rolloutClient().call(RolloutCall.Action.STATUS, id);
+        return rolloutClient().call(RolloutCall.Action.STATUS, id).status();
     }
 
     /// Returns the open rollouts and those that have ended recently, the newest first.
     public List<RolloutStatus> rollouts() {
-        return rolloutClient().list();
+        return rolloutReports().stream().map(RolloutReport::status).toList();
     }
 
     /// Ends a rollout. All members show the stable values.
     public RolloutStatus abortRollout(String id) {
-        return rolloutClient().call(RolloutCall.Action.ABORT, id);
+        return rolloutClient().call(RolloutCall.Action.ABORT, id).status();
     }
 
     /// Continues a paused rollout. The daemon of this client then advances it.
     public RolloutStatus resumeRollout(String id) {
-        return rolloutClient().call(RolloutCall.Action.RESUME, id);
+        return rolloutClient().call(RolloutCall.Action.RESUME, id).status();
     }
 
     /// Like [#resumeRollout(String)], with a new number of members that may stay silent.
     public RolloutStatus resumeRollout(String id, int tolerated) {
-        return rolloutClient().resume(id, tolerated);
+        return rolloutClient().resume(id, tolerated).status();
     }
 
     /// Makes the new values stable without the remaining stages.
     public RolloutStatus promoteRollout(String id) {
-        return rolloutClient().call(RolloutCall.Action.PROMOTE, id);
+        return rolloutClient().call(RolloutCall.Action.PROMOTE, id).status();
     }
 
     /// Waits until a rollout has ended, also while it is paused. Only [RolloutStatus.State#COMPLETED] is a success.
@@ -684,11 +752,17 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
 
     /// @param progress receives the current status, later ones, and the result, on the calling thread
     public RolloutStatus awaitRollout(String id, Consumer<? super RolloutStatus> progress) {
+        return rolloutClient().awaitStatus(id, progress);
+    }
+
+    /// Like [#awaitRollout(String, Consumer)], and also reports each second of the remaining time. Check the result
+    /// with [RolloutReport#hasSucceeded].
+    public RolloutReport awaitRolloutReport(String id, Consumer<? super RolloutReport> progress) {
         return rolloutClient().await(id, progress);
     }
 
     private RolloutClient rolloutClient() {
-        return new RolloutClient(address, request -> request(request, Duration.ZERO, AnsweredCase.ROLLOUT));
+        return new RolloutClient(address, (request, extraTime) -> request(request, extraTime, AnsweredCase.ROLLOUT));
     }
 
     // --- the cluster

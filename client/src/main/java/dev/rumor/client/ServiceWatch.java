@@ -22,7 +22,7 @@ public final class ServiceWatch implements Iterator<List<ServiceInstance>>, Auto
 
     private ServiceWatch(String service, List<Address> nodes, ConnectOptions connect, Consumer<String> log) {
         this.service = Arguments.required(service, "service");
-        this.reconnector = new Reconnector<>(nodes, connect, log, this::start);
+        this.reconnector = new Reconnector<>(nodes, connect, ClientIdentity.UNNAMED, log, this::start);
     }
 
     /// Connects to the first node that can be reached.

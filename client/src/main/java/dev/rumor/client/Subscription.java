@@ -41,7 +41,7 @@ public final class Subscription extends Release01Client.SubscriptionMethods
 
     private Subscription(ReadOptions options, List<Address> nodes, ConnectOptions connect, Consumer<String> log) {
         this.options = Arguments.required(options, "options");
-        this.reconnector = new Reconnector<>(nodes, connect, log, this::start);
+        this.reconnector = new Reconnector<>(nodes, connect, ClientIdentity.UNNAMED, log, this::start);
     }
 
     /// Connects to the first node that can be reached. With [ReadOptions#now], the subscription returns all

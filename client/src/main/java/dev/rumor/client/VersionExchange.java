@@ -31,16 +31,20 @@ final class VersionExchange {
                 .setVersions(VersionsRequest.newBuilder().setClient(RELEASE));
     }
 
-    /// The first request also states the author of the connection's writes.
-    static ClientRequest firstRequest() {
+    /// The first request also states the author of the connection's writes, and the identity for its reads.
+    static ClientRequest firstRequest(ClientIdentity identity) {
         ClientRequest.Builder request = request().setId(FIRST_REQUEST);
         // Java reports "?" for a user without a name, as in many containers.
         String user = System.getProperty("user.name", "?");
-        if (!user.equals("?")) {
-            request.getVersionsBuilder()
-                    .setUser(user.substring(0, Math.min(user.length(), HistoryMapper.MAX_USER_CHARACTERS)));
-        }
+        request.getVersionsBuilder()
+                .setUser(user.equals("?") ? "" : shorten(user))
+                .setName(shorten(identity.name()))
+                .setInspecting(identity.isInspecting());
         return request.build();
+    }
+
+    private static String shorten(String name) {
+        return name.substring(0, Math.min(name.length(), HistoryMapper.MAX_USER_CHARACTERS));
     }
 
     /// @throws RumorException if this client would misread the replies of the daemon

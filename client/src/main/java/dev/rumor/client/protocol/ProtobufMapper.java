@@ -245,7 +245,8 @@ public final class ProtobufMapper {
                 reply.addEventsBuilder()
                         .setValue(toProtobuf(changed.value()))
                         .setFlags(batch.attributesOf(changed.value()).flags())
-                        .setRollout(batch.attributesOf(changed.value()).rollout());
+                        .setRollout(batch.attributesOf(changed.value()).rollout())
+                        .setRevert(batch.attributesOf(changed.value()).isRevert());
             } else if (event instanceof KeyEvent.Conflict conflict) {
                 reply.addEventsBuilder().setValue(toProtobuf(conflict.winner())).setLost(toProtobuf(conflict.lost()));
             } else if (event instanceof KeyEvent.Reset) {
@@ -265,9 +266,13 @@ public final class ProtobufMapper {
         }
         for (dev.rumor.proto.client.v2.KeyEvent event : reply.getEventsList()) {
             KeyValue value = fromProtobuf(event.getValue());
-            if (event.getFlags() != 0 || !event.getRollout().isEmpty()) {
+            if (event.getFlags() != 0 || !event.getRollout().isEmpty() || event.getRevert()) {
                 attributes.put(
-                        value, KeyAttributes.NONE.withFlags(event.getFlags()).withRollout(event.getRollout()));
+                        value,
+                        KeyAttributes.NONE
+                                .withFlags(event.getFlags())
+                                .withRollout(event.getRollout())
+                                .withRevert(event.getRevert()));
             }
             events.add(
                     event.hasLost()

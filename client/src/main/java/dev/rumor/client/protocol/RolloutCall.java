@@ -1,17 +1,19 @@
 package dev.rumor.client.protocol;
 
-import dev.rumor.client.RolloutPlan;
+import dev.rumor.client.DeployPlan;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.NullMarked;
 
 /// A request about rollouts.
 ///
-/// @param rollout the id; empty for [Action#START] and [Action#LIST]
-/// @param plan only for [Action#START]
+/// @param rollout the id; empty for [Action#LIST] and for an action with a plan
+/// @param plan see [Action#hasPlan]; [Action#START] uses only its rollout and its services
 /// @param tolerated only for [Action#RESUME]
+/// @param message only for [Action#UNDO]
 @NullMarked
-public record RolloutCall(Action action, String rollout, Optional<RolloutPlan> plan, OptionalInt tolerated) {
+public record RolloutCall(
+        Action action, String rollout, Optional<DeployPlan> plan, OptionalInt tolerated, String message) {
 
     public enum Action {
         START,
@@ -21,6 +23,31 @@ public record RolloutCall(Action action, String rollout, Optional<RolloutPlan> p
         PROGRESS,
         ABORT,
         RESUME,
-        PROMOTE
+        PROMOTE,
+        DEPLOY,
+        DRY_RUN,
+        APPROVE,
+        UNDO;
+
+        boolean hasPlan() {
+            return this == START || this == DEPLOY || this == DRY_RUN;
+        }
+    }
+
+    public static RolloutCall of(Action action, String rollout) {
+        return new RolloutCall(action, rollout, Optional.empty(), OptionalInt.empty(), "");
+    }
+
+    public static RolloutCall of(Action action, DeployPlan plan) {
+        return new RolloutCall(action, "", Optional.of(plan), OptionalInt.empty(), "");
+    }
+
+    /// Whether a daemon of release 0.3 would not understand the whole call.
+    public boolean needsDeployments() {
+        return switch (action) {
+            case START -> !plan.orElseThrow().services().isEmpty();
+            case LIST, STATUS, PROGRESS, ABORT, RESUME, PROMOTE -> false;
+            case DEPLOY, DRY_RUN, APPROVE, UNDO -> true;
+        };
     }
 }

@@ -1,5 +1,7 @@
 package dev.rumor.client.protocol;
 
+import dev.rumor.client.DeployPlan;
+import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.RolloutPlan;
 import dev.rumor.client.RolloutStage;
@@ -13,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
@@ -28,9 +31,15 @@ public final class RolloutMapper {
     private RolloutMapper() {}
 
     public static RolloutRequest toProtobuf(RolloutCall call) {
-        RolloutRequest.Builder request =
-                RolloutRequest.newBuilder().setAction(label(call.action())).setRollout(call.rollout());
-        call.plan().ifPresent(plan -> request.setPlan(toProtobuf(plan)));
+        RolloutRequest.Builder request = RolloutRequest.newBuilder()
+                .setAction(label(call.action()))
+                .setRollout(call.rollout())
+                .setMessage(call.message());
+        call.plan().ifPresent(plan -> request.setPlan(toProtobuf(plan.rollout(), plan.attributes())));
+        call.plan()
+                .filter(plan -> call.needsDeployments())
+                .map(DeployMapper::toProtobuf)
+                .ifPresent(request::setDeployment);
         call.tolerated().ifPresent(request::setTolerated);
         return request.build();
     }
@@ -40,15 +49,17 @@ public final class RolloutMapper {
         if (request.getTolerated() < 0) {
             throw new IllegalArgumentException("the number of tolerated members must not be negative");
         }
-        return new RolloutCall(
-                action,
-                request.getRollout(),
-                action == RolloutCall.Action.START ? Optional.of(fromProtobuf(request.getPlan())) : Optional.empty(),
-                request.hasTolerated() ? OptionalInt.of(request.getTolerated()) : OptionalInt.empty());
+        Optional<DeployPlan> plan = action.hasPlan() ? Optional.of(DeployMapper.plan(request)) : Optional.empty();
+        if (action == RolloutCall.Action.START
+                && !plan.orElseThrow().attributes().isEmpty()) {
+            throw new IllegalArgumentException("a rollout cannot set flags");
+        }
+        OptionalInt tolerated = request.hasTolerated() ? OptionalInt.of(request.getTolerated()) : OptionalInt.empty();
+        return new RolloutCall(action, request.getRollout(), plan, tolerated, request.getMessage());
     }
 
-    private static RolloutSpec toProtobuf(RolloutPlan plan) {
-        WriteRequest write = ProtobufMapper.toProtobuf(plan.changes(), Wait.local());
+    private static RolloutSpec toProtobuf(RolloutPlan plan, Map<String, KeyAttributes> attributes) {
+        WriteRequest write = ProtobufMapper.toProtobuf(plan.changes(), attributes, Wait.local());
         return RolloutSpec.newBuilder()
                 .addAllChanges(write.getChangesList())
                 .addAllStages(plan.stages().stream().map(RolloutStage::toString).toList())
@@ -58,10 +69,7 @@ public final class RolloutMapper {
                 .build();
     }
 
-    private static RolloutPlan fromProtobuf(RolloutSpec plan) {
-        if (plan.getChangesList().stream().anyMatch(change -> change.getFlags() != 0)) {
-            throw new IllegalArgumentException("a rollout cannot set flags");
-        }
+    static RolloutPlan fromProtobuf(RolloutSpec plan) {
         return new RolloutPlan(
                 plan.getChangesList().stream().map(ProtobufMapper::fromProtobuf).toList(),
                 plan.getStagesList().stream().map(RolloutStage::parse).toList(),
@@ -81,7 +89,8 @@ public final class RolloutMapper {
                 .setAdvancingMember(status.advancingMember())
                 .setStartedMs(status.started().toEpochMilli())
                 .setPlan(toProtobuf(
-                        new RolloutPlan(changes, status.stages(), status.soak(), status.tolerated(), status.message())))
+                        new RolloutPlan(changes, status.stages(), status.soak(), status.tolerated(), status.message()),
+                        Map.of()))
                 .setHiddenKeys(status.hiddenKeys())
                 .setStage(status.stage())
                 .setHasGates(status.hasGates());

@@ -27,7 +27,13 @@ public record Rights(String name, List<Rule> rules) {
         /// Includes all other actions.
         ADMIN,
         REGISTER,
-        DISCOVER;
+        DISCOVER,
+        /// Changes keys only through careful deployments. It includes [#GET].
+        DEPLOY;
+
+        private boolean includes(Action other) {
+            return this == other || this == DEPLOY && other == GET;
+        }
 
         private boolean isAboutServices() {
             return this == REGISTER || this == DISCOVER;
@@ -66,8 +72,8 @@ public record Rights(String name, List<Rule> rules) {
                     .filter(each -> each.toString().equals(word))
                     .findFirst()
                     .orElseThrow(() -> new IllegalArgumentException(
-                            "unknown right: use write TOPIC, read TOPIC, set PREFIX, get PREFIX, register SERVICE,"
-                                    + " discover SERVICE, metrics or admin"));
+                            "unknown right: use write TOPIC, read TOPIC, set PREFIX, get PREFIX, deploy PREFIX,"
+                                    + " register SERVICE, discover SERVICE, metrics or admin"));
             if (action == Action.METRICS || action == Action.ADMIN) {
                 rules.add(new Rule(action, "", true));
             } else if (rest.hasNext()) {
@@ -86,7 +92,7 @@ public record Rights(String name, List<Rule> rules) {
         if (text.contains("*")) {
             throw new IllegalArgumentException("* is allowed only at the end of a topic or a prefix");
         }
-        return new Rule(action, text, hasStar || action == Action.SET || action == Action.GET);
+        return new Rule(action, text, hasStar || action == Action.SET || action.includes(Action.GET));
     }
 
     /// @param subject a topic, a key or a service; empty for [Action#METRICS] and [Action#ADMIN]
@@ -100,7 +106,7 @@ public record Rights(String name, List<Rule> rules) {
                                     rule.text(),
                                     0,
                                     rule.text().length());
-            if (rule.action() == Action.ADMIN || rule.action() == action && matches) {
+            if (rule.action() == Action.ADMIN || rule.action().includes(action) && matches) {
                 return true;
             }
         }
@@ -138,7 +144,8 @@ public record Rights(String name, List<Rule> rules) {
 
     private Optional<String> prefixDenial(Action action, String prefix) {
         return rules.stream()
-                        .anyMatch(each -> each.action() == action && each.text().startsWith(prefix))
+                        .anyMatch(each ->
+                                each.action().includes(action) && each.text().startsWith(prefix))
                 ? Optional.empty()
                 : denial(action, prefix);
     }
@@ -147,6 +154,13 @@ public record Rights(String name, List<Rule> rules) {
     public Optional<String> changeDenial(KeyChange change) {
         return denial(Action.SET, change.key())
                 .or(() -> change.expected().flatMap(expected -> denial(Action.GET, change.key())));
+    }
+
+    /// The rights `set` and `get` together allow a deployment too. It compares and returns the current values.
+    ///
+    /// @param key a key, or the prefix to prune
+    public Optional<String> deployDenial(String key) {
+        return allows(Action.SET, key) ? denial(Action.GET, key) : denial(Action.DEPLOY, key);
     }
 
     public boolean mayRead(String topic) {

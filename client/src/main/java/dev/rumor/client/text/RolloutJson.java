@@ -1,12 +1,15 @@
 package dev.rumor.client.text;
 
+import dev.rumor.client.DeployResult;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.KeyValue;
+import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RolloutStage;
 import dev.rumor.client.RolloutStatus;
 import java.util.Base64;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
@@ -50,6 +53,56 @@ public final class RolloutJson {
                 .put(
                         "changes",
                         status.changes().stream().map(RolloutJson::change).toList());
+    }
+
+    /// Contains neither values nor hosts.
+    public static JsonObject summary(RolloutReport report) {
+        List<JsonObject> coverage = new TreeMap<>(report.coverage())
+                .entrySet().stream()
+                        .map(each -> new JsonObject()
+                                .put("key", each.getKey())
+                                .put("state", each.getValue().label()))
+                        .toList();
+        JsonObject json = summary(report.status())
+                .put("succeeded", report.hasSucceeded())
+                .put("coverage", coverage)
+                .put("untested_keys", report.untestedKeys())
+                .put("services", report.services())
+                .put("waiting_for", report.waitingFor())
+                .put("awaits_approval", report.awaitsApproval())
+                .put("remaining_ms", report.remaining().toMillis())
+                .put("deployment", report.deployment().isPresent());
+        report.deployment()
+                .ifPresent(deployment -> json.put("deadline", Timestamps.format(deployment.deadline()))
+                        .put("allow_untested", deployment.allowsUntested())
+                        .put("approve_after", deployment.approvals()));
+        return json;
+    }
+
+    public static JsonObject status(RolloutReport report) {
+        List<JsonObject> hosts = report.status().hosts().stream()
+                .map(each -> host(each).put("role", report.roleOf(each).label()))
+                .toList();
+        return summary(report).put("hosts", hosts);
+    }
+
+    public static JsonObject withValues(RolloutReport report) {
+        List<JsonObject> changes =
+                report.status().changes().stream().map(RolloutJson::change).toList();
+        return status(report).put("changes", changes);
+    }
+
+    /// Has no `rollout` if no value differs.
+    public static JsonObject result(DeployResult result) {
+        JsonObject json = new JsonObject()
+                .put("dry_run", result.isDryRun())
+                .put("changed", result.changes().size())
+                .put("unchanged", result.unchanged())
+                .put(
+                        "previous",
+                        result.previous().stream().map(JsonFormat::value).toList());
+        result.rollout().ifPresent(report -> json.put("rollout", withValues(report)));
+        return json;
     }
 
     /// A staged value names its rollout.

@@ -1,8 +1,10 @@
 package dev.rumor.tcp;
 
 import dev.rumor.api.Batches;
+import dev.rumor.api.NodeException;
 import dev.rumor.api.Rollouts;
 import dev.rumor.api.Session;
+import dev.rumor.client.ErrorCode;
 import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.protocol.KeyBatch;
 import dev.rumor.client.protocol.RolloutCall;
@@ -31,11 +33,13 @@ final class RolloutHandler {
         Function<RolloutStatus, Reply> one =
                 status -> new Reply.Rollout(id, status, call.action() != RolloutCall.Action.PROGRESS);
         return switch (call.action()) {
-            case START -> reply(rollouts.start(call.plan().orElseThrow(), user), one);
+            case START -> reply(rollouts.start(call.plan().orElseThrow().rollout(), user), one);
             case STATUS, PROGRESS -> reply(rollouts.status(call.rollout()), one);
             case ABORT -> reply(rollouts.abort(call.rollout(), user), one);
             case RESUME -> reply(rollouts.resume(call.rollout(), call.tolerated(), user), one);
             case PROMOTE -> reply(rollouts.promote(call.rollout(), user), one);
+            case DEPLOY, DRY_RUN, APPROVE, UNDO ->
+                CompletableFuture.failedFuture(new NodeException(ErrorCode.NEEDS_UPGRADE, "this node cannot deploy"));
             case LIST ->
                 reply(
                         rollouts.list(),

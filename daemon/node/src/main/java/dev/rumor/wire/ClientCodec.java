@@ -106,6 +106,7 @@ public final class ClientCodec {
                         request.getGet().getStable());
             case WATCH -> RolloutRequestCodec.decode(id, request.getWatch());
             case ROLLOUT -> RolloutRequestCodec.decode(id, request.getRollout());
+            case DEPLOYMENT -> RolloutRequestCodec.decode(id, request.getDeployment());
             case GATE -> RolloutRequestCodec.decode(id, request.getGate());
             case SERVICE -> ServiceCodec.decode(id, request.getService());
             case CATALOG -> ServiceCodec.decode(id, request.getCatalog());

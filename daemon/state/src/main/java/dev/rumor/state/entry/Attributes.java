@@ -25,6 +25,7 @@ public final class Attributes {
     private static final long STATED_AUTHOR = 4;
     private static final long MESSAGE = 6;
     private static final long FLAGS = 8;
+    private static final long REVERT = 10;
     private static final long RANK = 21;
     private static final long UNLOGGED_CHANGES = 100;
 
@@ -145,6 +146,15 @@ public final class Attributes {
 
     public Attributes withFlags(long flags) {
         return with(FLAGS, flags == 0 ? new byte[0] : new Encoder().fixed(flags).toBytes());
+    }
+
+    /// Whether a revert or an undo has made the write.
+    public boolean isRevert() {
+        return fields().containsKey(REVERT);
+    }
+
+    public Attributes asRevert() {
+        return with(REVERT, new byte[] {1});
     }
 
     /// The id of the rollout that has staged or written the value; empty for a plain write.

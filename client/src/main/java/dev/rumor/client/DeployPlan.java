@@ -1,0 +1,124 @@
+package dev.rumor.client;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+
+/// The wanted values of some keys. The node rolls out those that differ, first to the members that use them.
+///
+/// ```java
+/// DeployPlan.of(List.of(KeyChange.set("web/rate", value))).prune("web/").message("raise the rate");
+/// ```
+///
+/// @param rollout the wanted values, including unchanged ones, and the stages
+/// @param attributes the flags of the values, by key; other keys get none
+/// @param services their members are the users, and their checks are gates; empty to ask the members
+/// @param deadline the time after which the daemon aborts the deployment; zero for 30 minutes plus the soak times
+/// @param allowsUntested whether a key that has users may change without a test
+/// @param approvals the numbers of the stages after which the deployment waits for an approval, from 1
+@NullMarked
+public record DeployPlan(
+        RolloutPlan rollout,
+        Map<String, KeyAttributes> attributes,
+        List<String> services,
+        Optional<Prune> prune,
+        Duration deadline,
+        boolean allowsUntested,
+        List<Integer> approvals) {
+
+    /// Deletes the keys with a prefix that the plan lacks, except those with a lifetime.
+    ///
+    /// @param prefix not empty
+    /// @param isForced whether the deployment may delete or empty more than half of the keys with the prefix
+    /// @param kept further keys that remain
+    public record Prune(String prefix, boolean isForced, Set<String> kept) {
+        public Prune {
+            Arguments.required(prefix, "prefix");
+            kept = Set.copyOf(Arguments.required(kept, "kept"));
+        }
+    }
+
+    public DeployPlan {
+        Arguments.required(rollout, "rollout");
+        attributes = Map.copyOf(Arguments.required(attributes, "attributes"));
+        services = List.copyOf(Arguments.allRequired(services, "services"));
+        Arguments.required(prune, "prune");
+        Arguments.required(deadline, "deadline");
+        approvals = List.copyOf(Arguments.allRequired(approvals, "approvals"));
+    }
+
+    /// A plan with the defaults of [RolloutPlan#of], which prunes nothing.
+    public static DeployPlan of(List<KeyChange> changes) {
+        return of(RolloutPlan.of(changes));
+    }
+
+    public static DeployPlan of(RolloutPlan rollout) {
+        return new DeployPlan(rollout, Map.of(), List.of(), Optional.empty(), Duration.ZERO, false, List.of());
+    }
+
+    public List<KeyChange> changes() {
+        return rollout.changes();
+    }
+
+    public DeployPlan changes(List<KeyChange> changes) {
+        return with(new RolloutPlan(changes, rollout.stages(), rollout.soak(), rollout.tolerated(), rollout.message()));
+    }
+
+    /// See [RolloutStage#parseList].
+    public DeployPlan stages(String text) {
+        return with(rollout.stages(text));
+    }
+
+    public DeployPlan soak(Duration soak) {
+        return with(rollout.soak(soak));
+    }
+
+    public DeployPlan tolerated(int silentMembers) {
+        return with(rollout.tolerated(silentMembers));
+    }
+
+    public DeployPlan message(String message) {
+        return with(rollout.message(message));
+    }
+
+    private DeployPlan with(RolloutPlan changed) {
+        return new DeployPlan(changed, attributes, services, prune, deadline, allowsUntested, approvals);
+    }
+
+    public DeployPlan attributes(Map<String, KeyAttributes> byKey) {
+        return new DeployPlan(rollout, byKey, services, prune, deadline, allowsUntested, approvals);
+    }
+
+    public DeployPlan services(List<String> names) {
+        return new DeployPlan(rollout, attributes, names, prune, deadline, allowsUntested, approvals);
+    }
+
+    /// See [Prune].
+    public DeployPlan prune(String prefix) {
+        return prune(prefix, false);
+    }
+
+    public DeployPlan prune(String prefix, boolean isForced) {
+        return prune(new Prune(prefix, isForced, Set.of()));
+    }
+
+    public DeployPlan prune(Prune rule) {
+        return new DeployPlan(rollout, attributes, services, Optional.of(rule), deadline, allowsUntested, approvals);
+    }
+
+    public DeployPlan deadline(Duration afterStart) {
+        return new DeployPlan(rollout, attributes, services, prune, afterStart, allowsUntested, approvals);
+    }
+
+    public DeployPlan allowUntested(boolean isAllowed) {
+        return new DeployPlan(rollout, attributes, services, prune, deadline, isAllowed, approvals);
+    }
+
+    /// @param stageNumbers the first stage has the number 1
+    public DeployPlan approveAfter(List<Integer> stageNumbers) {
+        return new DeployPlan(rollout, attributes, services, prune, deadline, allowsUntested, stageNumbers);
+    }
+}
