@@ -64,6 +64,8 @@
     <jazzer.version>0.30.0</jazzer.version>
     <jackson.version>2.23.1</jackson.version>
     <schema.version>3.0.9</schema.version>
+    <!-- The version of Jackson 3 that json-schema-validator uses. -->
+    <jackson-toml.version>3.1.8</jackson-toml.version>
     <commonmark.version>0.33.0</commonmark.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <fabric8.version>7.7.0</fabric8.version>
@@ -304,6 +306,11 @@
         <groupId>com.networknt</groupId>
         <artifactId>json-schema-validator</artifactId>
         <version>${schema.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>tools.jackson.dataformat</groupId>
+        <artifactId>jackson-dataformat-toml</artifactId>
+        <version>${jackson-toml.version}</version>
       </dependency>
       <dependency>
         <groupId>com.github.siom79.japicmp</groupId>

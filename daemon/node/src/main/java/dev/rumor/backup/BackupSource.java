@@ -134,6 +134,7 @@ public final class BackupSource implements AutoCloseable {
     /// All other system entries describe the members of this cluster, such as their services.
     private boolean belongsInBackup(String key) {
         return !SystemKeys.contains(key)
+                || SystemKeys.isRule(key)
                 || key.startsWith(SystemKeys.of(Purges.NAMES))
                 || RolloutKeys.contains(key) && !purgedRollouts.contains(RolloutKeys.idOf(key));
     }

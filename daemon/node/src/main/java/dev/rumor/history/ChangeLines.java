@@ -40,11 +40,16 @@ public final class ChangeLines {
         String end = " id=" + applied.id() + author
                 + (attributes.message().isEmpty() ? "" : " message=" + quote(attributes.message()));
         for (Change change : applied.record().changes()) {
-            if (SystemKeys.contains(change.key())) {
+            String action = change.value() == null ? "delete" : "set";
+            if (SystemKeys.isRule(change.key())) {
+                String pattern =
+                        change.key().substring(SystemKeys.of(SystemKeys.RULES).length());
+                log.info("change: {}-schema pattern={}{}", action, quote(pattern), end);
+            } else if (SystemKeys.contains(change.key())) {
                 Purges.purgedKey(change.key(), change.value())
                         .ifPresent(key -> log.info("change: purge key={}{}", quote(key), end));
             } else {
-                log.info("change: {} key={}{}", change.value() == null ? "delete" : "set", quote(change.key()), end);
+                log.info("change: {} key={}{}", action, quote(change.key()), end);
             }
         }
     }

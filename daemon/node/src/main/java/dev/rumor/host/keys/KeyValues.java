@@ -23,13 +23,17 @@ import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Status;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.schema.RuleSet;
+import dev.rumor.schema.ValidationQueue;
 import dev.rumor.state.Replica;
 import dev.rumor.state.cluster.Contact;
+import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.Entries;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.Limits;
 import dev.rumor.state.entry.StateEvent;
 import dev.rumor.state.entry.StateRecord;
+import dev.rumor.state.entry.SystemKeys;
 import dev.rumor.state.map.StagedValues;
 import dev.rumor.state.map.StateMap;
 import dev.rumor.storage.log.Store;
@@ -102,6 +106,7 @@ public final class KeyValues {
     private final KeyWatchers watchers;
     private final OwnedEntries owned;
     private final RolloutAccess rollouts;
+    private final ValidationQueue validations;
 
     /// The rollout of a staged value can have ended meanwhile. Showing the stable value instead would make
     /// applications switch twice.
@@ -115,6 +120,7 @@ public final class KeyValues {
     private volatile String ownName = "";
 
     private StagedValues announced = StagedValues.NONE;
+    private RuleSet rules = RuleSet.EMPTY;
     private String closeReason = "";
     private boolean isRefused;
 
@@ -151,6 +157,7 @@ public final class KeyValues {
                 .start(limitedMemory(map.entries()), options.limits().maxMemory());
         this.owned = new OwnedEntries(this, replica, started, node, loop);
         this.rollouts = new RolloutAccess(writer, host);
+        this.validations = new ValidationQueue(loop);
         this.startDelay = new StartDelay(this::mayShowEndedRollout, loop, this::update);
     }
 
@@ -386,6 +393,26 @@ public final class KeyValues {
 
     KeyWriter writer() {
         return writer;
+    }
+
+    // --- rules for values
+
+    public RuleSet rules() {
+        rules = rules.updatedTo(map().listSystem(SystemKeys.RULES));
+        return rules;
+    }
+
+    public ValidationQueue validations() {
+        return validations;
+    }
+
+    /// Like a write, for the system entry of a rule.
+    public Runnable writeRule(Draft entry, Authorship by, Wait wait, Callback<Acknowledgement> callback) {
+        String problem = replica.writeLimits().findProblemOfCapacity(List.of(entry));
+        if (!problem.isEmpty()) {
+            throw new NodeException(ErrorCode.QUOTA, problem);
+        }
+        return writer.write(List.of(entry), by, wait, callback);
     }
 
     // --- history

@@ -33,9 +33,11 @@ public record StateRecord(long timestamp, List<Change> changes, Attributes attri
         this(timestamp, changes, Attributes.NONE);
     }
 
-    /// The oldest version that can decode this record.
+    /// The oldest version that can decode and obey this record. Release 0.3 would ignore a rule for values.
     public ClusterVersion clusterVersion() {
-        return format().clusterVersion;
+        boolean isRule =
+                !changes.isEmpty() && SystemKeys.isRule(changes.getFirst().key());
+        return isRule ? ClusterVersion.V0_4 : format().clusterVersion;
     }
 
     public boolean hasNoValues() {

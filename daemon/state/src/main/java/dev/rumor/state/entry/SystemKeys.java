@@ -13,6 +13,9 @@ public final class SystemKeys {
     /// With [Lifetime#WHILE_UP], such a value ends with the membership, but is not hidden during an absence.
     public static final String OWNED = "member/";
 
+    /// The names `schema/PATTERN` are the rules for values.
+    public static final String RULES = "schema/";
+
     private SystemKeys() {}
 
     public static String ownedBy(String member, String path) {
@@ -21,6 +24,10 @@ public final class SystemKeys {
 
     public static boolean isOwned(String key) {
         return key.startsWith(PREFIX + OWNED);
+    }
+
+    public static boolean isRule(String key) {
+        return key.startsWith(PREFIX + RULES);
     }
 
     /// Whether the key belongs to another member than the writer of the entry.
