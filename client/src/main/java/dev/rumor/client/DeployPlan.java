@@ -1,10 +1,12 @@
 package dev.rumor.client;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.NullMarked;
 
 /// The wanted values of some keys. The node rolls out those that differ, first to the members that use them.
@@ -37,7 +39,7 @@ public record DeployPlan(
     public record Prune(String prefix, boolean isForced, Set<String> kept) {
         public Prune {
             Arguments.required(prefix, "prefix");
-            kept = Set.copyOf(Arguments.required(kept, "kept"));
+            kept = Collections.unmodifiableSet(new TreeSet<>(Arguments.required(kept, "kept")));
         }
     }
 
@@ -65,6 +67,19 @@ public record DeployPlan(
 
     public DeployPlan changes(List<KeyChange> changes) {
         return with(new RolloutPlan(changes, rollout.stages(), rollout.soak(), rollout.tolerated(), rollout.message()));
+    }
+
+    /// Whether a key already has the value and the flags that a change of this plan would give it.
+    public boolean isUnchanged(KeyChange change, AttributedValue current) {
+        KeyValue value = current.value();
+        KeyChange same = KeyChange.set(value.key(), value.value());
+        return (change.equals(same) || change.equals(same.ifMatch(value.id())))
+                && value.expires().isEmpty()
+                && !value.whileUp()
+                && current.attributes().flags()
+                        == attributes
+                                .getOrDefault(change.key(), KeyAttributes.NONE)
+                                .flags();
     }
 
     /// See [RolloutStage#parseList].

@@ -44,7 +44,8 @@ public final class KeyAttributes {
         return Arguments.required(id, "id").equals(rollout) ? this : new KeyAttributes(flags, id, isRevert);
     }
 
-    /// Whether a revert or an undo has written this value or deletion. A write ignores it.
+    /// Whether a revert or an undo has written this value or deletion. A write ignores it, and a history shows it only
+    /// for the current write of a key.
     public boolean isRevert() {
         return isRevert;
     }

@@ -108,7 +108,7 @@ public final class KeyWatch implements Iterator<KeyEvent>, AutoCloseable {
         if (Arguments.required(name, "name").isEmpty()) {
             throw new IllegalArgumentException("a gate needs a name");
         }
-        KeyWatch watch = new KeyWatch(prefix, "", nodes, connect, ClientIdentity.named(name), log);
+        KeyWatch watch = new KeyWatch(prefix, "", nodes, connect, ClientIdentity.UNNAMED, log);
         watch.gate = name;
         watch.sharesOutput = sharesOutput;
         watch.reconnector.open();

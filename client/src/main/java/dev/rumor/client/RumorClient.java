@@ -11,6 +11,7 @@ import dev.rumor.client.protocol.ProtobufMapper;
 import dev.rumor.client.protocol.RolloutCall;
 import dev.rumor.client.protocol.ServiceChange;
 import dev.rumor.client.protocol.ServiceMapper;
+import dev.rumor.client.protocol.UsageMapper;
 import dev.rumor.client.security.Approval;
 import dev.rumor.client.security.Token;
 import dev.rumor.proto.client.v2.BroadcastReply;
@@ -684,12 +685,12 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
     ///
     /// @throws RumorException with [ErrorCode#NEEDS_UPGRADE] if a member runs a release before 0.4
     public DeployResult deploy(DeployPlan plan) {
-        return rolloutClient().deploy(plan, false);
+        return new LargeDeployment(this, rolloutClient(), Arguments.required(plan, "plan")).deploy(false);
     }
 
     /// Checks a plan like [#deploy], returns the changes and the chosen hosts, and writes nothing.
     public DeployResult planDeployment(DeployPlan plan) {
-        return rolloutClient().deploy(plan, true);
+        return new LargeDeployment(this, rolloutClient(), Arguments.required(plan, "plan")).deploy(true);
     }
 
     /// Continues a deployment that waits for an approval.
@@ -763,6 +764,37 @@ public final class RumorClient implements AutoCloseable, Release01Client.ClientM
 
     private RolloutClient rolloutClient() {
         return new RolloutClient(address, (request, extraTime) -> request(request, extraTime, AnsweredCase.ROLLOUT));
+    }
+
+    // --- users and rules
+
+    /// Asks all members which clients use a key or a prefix. This takes up to five seconds if a member is silent.
+    public KeyUsage usage(String key, boolean isPrefix) {
+        ClientRequest.Builder request = ClientRequest.newBuilder();
+        request.getUsageBuilder().setKey(Arguments.required(key, "key")).setPrefix(isPrefix);
+        ClientReply reply = VersionExchange.requiring(
+                "'rumor usage'", address, () -> request(request, DoctorMapper.MAX_WAIT, AnsweredCase.USAGE));
+        return new KeyUsage(key, isPrefix, UsageMapper.hosts(reply.getUsage()));
+    }
+
+    /// Adds a rule for values, or replaces the one with the same pattern, and lists the existing values that break it.
+    /// Changing rules needs the right `admin`.
+    public SchemaReport setSchema(SchemaRule rule, String message, Wait wait) {
+        return schemaClient().set(rule, message, wait);
+    }
+
+    /// Returns the rules for values, sorted by pattern.
+    public List<SchemaRule> schemas() {
+        return schemaClient().list();
+    }
+
+    /// Removes a rule. The result is empty if no rule has exactly this pattern.
+    public Optional<Acknowledgement> deleteSchema(String pattern, String message, Wait wait) {
+        return schemaClient().delete(pattern, message, wait);
+    }
+
+    private SchemaClient schemaClient() {
+        return new SchemaClient(address, (request, extraTime) -> request(request, extraTime, AnsweredCase.SCHEMA));
     }
 
     // --- the cluster

@@ -17,7 +17,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
@@ -39,7 +38,7 @@ public final class DeployMapper {
         plan.prune()
                 .ifPresent(prune -> spec.setPrune(prune.prefix())
                         .setForcePrune(prune.isForced())
-                        .addAllKept(new TreeSet<>(prune.kept())));
+                        .addAllKept(prune.kept()));
         return spec.build();
     }
 
@@ -50,7 +49,7 @@ public final class DeployMapper {
                 .forEach(change -> attributes.put(change.getKey(), KeyAttributes.NONE.withFlags(change.getFlags())));
         DeploySpec spec = request.getDeployment();
         DeployPlan.Prune prune =
-                new DeployPlan.Prune(spec.getPrune(), spec.getForcePrune(), Set.copyOf(spec.getKeptList()));
+                new DeployPlan.Prune(spec.getPrune(), spec.getForcePrune(), new TreeSet<>(spec.getKeptList()));
         return new DeployPlan(
                 RolloutMapper.fromProtobuf(request.getPlan()),
                 attributes,

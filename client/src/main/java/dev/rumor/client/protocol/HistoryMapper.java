@@ -52,6 +52,7 @@ public final class HistoryMapper {
             HistoryWrite.Builder write = reply.addWritesBuilder()
                     .setValue(ProtobufMapper.toProtobuf(entry.value()))
                     .setFlags(entry.attributes().flags())
+                    .setRevert(entry.attributes().isRevert())
                     .setMessage(entry.message())
                     .setFollowsGap(entry.followsGap())
                     .setLost(entry.isLost());
@@ -71,7 +72,7 @@ public final class HistoryMapper {
         Author author = new Author(write.getAuthor(), write.getAuthorVerified());
         return new HistoryEntry(
                 ProtobufMapper.fromProtobuf(write.getValue()),
-                KeyAttributes.NONE.withFlags(write.getFlags()),
+                KeyAttributes.NONE.withFlags(write.getFlags()).withRevert(write.getRevert()),
                 write.hasAuthor() ? Optional.of(author) : Optional.empty(),
                 write.getMessage(),
                 write.getFollowsGap(),

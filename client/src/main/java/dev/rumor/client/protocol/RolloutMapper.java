@@ -37,8 +37,8 @@ public final class RolloutMapper {
                 .setMessage(call.message());
         call.plan().ifPresent(plan -> request.setPlan(toProtobuf(plan.rollout(), plan.attributes())));
         call.plan()
-                .filter(plan -> call.needsDeployments())
                 .map(DeployMapper::toProtobuf)
+                .filter(spec -> spec.getSerializedSize() > 0)
                 .ifPresent(request::setDeployment);
         call.tolerated().ifPresent(request::setTolerated);
         return request.build();

@@ -110,7 +110,7 @@ public final class ClientCodec {
             case GATE -> RolloutRequestCodec.decode(id, request.getGate());
             case SERVICE -> ServiceCodec.decode(id, request.getService());
             case CATALOG -> ServiceCodec.decode(id, request.getCatalog());
-            case ASKED_NOT_SET ->
+            case USAGE, SCHEMA, ASKED_NOT_SET ->
                 new Request.Faulty(new Reply.Failed(
                         id,
                         Reply.Failed.Code.UNSUPPORTED,
