@@ -123,7 +123,8 @@ class ArchitectureTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        state   | entry store map history apply sync cluster rollout
+        state   | entry store map history apply sync cluster usage rollout
+        client.cli | common formats watch deploy
         host    | records watch keys
         storage | log keys legacy
         """)

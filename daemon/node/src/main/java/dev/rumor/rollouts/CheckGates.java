@@ -52,6 +52,6 @@ record CheckGates(String member, CheckResults results, StateMap map) {
         } else {
             verdict = result.began().isPresent() ? Verdict.FAILING : Verdict.PENDING;
         }
-        return new Gate("the check '" + state.id() + "'", false, verdict, state.output());
+        return Gate.check("the check '" + state.id() + "'", verdict, state.output(), result.service(), result.period());
     }
 }

@@ -3,9 +3,6 @@ package dev.rumor.rollouts;
 import dev.rumor.api.Catalog;
 import dev.rumor.api.Principal;
 import dev.rumor.api.Rollouts;
-import dev.rumor.client.CatalogMember;
-import dev.rumor.client.CheckState;
-import dev.rumor.client.CheckStatus;
 import dev.rumor.host.keys.KeyValues;
 import dev.rumor.host.keys.RolloutAccess;
 import dev.rumor.net.Loops;
@@ -19,12 +16,10 @@ import dev.rumor.state.rollout.RolloutProgress.HostPhase;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
@@ -49,9 +44,10 @@ public final class LocalRollouts implements RolloutAccess.Local {
     private @Nullable Parts parts;
     private boolean isClosed;
 
-    /// The members with a passing check, in one revision of the catalogue.
-    private final Set<String> checkedMembers = new HashSet<>();
+    /// The last result of [MemberChecks], because a plan asks for each member.
+    private Map<String, Checks> memberChecks = Map.of();
 
+    private List<String> checkedServices = List.of();
     private long checkedRevision = -1;
 
     public LocalRollouts(String name, String cluster, ScheduledExecutorService loop, Logger log) {
@@ -121,22 +117,15 @@ public final class LocalRollouts implements RolloutAccess.Local {
     // --- the selection of members
 
     @Override
-    public boolean hasGates(Member member, List<String> keys) {
-        catalog().filter(each -> each.revision() != checkedRevision).ifPresent(this::findCheckedMembers);
-        return checkedMembers.contains(member.name()) || member.name().equals(name) && commands.covers(keys);
-    }
-
-    private void findCheckedMembers(Catalog catalog) {
-        checkedRevision = catalog.revision();
-        checkedMembers.clear();
-        catalog.members().forEach(each -> addIfPassing(each, each.checks()));
-        catalog.instancesOrAll("").forEach(each -> addIfPassing(each.member(), each.checks()));
-    }
-
-    private void addIfPassing(CatalogMember member, List<CheckState> checks) {
-        if (checks.stream().anyMatch(check -> check.status() == CheckStatus.PASSING)) {
-            checkedMembers.add(member.name());
-        }
+    public Checks checks(Member member, List<String> services) {
+        catalog()
+                .filter(each -> each.revision() != checkedRevision || !services.equals(checkedServices))
+                .ifPresent(each -> {
+                    checkedRevision = each.revision();
+                    checkedServices = services;
+                    memberChecks = MemberChecks.byMember(each, services);
+                });
+        return memberChecks.getOrDefault(member.name(), Checks.NONE);
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.rumor.client.CheckState;
 import dev.rumor.client.CheckStatus;
 import dev.rumor.wire.Registration;
 import dev.rumor.wire.RegistrationCodec;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,7 +17,9 @@ import java.util.stream.Stream;
 public final class CheckResults {
 
     /// @param began the [System#nanoTime] at the start of the run, or of the report; empty for a stored status
-    public record Latest(CheckState state, OptionalLong began) {
+    /// @param service the name of the service; empty for a check of the member, or of an instance in maintenance
+    /// @param period the interval or the TTL; zero until the check has started
+    public record Latest(CheckState state, OptionalLong began, String service, Duration period) {
 
         public boolean beganAfter(long nanoTime) {
             return began.isPresent() && began.getAsLong() - nanoTime >= 0;
@@ -25,6 +28,10 @@ public final class CheckResults {
 
     private final Map<String, Latest> results = new ConcurrentHashMap<>();
     private final Map<String, Latest> failures = new ConcurrentHashMap<>();
+
+    /// See [Latest#service], by the id of the instance.
+    private final Map<String, String> services = new ConcurrentHashMap<>();
+
     private volatile boolean isComplete;
     private volatile Runnable listener = () -> {};
 
@@ -38,13 +45,13 @@ public final class CheckResults {
                 : stored.apply(RegistrationStore.PREFIX)
                         .flatMap(CheckResults::decode)
                         .filter(check -> !check.state().isMaintenance())
-                        .map(check -> new Latest(check.state(), OptionalLong.empty()))
                         .toList();
     }
 
-    private static Stream<Registration.Check> decode(byte[] entry) {
+    private static Stream<Latest> decode(byte[] entry) {
         try {
-            return RegistrationCodec.decode(entry, encrypted -> Optional.empty()).checks().stream();
+            Registration stored = RegistrationCodec.decode(entry, encrypted -> Optional.empty());
+            return stored.checks().stream().map(check -> latest(check, activeService(stored), OptionalLong.empty()));
         } catch (IllegalArgumentException loggedByTheCatalogue) {
             return Stream.empty();
         }
@@ -64,11 +71,35 @@ public final class CheckResults {
         isComplete = true;
     }
 
-    void put(CheckState state, OptionalLong began) {
+    private static Latest latest(Registration.Check check, String service, OptionalLong began) {
+        Duration period = Optional.ofNullable(check.definition())
+                .map(each -> each.ttl().isZero() ? each.interval() : each.ttl())
+                .orElse(Duration.ZERO);
+        return new Latest(check.state(), began, service, period);
+    }
+
+    private static String activeService(Registration owner) {
+        return owner.states().stream().anyMatch(CheckState::isMaintenance) ? "" : owner.serviceName();
+    }
+
+    void registrationChanged(Optional<Registration> before, Optional<Registration> after) {
+        before.ifPresent(each -> services.remove(each.id()));
+        after.ifPresent(each -> {
+            String service = activeService(each);
+            services.put(each.id(), service);
+            each.checks()
+                    .forEach(check -> results.computeIfPresent(
+                            check.id(), (id, old) -> new Latest(old.state, old.began, service, old.period)));
+        });
+    }
+
+    void put(Registration.Check check, OptionalLong began) {
+        CheckState state = check.state();
+        Latest result = latest(check, services.getOrDefault(state.serviceId(), ""), began);
         if (state.status() != CheckStatus.PASSING && began.isPresent()) {
-            failures.put(state.id(), new Latest(state, began));
+            failures.put(state.id(), result);
         }
-        results.put(state.id(), new Latest(state, began));
+        results.put(state.id(), result);
         listener.run();
     }
 

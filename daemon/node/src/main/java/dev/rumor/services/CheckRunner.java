@@ -200,7 +200,7 @@ final class CheckRunner {
 
         void start() {
             running.put(latest.id(), this);
-            results.put(latest.state(), OptionalLong.empty());
+            results.put(latest, OptionalLong.empty());
             // A check that only lacks a result has not failed, and its next report can be hours away.
             if (!shared.output().equals(HealthNotice.NO_RESULT)) {
                 scheduleRemoval();
@@ -255,7 +255,7 @@ final class CheckRunner {
             hasResult = true;
             String output = NoticeItems.transmitted(result.output());
             latest = latest.withResult(result.status(), localOutputs.admit(latest.id(), result.status(), output));
-            results.put(latest.state(), OptionalLong.of(began));
+            results.put(latest, OptionalLong.of(began));
             if (hasOtherStatus) {
                 scheduleRemoval();
             }

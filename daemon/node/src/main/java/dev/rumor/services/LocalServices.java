@@ -93,6 +93,7 @@ public final class LocalServices {
         if (isClosed) {
             return;
         }
+        runner.results().registrationChanged(before, own);
         runner.stored(checks(before), checks(own.flatMap(each -> store.stored().get(each.id()))));
         suspension.update(store.hasSuspendedChecks());
         if (before.isEmpty() && own.isPresent()) {

@@ -102,7 +102,7 @@ public final class Replica {
                 context, follower, commits, records.limits(), saved.map().unloadedMemory());
         tombstones = new TombstoneRetention(context, shortage, follower, records);
         catchUp = new CatchUp(context, follower, commits, contact, shortage);
-        rollouts = new RolloutEngine(context, gates, records, clock, commits, saved.notes());
+        rollouts = new RolloutEngine(context, gates, records, clock, members, commits, saved.notes());
     }
 
     // --- questions

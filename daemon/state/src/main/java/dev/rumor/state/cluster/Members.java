@@ -43,6 +43,9 @@ public final class Members {
     /// The newest removals with their times, at most [ReplicaOptions#keptRemovals] after each update.
     private final Map<Origin, Long> removals = new LinkedHashMap<>();
 
+    /// The part of [#removals] that the member or an operator has decided.
+    private final Set<Origin> departed = new TreeSet<>();
+
     /// The members whose values are hidden, with the version of their entry. They stay hidden until this node
     /// reaches the member or gets a newer entry, because a restarted node may not know that they are absent.
     private TreeMap<Origin, Long> hidden;
@@ -59,10 +62,19 @@ public final class Members {
     public void removed(Removal removal) {
         known.add(removal.origin());
         removals.put(removal.origin(), removal.removedMillis());
+        if (removal.reason() == Removal.Reason.LEFT || removal.reason() == Removal.Reason.EVICTED) {
+            departed.add(removal.origin());
+        }
+    }
+
+    /// Whether the member has left or was evicted. A removal for absence does not count, because a fault causes it.
+    public boolean hasDeparted(Origin origin) {
+        return departed.contains(origin);
     }
 
     /// Returns whether this node had removed the member. It undoes a removal that too few members have confirmed.
     public boolean readmit(Origin origin) {
+        departed.remove(origin);
         return removals.remove(origin) != null;
     }
 
@@ -101,6 +113,7 @@ public final class Members {
             List<Origin> byAge = new ArrayList<>(removals.keySet());
             byAge.sort(Comparator.<Origin, Long>comparing(removals::get).thenComparing(Comparator.naturalOrder()));
             byAge.subList(0, byAge.size() - context.options().keptRemovals()).forEach(removals::remove);
+            departed.retainAll(removals.keySet());
         }
     }
 

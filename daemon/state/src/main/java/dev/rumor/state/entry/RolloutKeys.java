@@ -31,6 +31,15 @@ public final class RolloutKeys {
         return definition(id) + "/stage/" + index;
     }
 
+    public static String approval(String id, int stage) {
+        return definition(id) + "/approval/" + stage;
+    }
+
+    /// The name, see [SystemKeys#of], below which entries move members of later stages into an earlier one.
+    public static String substitutes(String id) {
+        return NAME + id + "/substitute/";
+    }
+
     /// The writer of this key advances the rollout. The value is the number of tolerated members.
     public static String takeover(String id) {
         return definition(id) + "/takeover";

@@ -7,18 +7,24 @@ import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Decoder;
 import dev.rumor.state.entry.Draft;
+import dev.rumor.state.entry.Encoder;
 import dev.rumor.state.entry.InvalidStateException;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.Lifetime;
 import dev.rumor.state.entry.Rank;
 import dev.rumor.state.entry.RolloutKeys;
 import dev.rumor.state.entry.StateEvent;
+import dev.rumor.state.entry.SystemKeys;
 import dev.rumor.state.entry.WriteVersion;
 import dev.rumor.state.map.StateMap;
+import dev.rumor.state.rollout.RolloutDefinition.Target;
+import dev.rumor.state.rollout.RolloutRequest.Deployment;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -48,6 +54,13 @@ final class Rollout {
     final List<KeyEntry> staged;
 
     private final StateMap map;
+
+    /// When this process has learned of the rollout.
+    private final long knownNanos;
+
+    /// Those of the definition, with the earlier stages of the substitutes.
+    private final List<Target> targets;
+
     private int stage;
     private long stageNanos;
     private RolloutEnd.@Nullable Cause cause;
@@ -64,6 +77,8 @@ final class Rollout {
         this.map = map;
         this.stageNanos = nanos;
         this.definition = RolloutDefinition.decode(entry.value());
+        this.knownNanos = nanos;
+        this.targets = new ArrayList<>(definition.targets());
         this.keys = definition.keys();
         this.staged = definition.items().stream().map(this::stagedEntry).toList();
     }
@@ -106,12 +121,34 @@ final class Rollout {
                 stageNanos = nanos;
             }
         }
+        map.listSystem(RolloutKeys.substitutes(id)).forEach(each -> addSubstitute(each, nanos));
         cause = Stream.of(RolloutEnd.Cause.values())
                 .filter(each -> visible(RolloutKeys.end(id, each)) != null)
                 .findFirst()
                 .orElse(cause);
         if (cause == null && rival.isEmpty()) {
             all.stream().filter(this::yieldsTo).findFirst().ifPresent(later -> rival = later.id);
+        }
+    }
+
+    /// The write that moves the target at this position into the current stage.
+    Draft substitution(int position) {
+        byte[] value = new Encoder().number(position).number(stage).toBytes();
+        return Draft.put(SystemKeys.of(RolloutKeys.substitutes(id) + stage + "-" + position), value);
+    }
+
+    private void addSubstitute(KeyEntry substitution, long nanos) {
+        try {
+            Decoder decoder = new Decoder(substitution.value());
+            int position = (int) decoder.number("position", targets.size() - 1);
+            int earlier = (int) decoder.number("stage", RolloutDefinition.MAX_STAGES);
+            Target target = targets.get(position);
+            if (earlier < target.stage()) {
+                targets.set(position, target.in(earlier, target.role()));
+                stageNanos = nanos;
+            }
+        } catch (InvalidStateException invalid) {
+            // The stage still lacks its canary, so the advancer writes the entry again.
         }
     }
 
@@ -142,13 +179,41 @@ final class Rollout {
 
     /// The position of the member among those of the stages that have begun, or -1.
     int position(Origin member) {
-        List<RolloutDefinition.Target> targets = definition.targets();
-        for (int k = 0; k < targets.size() && targets.get(k).stage() <= stage; k++) {
-            if (targets.get(k).origin().equals(member)) {
+        for (int k = 0; k < targets.size(); k++) {
+            Target target = targets.get(k);
+            if (target.stage() <= stage
+                    && target.role().takesPart()
+                    && target.origin().equals(member)) {
                 return k;
             }
         }
         return -1;
+    }
+
+    List<Target> targets() {
+        return targets;
+    }
+
+    BitSet testedInEarlierStages() {
+        KeyEntry current = visible(RolloutKeys.stage(id, stage));
+        return current == null ? new BitSet() : BitSet.valueOf(current.value());
+    }
+
+    boolean lacksApproval() {
+        Deployment deployment = definition.deployment();
+        return deployment != null
+                && deployment.approvals().contains(stage)
+                && visible(RolloutKeys.approval(id, stage)) == null;
+    }
+
+    /// Only the starter can compare its wall clock with the start. A wrong clock of another member has no effect.
+    boolean isOverdue(Origin own, long nanos, long wallMillis) {
+        Deployment deployment = definition.deployment();
+        return deployment != null
+                && (nanos - knownNanos >= deployment.deadline().toNanos()
+                        || own.equals(entry.writer())
+                                && wallMillis - entry.wallMillis()
+                                        >= deployment.deadline().toMillis());
     }
 
     String advancer() {
@@ -194,6 +259,15 @@ final class Rollout {
     @Nullable
     KeyEntry endEntry() {
         return cause == null ? null : visible(RolloutKeys.end(id, cause));
+    }
+
+    Optional<RolloutEnd> end() {
+        return Optional.ofNullable(endEntry()).map(end -> RolloutEnd.decode(end.value()));
+    }
+
+    /// Null unless the rollout has completed and has changed a value.
+    private @Nullable KeyEntry finalWrite() {
+        return cause == RolloutEnd.Cause.COMPLETED && !definition.changedItems().isEmpty() ? endEntry() : null;
     }
 
     boolean isRunning() {
@@ -255,14 +329,14 @@ final class Rollout {
 
     /// Whether an earlier write or a rival has won against the final write. A copy of a map reports no conflict.
     boolean hasLostToEarlierWrite() {
-        KeyEntry end = endEntry();
+        KeyEntry end = finalWrite();
         return end != null && staged.stream().anyMatch(each -> hasLost(each, end.version()));
     }
 
     /// Whether a plain write that has not seen the final write has won against a write that followed it. The final
     /// write was replaced before, so no conflict names it.
     boolean hasLostWithSuccessor(StateEvent.Conflict conflict) {
-        KeyEntry end = cause == RolloutEnd.Cause.COMPLETED ? endEntry() : null;
+        KeyEntry end = finalWrite();
         KeyEntry winner = conflict.winner();
         return end != null
                 && winner.attributes().rollout().isEmpty()

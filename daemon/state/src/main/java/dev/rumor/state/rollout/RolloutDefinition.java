@@ -8,21 +8,39 @@ import dev.rumor.state.entry.Format;
 import dev.rumor.state.entry.InvalidStateException;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.SystemKeys;
+import dev.rumor.state.rollout.RolloutProgress.Coverage;
+import dev.rumor.state.rollout.RolloutProgress.Role;
+import dev.rumor.state.rollout.RolloutRequest.Deployment;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// The part of a rollout that never changes.
+/// The part of a rollout that never changes. Release 0.3 reads and writes the fields up to `tolerated`, so all that
+/// concerns the users follows them.
 ///
 /// @param targets in the order of their stages
+/// @param coverage of each item, as known at the start
 @NullMarked
 record RolloutDefinition(
-        String starter, List<Item> items, List<String> stages, List<Target> targets, Duration soak, int tolerated) {
+        String starter,
+        List<Item> items,
+        List<String> stages,
+        List<Target> targets,
+        Duration soak,
+        int tolerated,
+        List<Coverage> coverage,
+        List<String> services,
+        @Nullable Deployment deployment) {
 
     static final int MAX_STAGES = 32;
+    static final int MAX_SERVICES = 32;
     static final int MAX_BYTES = 4 << 20;
     static final Duration MAX_SOAK = Duration.ofDays(30);
+    static final Duration MAX_DEADLINE = Duration.ofDays(1_000);
 
     /// @param base the stable entry at the start; a tombstone if the key did not exist
     /// @param value null to delete the key
@@ -33,10 +51,53 @@ record RolloutDefinition(
         }
     }
 
-    record Target(Origin origin, int stage, boolean hasGates) {}
+    /// @param groups those for which the member can test the values
+    /// @param failedGates the gates of this member that have failed an earlier rollout of these keys
+    /// @param isRetry whether the same values have failed on this member
+    record Target(
+            Origin origin,
+            int stage,
+            boolean hasGates,
+            Role role,
+            UserGroups groups,
+            List<String> failedGates,
+            boolean isRetry) {
+
+        Target(Origin origin, int stage, boolean hasGates) {
+            this(origin, stage, hasGates, Role.MEMBER, UserGroups.NONE, List.of(), false);
+        }
+
+        Target in(int newStage, Role newRole) {
+            return new Target(origin, newStage, hasGates, newRole, groups, failedGates, isRetry);
+        }
+    }
+
+    /// A definition without knowledge of the users.
+    RolloutDefinition(
+            String starter, List<Item> items, List<String> stages, List<Target> targets, Duration soak, int tolerated) {
+        this(
+                starter,
+                items,
+                stages,
+                targets,
+                soak,
+                tolerated,
+                Collections.nCopies(items.size(), Coverage.UNKNOWN),
+                List.of(),
+                null);
+    }
 
     List<String> keys() {
         return items.stream().map(Item::key).toList();
+    }
+
+    /// The items of the final write. A definition has unchanged items only if it has no others.
+    List<Item> changedItems() {
+        return coverage.getFirst() == Coverage.UNCHANGED ? List.of() : items;
+    }
+
+    boolean needsTests() {
+        return deployment != null && !deployment.allowsUntested();
     }
 
     byte[] encode() {
@@ -45,7 +106,25 @@ record RolloutDefinition(
         encoder.list(stages, encoder::text);
         encoder.list(
                 targets, each -> encoder.origin(each.origin).number(each.stage).number(each.hasGates ? 1 : 0));
-        return encoder.number(soak.toMillis()).number(tolerated).toBytes();
+        encodeUsers(encoder.number(soak.toMillis()).number(tolerated));
+        return encoder.toBytes();
+    }
+
+    private void encodeUsers(Encoder encoder) {
+        List<UserGroups> groups =
+                targets.stream().map(Target::groups).distinct().toList();
+        encoder.list(groups, each -> encoder.bytes(each.bits().toByteArray()));
+        for (Target each : targets) {
+            encoder.number(each.role.ordinal()).number(groups.indexOf(each.groups));
+            encoder.list(each.failedGates, encoder::text).number(each.isRetry ? 1 : 0);
+        }
+        coverage.forEach(each -> encoder.number(each.ordinal()));
+        encoder.list(services, encoder::text).number(deployment == null ? 0 : 1);
+        if (deployment != null) {
+            encoder.number(deployment.allowsUntested() ? 1 : 0)
+                    .number(deployment.deadline().toMillis());
+            encoder.list(deployment.approvals(), stage -> encoder.number(stage));
+        }
     }
 
     static RolloutDefinition decode(byte[] bytes) throws InvalidStateException {
@@ -58,11 +137,39 @@ record RolloutDefinition(
                 decoder.number(),
                 () -> new Target(
                         decoder.origin(), (int) decoder.number("stage", stages.size() - 1), decoder.number() != 0));
-        if (items.isEmpty() || targets.isEmpty() || items.stream().anyMatch(each -> SystemKeys.contains(each.key()))) {
-            throw new InvalidStateException("a rollout needs members, and changes only the keys of clients");
+        if (items.isEmpty() || stages.isEmpty() || items.stream().anyMatch(each -> SystemKeys.contains(each.key()))) {
+            throw new InvalidStateException("a rollout needs stages, and changes only the keys of clients");
         }
         Duration soak = Duration.ofMillis(decoder.number("soak time", MAX_SOAK.toMillis()));
         int tolerated = (int) decoder.number("number of tolerated members", Integer.MAX_VALUE);
-        return new RolloutDefinition(starter, items, List.copyOf(stages), targets, soak, tolerated);
+        RolloutDefinition plain = new RolloutDefinition(starter, items, List.copyOf(stages), targets, soak, tolerated);
+        return decoder.hasMore() ? plain.withUsers(decoder) : plain;
+    }
+
+    private RolloutDefinition withUsers(Decoder decoder) throws InvalidStateException {
+        List<UserGroups> groups = decoder.list(
+                decoder.number("number of groups", targets.size()),
+                () -> new UserGroups(BitSet.valueOf(decoder.bytes())));
+        List<Target> described = new ArrayList<>();
+        for (Target each : targets) {
+            Role role = oneOf(List.of(Role.values()), "role", decoder);
+            UserGroups own = oneOf(groups, "group", decoder);
+            List<String> failed = List.copyOf(decoder.list(decoder.number(), decoder::text));
+            described.add(new Target(each.origin, each.stage, each.hasGates, role, own, failed, decoder.number() != 0));
+        }
+        List<Coverage> known = decoder.list(items.size(), () -> oneOf(List.of(Coverage.values()), "coverage", decoder));
+        List<String> named = decoder.list(decoder.number("number of services", MAX_SERVICES), decoder::text);
+        Deployment rules = decoder.number() == 0
+                ? null
+                : new Deployment(
+                        decoder.number() != 0,
+                        Duration.ofMillis(decoder.number("deadline", MAX_DEADLINE.toMillis())),
+                        decoder.list(decoder.number("number of approvals", MAX_STAGES), () ->
+                                (int) decoder.number("stage", stages.size() - 1)));
+        return new RolloutDefinition(starter, items, stages, described, soak, tolerated, known, named, rules);
+    }
+
+    private static <T> T oneOf(List<T> values, String name, Decoder decoder) throws InvalidStateException {
+        return values.get((int) decoder.number(name, values.size() - 1));
     }
 }

@@ -6,7 +6,10 @@ import dev.rumor.state.entry.InvalidStateException;
 import dev.rumor.state.rollout.RolloutProgress.HostPhase;
 import dev.rumor.state.rollout.RolloutProgress.HostProgress;
 import dev.rumor.state.rollout.RolloutProgress.Phase;
+import dev.rumor.state.rollout.RolloutProgress.Role;
+import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
@@ -15,8 +18,17 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// @param phases the ordinal of a [HostPhase] for each target
 /// @param failures the reasons of the first failed members, by name
+/// @param roles the ordinal of a [Role] for each target. Release 0.3 writes neither this nor the following fields
+/// @param tested the indexes of the tested keys
+/// @param failedGates the names of the gates of the first failed members
 @NullMarked
-public record RolloutEnd(String reason, byte[] phases, SortedMap<String, String> failures) {
+public record RolloutEnd(
+        String reason,
+        byte[] phases,
+        SortedMap<String, String> failures,
+        byte[] roles,
+        BitSet tested,
+        SortedMap<String, List<String>> failedGates) {
 
     private static final int MAX_FAILURES = 8;
 
@@ -27,6 +39,8 @@ public record RolloutEnd(String reason, byte[] phases, SortedMap<String, String>
         /// The final write has lost against a concurrent write of one of its keys.
         CONFLICT(Phase.SUPERSEDED),
         COMPLETED(Phase.COMPLETED),
+        /// The deadline has passed. The writer can be a member that is cut off and has missed the completion.
+        EXPIRED(Phase.ABORTED),
         /// The writer has seen another change of a key, and no final write. The change can follow that write.
         SUPERSEDED(Phase.SUPERSEDED);
 
@@ -42,27 +56,44 @@ public record RolloutEnd(String reason, byte[] phases, SortedMap<String, String>
     }
 
     public static RolloutEnd of(String reason, List<HostProgress> hosts) {
+        return of(reason, hosts, new BitSet(), Map.of());
+    }
+
+    static RolloutEnd of(String reason, List<HostProgress> hosts, BitSet tested, Map<String, List<String>> gates) {
         byte[] phases = new byte[hosts.size()];
+        byte[] roles = new byte[hosts.size()];
         SortedMap<String, String> failures = new TreeMap<>();
         for (int k = 0; k < phases.length; k++) {
             HostProgress host = hosts.get(k);
             phases[k] = (byte) host.phase().ordinal();
+            roles[k] = (byte) host.role().ordinal();
             if (host.phase() == HostPhase.FAILED && failures.size() < MAX_FAILURES) {
                 failures.put(host.origin().name(), host.reason());
             }
         }
-        return new RolloutEnd(reason, phases, failures);
+        SortedMap<String, List<String>> failedGates = new TreeMap<>(gates);
+        failedGates.keySet().retainAll(failures.keySet());
+        return new RolloutEnd(reason, phases, failures, roles, tested, failedGates);
     }
 
     public HostPhase phase(int target) {
-        HostPhase[] all = HostPhase.values();
-        int ordinal = target < phases.length ? phases[target] : -1;
-        return ordinal >= 0 && ordinal < all.length ? all[ordinal] : HostPhase.SILENT;
+        return constant(HostPhase.values(), phases, target, HostPhase.SILENT);
+    }
+
+    Role role(int target, Role planned) {
+        return constant(Role.values(), roles, target, planned);
+    }
+
+    private static <T> T constant(T[] all, byte[] ordinals, int target, T otherwise) {
+        int ordinal = target < ordinals.length ? ordinals[target] : -1;
+        return ordinal >= 0 && ordinal < all.length ? all[ordinal] : otherwise;
     }
 
     public byte[] encode() {
         Encoder encoder = new Encoder().text(reason).bytes(phases).number(failures.size());
         failures.forEach((name, failure) -> encoder.text(name).text(failure));
+        encoder.bytes(roles).bytes(tested.toByteArray()).number(failedGates.size());
+        failedGates.forEach((name, gates) -> encoder.text(name).list(gates, encoder::text));
         return encoder.toBytes();
     }
 
@@ -70,9 +101,19 @@ public record RolloutEnd(String reason, byte[] phases, SortedMap<String, String>
     public static RolloutEnd decode(byte[] bytes) {
         try {
             Decoder decoder = new Decoder(bytes);
-            RolloutEnd end = new RolloutEnd(decoder.text(), decoder.bytes(), new TreeMap<>());
+            String reason = decoder.text();
+            byte[] phases = decoder.bytes();
+            SortedMap<String, String> failures = new TreeMap<>();
             for (long count = decoder.number(); count > 0; count--) {
-                end.failures.put(decoder.text(), decoder.text());
+                failures.put(decoder.text(), decoder.text());
+            }
+            if (!decoder.hasMore()) {
+                return new RolloutEnd(reason, phases, failures, new byte[0], new BitSet(), new TreeMap<>());
+            }
+            RolloutEnd end = new RolloutEnd(
+                    reason, phases, failures, decoder.bytes(), BitSet.valueOf(decoder.bytes()), new TreeMap<>());
+            for (long count = decoder.number(); count > 0; count--) {
+                end.failedGates.put(decoder.text(), decoder.list(decoder.number(), decoder::text));
             }
             return end;
         } catch (InvalidStateException e) {

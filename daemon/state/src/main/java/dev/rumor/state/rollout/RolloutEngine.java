@@ -8,22 +8,30 @@ import dev.rumor.state.apply.OwnRecords;
 import dev.rumor.state.apply.Phase;
 import dev.rumor.state.apply.ReplicaContext;
 import dev.rumor.state.cluster.ClusterClock;
+import dev.rumor.state.cluster.Members;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Change;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.Encoder;
 import dev.rumor.state.entry.InvalidStateException;
 import dev.rumor.state.entry.KeyEntry;
+import dev.rumor.state.entry.Lifetime;
 import dev.rumor.state.entry.Preparation;
 import dev.rumor.state.entry.Preparation.Rejected.Kind;
 import dev.rumor.state.entry.Rank;
 import dev.rumor.state.entry.RolloutKeys;
 import dev.rumor.state.entry.StateEvent;
 import dev.rumor.state.entry.StateRecord;
+import dev.rumor.state.entry.StateRecordId;
 import dev.rumor.state.entry.SystemKeys;
+import dev.rumor.state.entry.WriteVersion;
+import dev.rumor.state.entry.Writes;
 import dev.rumor.state.history.Purges;
 import dev.rumor.state.map.StagedValues;
+import dev.rumor.state.rollout.RolloutDefinition.Item;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +55,7 @@ public final class RolloutEngine {
 
     static final int MAX_RUNNING = 16;
 
+    private static final String PREVIEW_ID = "dry-run";
     private static final String PURGES = SystemKeys.of(Purges.NAMES);
 
     private static final long POLL_NANOS = Duration.ofSeconds(1).toNanos();
@@ -80,6 +89,7 @@ public final class RolloutEngine {
             RolloutHost local,
             OwnRecords records,
             ClusterClock clock,
+            Members members,
             CommitPlanner commits,
             Commit.Notes saved) {
         this.context = context;
@@ -87,7 +97,7 @@ public final class RolloutEngine {
         this.records = records;
         this.notes = new RolloutNotes(commits, saved);
         this.index = new RolloutIndex(context);
-        this.participant = new RolloutParticipant(context, local, clock, notes);
+        this.participant = new RolloutParticipant(context, local, clock, notes, members);
         this.writer = new RolloutWriter(context, records, index, participant);
     }
 
@@ -154,6 +164,61 @@ public final class RolloutEngine {
 
     /// @param id new in the cluster: 1 to 40 letters, digits, `-` and `_`
     public Preparation start(String id, RolloutRequest request) {
+        Preparation prepared = prepare(id, request);
+        if (prepared instanceof Preparation.Ready(StateRecord record)) {
+            starting.put(id, keysWithValues(record.changes().getFirst()));
+        }
+        return prepared;
+    }
+
+    /// Exactly one of the fields is null.
+    public record Preview(
+            @Nullable Preparation refusal, @Nullable RolloutProgress plan) {}
+
+    /// Makes all checks of [#start], and writes nothing.
+    public Preview preview(RolloutRequest request) {
+        Preparation prepared = prepare(PREVIEW_ID, request);
+        if (!(prepared instanceof Preparation.Ready(StateRecord record))) {
+            return new Preview(prepared, null);
+        }
+        records.rejected(record);
+        Change plan = record.changes().getFirst();
+        WriteVersion version = new WriteVersion(
+                record.timestamp(), new StateRecordId(context.status().origin(), 0));
+        KeyEntry entry = new KeyEntry(
+                plan.key(),
+                version,
+                context.wallMillis(),
+                plan.value(),
+                Lifetime.PERMANENT,
+                false,
+                Writes.NONE,
+                request.attributes());
+        try {
+            return new Preview(
+                    null,
+                    writer.tally(new Rollout(entry, context.map(), context.nanos()))
+                            .progress());
+        } catch (InvalidStateException e) {
+            throw new IllegalStateException("cannot decode a new plan", e);
+        }
+    }
+
+    /// Whether the stages of the request protect the users less than these do. False for an invalid request, which
+    /// [#start] refuses.
+    public boolean hasWeakerStages(RolloutRequest request, List<String> others) {
+        try {
+            return context.status().origin() != null && planner(request).hasWeakerStages(others);
+        } catch (IllegalArgumentException invalid) {
+            return false;
+        }
+    }
+
+    private RolloutPlanner planner(RolloutRequest request) {
+        return new RolloutPlanner(request, context.map(), context.status(), local, index.ended());
+    }
+
+    private Preparation prepare(String id, RolloutRequest request) {
         Status status = context.status();
         if (!context.may(Phase.Action.READ) || status.origin() == null) {
             return invalid("this node does not have the keys of its cluster yet");
@@ -165,7 +230,7 @@ public final class RolloutEngine {
         }
         byte[] encoded;
         try {
-            encoded = RolloutPlanner.plan(request, context.map(), status, local).encode();
+            encoded = planner(request).plan().encode();
         } catch (IllegalArgumentException e) {
             return invalid(String.valueOf(e.getMessage()));
         }
@@ -188,7 +253,6 @@ public final class RolloutEngine {
         if (!problem.isEmpty()) {
             return new Preparation.Rejected(Kind.FULL, problem);
         }
-        starting.put(id, keys);
         return records.prepare(definition, request.attributes());
     }
 
@@ -245,6 +309,39 @@ public final class RolloutEngine {
         });
     }
 
+    public Preparation approve(String id, Attributes by) {
+        return ifRunning(id, rollout -> {
+            RolloutTally tally = writer.tally(rollout);
+            return tally.awaitsApproval()
+                    ? records.prepare(List.of(Draft.put(RolloutKeys.approval(id, rollout.stage()), new byte[0])), by)
+                    : invalid("the rollout " + id + " needs no approval now; it is waiting for " + tally.waitingFor());
+        });
+    }
+
+    /// Writes the values from before a completed rollout, in one plain write.
+    public Preparation undo(String id, Attributes by) {
+        Rollout rollout = index.find(id);
+        if (rollout == null || index.isPurged(rollout)) {
+            return invalid("this node does not have the earlier values of the rollout " + id);
+        } else if (rollout.cause() != RolloutEnd.Cause.COMPLETED
+                || rollout.definition.changedItems().isEmpty()) {
+            return invalid("the rollout " + id
+                    + (rollout.isRunning() ? " has not completed; abort it instead" : " has changed no stable value"));
+        }
+        List<Draft> drafts = new ArrayList<>();
+        for (Item item : rollout.definition.items()) {
+            KeyEntry current = context.map().get(item.key());
+            if (records.isWriting(item.key())
+                    || !Arrays.equals(current == null ? null : current.value(), item.value())) {
+                return invalid("'" + item.key() + "' has changed since the rollout " + id
+                        + "; undo that change first, or use 'rumor revert'");
+            }
+            drafts.add(Draft.put(item.key(), item.base().value())
+                    .with(Attributes.NONE.withFlags(item.base().attributes().flags())));
+        }
+        return records.prepare(drafts, by.message().isEmpty() ? by.withMessage("undo of the rollout " + id) : by);
+    }
+
     private Preparation ifRunning(String id, Function<Rollout, Preparation> request) {
         Rollout rollout = index.find(id);
         if (rollout == null) {
@@ -269,8 +366,9 @@ public final class RolloutEngine {
 
     /// If a gate fails, the member leaves the staged values during the call.
     public void gatesChanged() {
-        if (!staged.isEmpty()) {
-            index.running().forEach(participant::checkGates);
+        Origin origin = own;
+        if (origin != null && !staged.isEmpty()) {
+            index.running().forEach(each -> participant.checkGates(each, origin));
             wakeAfter(0);
             refresh();
         }
@@ -286,7 +384,7 @@ public final class RolloutEngine {
     }
 
     public boolean showsRollout() {
-        return notes.copy().values().stream().anyMatch(note -> !note.hasLeft());
+        return notes.hasOpenSteps();
     }
 
     public void contactChanged() {

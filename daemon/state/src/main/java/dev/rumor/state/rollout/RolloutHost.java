@@ -13,7 +13,7 @@ public interface RolloutHost {
     /// A health check of this member, or a command that applies the keys.
     ///
     /// @param name unique on this member, also after a restart, such as `check web`
-    /// @param isCommand a command always counts. A check counts only if it was passing before the stage began
+    /// @param isCommand a command always counts. [RolloutGates] decides which checks count
     /// @param detail why the gate fails
     /// @param keys the keys of the rollout that a command applies
     /// @param service the service of a check; empty for a check of the member itself
@@ -56,18 +56,13 @@ public interface RolloutHost {
         FAILING
     }
 
-    /// @param sinceNanos since when the member shows the staged values; a passing result from before that time is
-    ///     pending. [Long#MIN_VALUE] before the stage begins and after a restart
+    /// @param sinceNanos since when the programs have the staged values; a passing result from before that time is
+    ///     pending. [Long#MIN_VALUE] for the latest results
     default List<Gate> gates(String rollout, List<String> keys, long sinceNanos) {
         return List.of();
     }
 
-    /// Whether this member is known to have a gate for these keys. Only the start of a rollout asks.
-    default boolean hasGates(Member member, List<String> keys) {
-        return false;
-    }
-
-    /// Only the start of a rollout asks.
+    /// Only the start of a rollout, and of its stage on this member, asks.
     ///
     /// @param services empty for all services, and the checks of the member itself
     default Checks checks(Member member, List<String> services) {

@@ -4,17 +4,20 @@ import dev.rumor.state.entry.Decoder;
 import dev.rumor.state.entry.Encoder;
 import dev.rumor.state.entry.Format;
 import dev.rumor.state.entry.InvalidStateException;
+import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 
-/// The state of one member in one rollout. The member saves its notes, and publishes them without the checks as its
-/// reports.
+/// The state of one member in one rollout. The member saves its notes, and publishes parts of them as its reports.
 ///
-/// @param checks the names of the gates that were passing before the stage began
+/// @param gates the names of the gates that must hold
+/// @param failing the names of the gates that have failed, or that must recover during the soak time
+/// @param tested the indexes of the keys that this member has tested; never modified
 @NullMarked
-record RolloutNote(Step step, String reason, List<String> checks) {
+record RolloutNote(Step step, String reason, List<String> gates, List<String> failing, BitSet tested) {
 
     private static final int MAX_REASON_CHARACTERS = 300;
 
@@ -25,23 +28,37 @@ record RolloutNote(Step step, String reason, List<String> checks) {
         /// The member ends the rollout itself.
         GATE_FAILED,
         /// The member has no evidence against the values, so it does not undo a rollout that has completed.
-        WITHDRAWN
+        WITHDRAWN,
+        /// The member was in maintenance when its stage began, and has never shown the values.
+        EXCUSED
     }
 
     static RolloutNote of(Step step, String reason) {
         StringBuilder shortened = new StringBuilder();
         reason.codePoints().limit(MAX_REASON_CHARACTERS).forEach(shortened::appendCodePoint);
-        return new RolloutNote(step, shortened.toString(), List.of());
+        return new RolloutNote(step, shortened.toString(), List.of(), List.of(), new BitSet());
+    }
+
+    RolloutNote withGates(List<String> newGates, List<String> newFailing) {
+        return new RolloutNote(step, reason, newGates, newFailing, tested);
+    }
+
+    RolloutNote asReport() {
+        return withGates(List.of(), failing);
     }
 
     boolean hasLeft() {
-        return step == Step.GATE_FAILED || step == Step.WITHDRAWN;
+        return step != Step.SOAKING && step != Step.HEALTHY;
     }
 
+    /// Release 0.3 reads and writes only the first list.
     static byte[] encode(SortedMap<String, RolloutNote> byRollout) {
         Encoder encoder = Encoder.begin(Format.TAGGED).number(byRollout.size());
         byRollout.forEach((id, note) ->
-                encoder.text(id).number(note.step.ordinal()).text(note.reason).list(note.checks, encoder::text));
+                encoder.text(id).number(note.step.ordinal()).text(note.reason).list(note.gates, encoder::text));
+        byRollout
+                .values()
+                .forEach(note -> encoder.list(note.failing, encoder::text).bytes(note.tested.toByteArray()));
         return encoder.toBytes();
     }
 
@@ -50,9 +67,22 @@ record RolloutNote(Step step, String reason, List<String> checks) {
         Decoder decoder = Decoder.begin(bytes);
         for (long count = decoder.number(); count > 0; count--) {
             String id = decoder.text();
-            Step step = Step.values()[(int) decoder.number("step", Step.WITHDRAWN.ordinal())];
-            notes.put(id, new RolloutNote(step, decoder.text(), decoder.list(decoder.number(), decoder::text)));
+            Step step = Step.values()[(int) decoder.number("step", Step.EXCUSED.ordinal())];
+            notes.put(id, new RolloutNote(step, decoder.text(), names(decoder), List.of(), new BitSet()));
+        }
+        for (Map.Entry<String, RolloutNote> each : notes.entrySet()) {
+            RolloutNote note = each.getValue();
+            if (decoder.hasMore()) {
+                each.setValue(new RolloutNote(
+                        note.step, note.reason, note.gates, names(decoder), BitSet.valueOf(decoder.bytes())));
+            } else if (note.step == Step.SOAKING) { // release 0.3 has not saved enough to repeat a soak
+                each.setValue(of(Step.WITHDRAWN, "the member was upgraded during the soak time"));
+            }
         }
         return notes;
+    }
+
+    private static List<String> names(Decoder decoder) throws InvalidStateException {
+        return decoder.list(decoder.number(), decoder::text);
     }
 }

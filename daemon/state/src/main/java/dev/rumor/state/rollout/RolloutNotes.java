@@ -27,6 +27,8 @@ final class RolloutNotes {
     /// More than the rollouts that a map keeps. After a restart, a map can lack a rollout for a moment.
     private static final int MAX_NOTES = 128;
 
+    private static final RolloutNote RESERVED = RolloutNote.of(RolloutNote.Step.SOAKING, "reserved");
+
     private final CommitPlanner commits;
     private final SortedMap<String, RolloutNote> notes = new TreeMap<>();
 
@@ -44,11 +46,12 @@ final class RolloutNotes {
         } catch (InvalidStateException damaged) {
             wereDamaged = true;
         }
+        notes.values().removeIf(note -> saved.areFinal() && note.equals(RESERVED));
         notes.replaceAll((id, note) -> afterRestart(note, saved.areFinal()));
     }
 
     private static RolloutNote afterRestart(RolloutNote note, boolean isComplete) {
-        if (note.step() == RolloutNote.Step.SOAKING) { // the values can have caused the restart
+        if (note.step() == RolloutNote.Step.SOAKING && !isComplete) { // the values can have caused the crash
             return RolloutNote.of(RolloutNote.Step.WITHDRAWN, "the member restarted during the soak time");
         }
         return note.hasLeft() || isComplete
@@ -66,6 +69,11 @@ final class RolloutNotes {
     @Nullable
     RolloutNote get(String id) {
         return notes.get(id);
+    }
+
+    /// Whether a restart without a final save would make the member leave a rollout.
+    boolean hasOpenSteps() {
+        return !reservations.isEmpty() || notes.values().stream().anyMatch(note -> !note.hasLeft());
     }
 
     SortedMap<String, RolloutNote> copy() {
@@ -98,7 +106,7 @@ final class RolloutNotes {
 
     byte[] encode() {
         SortedMap<String, RolloutNote> all = copy();
-        reservations.keySet().forEach(id -> all.put(id, RolloutNote.of(RolloutNote.Step.SOAKING, "")));
+        reservations.keySet().forEach(id -> all.put(id, RESERVED));
         return RolloutNote.encode(all);
     }
 }

@@ -4,10 +4,14 @@ import dev.rumor.protocol.Status;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.apply.ReplicaContext;
 import dev.rumor.state.cluster.ClusterClock;
+import dev.rumor.state.cluster.Members;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.Lifetime;
 import dev.rumor.state.entry.RolloutKeys;
+import dev.rumor.state.rollout.RolloutDefinition.Target;
+import dev.rumor.state.rollout.RolloutNote.Step;
+import dev.rumor.state.rollout.RolloutProgress.Role;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -22,15 +26,22 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class RolloutParticipant {
 
+    private static final String LOST_CONTACT = "the member lost contact with the cluster during the soak time";
+
     private final ReplicaContext context;
     private final RolloutHost local;
     private final ClusterClock clock;
     private final RolloutNotes notes;
+    private final Members members;
 
     /// The rollouts that this process has begun to show, and has not left.
     private final SortedMap<String, RolloutSoak> soaks = new TreeMap<>();
 
-    RolloutParticipant(ReplicaContext context, RolloutHost local, ClusterClock clock, RolloutNotes notes) {
+    private long readyNanos;
+
+    RolloutParticipant(
+            ReplicaContext context, RolloutHost local, ClusterClock clock, RolloutNotes notes, Members members) {
+        this.members = members;
         this.context = context;
         this.local = local;
         this.clock = clock;
@@ -42,6 +53,10 @@ final class RolloutParticipant {
         return notes.get(rollout.id);
     }
 
+    RolloutTally tally(Rollout rollout) {
+        return new RolloutTally(rollout, context.status(), context.nanos(), note(rollout), members::hasDeparted);
+    }
+
     boolean isShowing(Rollout rollout) {
         RolloutNote note = note(rollout);
         return note != null && !note.hasLeft();
@@ -49,6 +64,7 @@ final class RolloutParticipant {
 
     /// Call this when the map has become ready. A backup can have older notes than the reports of this member.
     void recover(Collection<Rollout> rollouts, Origin own) {
+        readyNanos = context.nanos();
         boolean hasLostNotes = notes.takeDamage();
         for (Rollout each : rollouts) {
             RolloutNote report = each.report(own);
@@ -60,7 +76,7 @@ final class RolloutParticipant {
         // A crash can lose a copied definition. Clients then see the stable values until it arrives again.
         notes.copy().forEach((id, note) -> {
             if (!note.hasLeft() && rollouts.stream().noneMatch(each -> each.id.equals(id))) {
-                put(id, RolloutNote.of(RolloutNote.Step.WITHDRAWN, "the member has lost its saved state"));
+                put(id, RolloutNote.of(Step.WITHDRAWN, "the member has lost its saved state"));
             }
         });
     }
@@ -94,24 +110,59 @@ final class RolloutParticipant {
             begin(rollout, own);
             return;
         }
+        RolloutGates gates = rollout.isOvertaken() ? null : checkGates(rollout, own);
         RolloutNote note = note(rollout);
-        if (note == null || note.hasLeft() || rollout.isOvertaken()) {
+        RolloutSoak soak = soaks.get(rollout.id);
+        if (gates == null || note == null) {
+            return;
+        } else if (note.step() == Step.SOAKING && soak == null) {
+            repeatSoak(rollout, own);
             return;
         }
-        boolean areGatesPassing = checkGates(rollout);
-        RolloutSoak soak = soaks.get(rollout.id);
-        if (soak != null && note.step() == RolloutNote.Step.SOAKING) {
-            soak.proceed(context.nanos(), areGatesPassing);
-            if (soak.hasLostContact(context.nanos())) {
-                withdraw(rollout, "the member lost contact with the cluster during the soak time");
-            } else if (soak.isComplete()) {
-                boolean hasGates = !note.checks().isEmpty()
-                        || local.gates(rollout.id, rollout.keys, soak.beganNanos()).stream()
-                                .anyMatch(RolloutHost.Gate::isCommand);
-                String remark = hasGates ? "" : "no gate has tested the values";
-                put(rollout.id, new RolloutNote(RolloutNote.Step.HEALTHY, remark, note.checks()));
-            }
+        Optional<RolloutNote> recovery = gates.recovery();
+        if (recovery.isPresent()) {
+            put(rollout.id, recovery.get());
+            soaks.computeIfAbsent(rollout.id, any -> newSoak(rollout)).restart(context.nanos());
+        } else if (note.step() == Step.SOAKING && soak != null) {
+            soak(rollout, soak, gates);
+        } else if (gates.arePassing() && !gates.result().tested().equals(note.tested())) {
+            conclude(rollout, gates.result()); // a program can read after the soak time
         }
+    }
+
+    private void soak(Rollout rollout, RolloutSoak soak, RolloutGates gates) {
+        long now = context.nanos();
+        soak.proceed(now, gates.arePassing());
+        if (soak.hasLostContact(now)) { // a member announces its stop just before its links close
+            soak.membersChanged(context.status(), members::hasDeparted);
+        }
+        if (soak.hasLostContact(now)) {
+            withdraw(rollout, LOST_CONTACT);
+        } else if (soak.isComplete()) {
+            conclude(rollout, gates.result());
+        } else {
+            gates.missedRecovery(now).ifPresent(failure -> conclude(rollout, failure));
+        }
+    }
+
+    /// Follows a clean restart. Some values cut a host off only at its next start.
+    private void repeatSoak(Rollout rollout, Origin own) {
+        if (isInContact(context.status(), own)) {
+            soaks.put(rollout.id, newSoak(rollout));
+        } else if (clock.linkedMembers() == 0 && context.nanos() - readyNanos >= RolloutSoak.ANSWER_NANOS) {
+            withdraw(rollout, LOST_CONTACT);
+        }
+    }
+
+    private RolloutSoak newSoak(Rollout rollout) {
+        return new RolloutSoak(rollout, clock, context.status(), context.nanos());
+    }
+
+    /// A member that returns can still lack the end of the rollout.
+    private boolean isInContact(Status status, Origin own) {
+        return own.equals(status.origin())
+                && status.isCaughtUp()
+                && (clock.linkedMembers() > 0 || status.members().size() <= 1);
     }
 
     /// A rollout can arrive before the end of its predecessor. Its bases do not reveal this if the predecessor has
@@ -125,11 +176,7 @@ final class RolloutParticipant {
     }
 
     private void begin(Rollout rollout, Origin own) {
-        Status status = context.status();
-        // A member that returns can still lack the end of the rollout.
-        if (!own.equals(status.origin())
-                || !status.isCaughtUp()
-                || clock.linkedMembers() == 0 && status.members().size() > 1) {
+        if (!isInContact(context.status(), own)) {
             return;
         }
         if (rollout.report(own) != null) {
@@ -140,55 +187,54 @@ final class RolloutParticipant {
         if (reservation == RolloutNotes.Reservation.FAILED) {
             withdraw(rollout, "the member cannot write to its data directory");
         } else if (reservation == RolloutNotes.Reservation.DURABLE) {
-            show(rollout, status);
+            show(rollout, rollout.targets().get(rollout.position(own)));
         }
     }
 
-    private void show(Rollout rollout, Status status) {
-        List<String> checks = local.gates(rollout.id, rollout.keys, Long.MIN_VALUE).stream()
-                .filter(gate -> gate.verdict() == RolloutHost.Verdict.PASSING
-                        || gate.verdict() == RolloutHost.Verdict.UNCHECKED)
-                .map(RolloutHost.Gate::name)
-                .toList();
-        put(rollout.id, new RolloutNote(RolloutNote.Step.SOAKING, "", checks));
-        soaks.put(rollout.id, new RolloutSoak(rollout, clock, status, context.nanos()));
+    private void show(Rollout rollout, Target target) {
+        boolean isInMaintenance = target.role() != Role.MEMBER
+                && !target.isRetry()
+                && context.members()
+                        .filter(each -> each.origin().equals(target.origin()))
+                        .anyMatch(own ->
+                                local.checks(own, rollout.definition.services()).isInMaintenance());
+        if (isInMaintenance) {
+            put(rollout.id, RolloutNote.of(Step.EXCUSED, ""));
+        } else {
+            put(rollout.id, RolloutGates.firstNote(rollout, target, local));
+            soaks.put(rollout.id, newSoak(rollout));
+        }
     }
 
-    /// Leaves the rollout if a gate fails. Returns whether all gates pass; one that has disappeared does not.
-    boolean checkGates(Rollout rollout) {
+    /// Leaves the rollout if a gate fails. Returns null unless the member still shows the values.
+    @Nullable
+    RolloutGates checkGates(Rollout rollout, Origin own) {
         RolloutNote note = note(rollout);
-        if (note == null || note.hasLeft()) {
-            return false;
+        int position = note == null || note.hasLeft() ? -1 : rollout.position(own);
+        if (note == null || position < 0) {
+            return null;
         }
         RolloutSoak soak = soaks.get(rollout.id);
         long since = soak == null ? Long.MIN_VALUE : soak.beganNanos();
-        Set<String> missing = new TreeSet<>(note.checks());
-        boolean arePassing = true;
-        for (RolloutHost.Gate gate : local.gates(rollout.id, rollout.keys, since)) {
-            if (missing.remove(gate.name()) || gate.isCommand()) {
-                if (gate.verdict() == RolloutHost.Verdict.FAILING) {
-                    String detail = gate.detail().isEmpty() ? "" : ": " + gate.detail();
-                    fail(rollout, RolloutNote.of(RolloutNote.Step.GATE_FAILED, gate.name() + " failed" + detail));
-                    return false;
-                }
-                arePassing &= gate.verdict() == RolloutHost.Verdict.PASSING;
-            }
-        }
-        return arePassing && missing.isEmpty();
+        RolloutGates gates = new RolloutGates(rollout, rollout.targets().get(position), local, note, since);
+        gates.failure().ifPresent(failure -> conclude(rollout, failure));
+        return isShowing(rollout) ? gates : null;
     }
 
     void withdraw(Rollout rollout, String reason) {
-        fail(rollout, RolloutNote.of(RolloutNote.Step.WITHDRAWN, reason));
+        conclude(rollout, RolloutNote.of(Step.WITHDRAWN, reason));
     }
 
-    private void fail(Rollout rollout, RolloutNote note) {
+    private void conclude(Rollout rollout, RolloutNote note) {
         put(rollout.id, note);
-        context.warn("this member has left the rollout " + rollout.id + " and shows the stable values: "
-                + note.reason().replaceAll("[\\p{Cc}\\p{Cf}]", " "));
+        if (note.hasLeft()) {
+            context.warn("this member has left the rollout " + rollout.id + " and shows the stable values: "
+                    + note.reason().replaceAll("[\\p{Cc}\\p{Cf}]", " "));
+        }
     }
 
     void leave(String id) {
-        put(id, RolloutNote.of(RolloutNote.Step.WITHDRAWN, "the member has seen the end of the rollout"));
+        put(id, RolloutNote.of(Step.WITHDRAWN, "the member has seen the end of the rollout"));
     }
 
     private void put(String id, RolloutNote note) {
@@ -200,7 +246,7 @@ final class RolloutParticipant {
 
     /// Call this every few seconds.
     void update(Status status, Set<String> known) {
-        soaks.values().forEach(each -> each.membersChanged(status));
+        soaks.values().forEach(each -> each.membersChanged(status, members::hasDeparted));
         notes.update(known);
     }
 
@@ -219,10 +265,12 @@ final class RolloutParticipant {
         boolean isNew = false;
         for (Rollout each : running) {
             RolloutNote note = note(each);
-            if (note != null && note.step() != RolloutNote.Step.SOAKING) {
+            if (note != null && note.step() != Step.SOAKING) {
                 RolloutNote published = each.report(own);
-                reports.put(each.id, RolloutNote.of(note.step(), note.reason()));
-                isNew |= published == null || published.step() != note.step();
+                reports.put(each.id, note.asReport());
+                isNew |= published == null
+                        || published.step() != note.step()
+                        || !published.tested().equals(note.tested());
             }
         }
         return isNew

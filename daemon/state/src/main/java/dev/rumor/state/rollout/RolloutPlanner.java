@@ -1,9 +1,8 @@
 package dev.rumor.state.rollout;
 
 import dev.rumor.protocol.Status;
-import dev.rumor.protocol.Status.MemberStatus;
-import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.log.Origin;
+import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Change;
 import dev.rumor.state.entry.Draft;
@@ -13,23 +12,89 @@ import dev.rumor.state.entry.StateRecordId;
 import dev.rumor.state.entry.WriteVersion;
 import dev.rumor.state.entry.Writes;
 import dev.rumor.state.map.StateMap;
-import java.util.ArrayList;
-import java.util.Comparator;
+import dev.rumor.state.rollout.RolloutDefinition.Item;
+import dev.rumor.state.rollout.RolloutDefinition.Target;
+import dev.rumor.state.rollout.RolloutProgress.Coverage;
+import dev.rumor.state.rollout.RolloutRequest.Deployment;
+import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.Map;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
-/// Checks a request, and selects the members of its stages.
+/// Checks a request, and turns it into a definition. Each refusal is an [IllegalArgumentException] with a sentence for
+/// the user.
 @NullMarked
 final class RolloutPlanner {
 
-    private static final String TAG = "tag:";
+    /// The default deadline leaves this time for reads, restarts and approvals.
+    private static final Duration SPARE_TIME = Duration.ofMinutes(30);
 
-    private RolloutPlanner() {}
+    private final RolloutRequest request;
+    private final Status status;
+    private final RolloutHost host;
+    private final boolean changesNothing;
+    private final List<Item> items;
+    private final EarlierFailures failures;
+    private final RolloutUsers users;
+    private final RolloutStages stages;
 
-    /// @throws IllegalArgumentException with a sentence for the user
-    static RolloutDefinition plan(RolloutRequest request, StateMap map, Status status, RolloutHost host) {
+    /// @param ended the newest first
+    RolloutPlanner(RolloutRequest whole, StateMap map, Status status, RolloutHost host, List<Rollout> ended) {
+        checkLimits(whole);
+        this.status = status;
+        this.host = host;
+        List<Item> all = whole.changes().stream()
+                .map(each -> item(each, map, status.origin()))
+                .toList();
+        this.changesNothing = all.stream().noneMatch(RolloutPlanner::isChange);
+        List<Integer> kept = IntStream.range(0, all.size())
+                .filter(k -> changesNothing || isChange(all.get(k)))
+                .boxed()
+                .toList();
+        // A member of release 0.3 would ignore the roles.
+        boolean hasRoles =
+                status.members().size() == 1 || !status.clusterVersion().isBefore(ClusterVersion.V0_4);
+        this.request = whole.only(kept, hasRoles ? whole.uses() : Map.of());
+        this.items = kept.stream().map(all::get).toList();
+        this.failures = new EarlierFailures(items, ended);
+        this.users = new RolloutUsers(request, status, host, failures);
+        this.stages = new RolloutStages(request.stages(), users, failures, host);
+    }
+
+    private static boolean isChange(Item item) {
+        return !Arrays.equals(item.value(), item.base().value())
+                || item.value() != null
+                        && item.attributes().flags() != item.base().attributes().flags();
+    }
+
+    boolean hasWeakerStages(List<String> others) {
+        return stages.isWeakerThan(new RolloutStages(others, users, failures, host));
+    }
+
+    RolloutDefinition plan() {
+        checkMembers();
+        Deployment deployment = request.deployment();
+        RolloutDefinition definition = new RolloutDefinition(
+                status.origin().name(),
+                items,
+                stages.stages(),
+                stages.targets(),
+                request.soak(),
+                request.tolerated(),
+                IntStream.range(0, items.size())
+                        .mapToObj(k -> changesNothing ? Coverage.UNCHANGED : users.coverage(k))
+                        .toList(),
+                request.services(),
+                deployment == null ? null : complete(deployment));
+        if (definition.needsTests()) {
+            checkTests(definition);
+        }
+        return definition;
+    }
+
+    private static void checkLimits(RolloutRequest request) {
         require(!request.changes().isEmpty(), "a rollout needs at least one key");
         int stages = request.stages().size();
         require(
@@ -39,19 +104,13 @@ final class RolloutPlanner {
                 !request.soak().isNegative() && request.soak().compareTo(RolloutDefinition.MAX_SOAK) <= 0,
                 "the soak time is between 0 and " + RolloutDefinition.MAX_SOAK.toDays() + " days");
         require(request.tolerated() >= 0, "the number of tolerated members is at least 0, not " + request.tolerated());
-        List<RolloutDefinition.Item> items = request.changes().stream()
-                .map(each -> item(each, map, status.origin()))
-                .toList();
-        return new RolloutDefinition(
-                status.origin().name(),
-                items,
-                request.stages(),
-                targets(request, status, host),
-                request.soak(),
-                request.tolerated());
+        require(
+                request.services().size() <= RolloutDefinition.MAX_SERVICES,
+                "a rollout names at most " + RolloutDefinition.MAX_SERVICES + " services, not "
+                        + request.services().size());
     }
 
-    private static RolloutDefinition.Item item(Draft draft, StateMap map, Origin own) {
+    private static Item item(Draft draft, StateMap map, Origin own) {
         String problem = Change.findProblem(draft.key());
         require(problem.isEmpty(), problem);
         KeyEntry base = map.find(draft.key());
@@ -63,68 +122,77 @@ final class RolloutPlanner {
                 draft.lifetime().isPermanent()
                         && (base.isTombstone() || base.lifetime().isPermanent()),
                 "a rollout changes only permanent values, but '" + draft.key() + "' has a lifetime");
-        return new RolloutDefinition.Item(base, draft.value(), draft.attributes());
+        return new Item(base, draft.value(), draft.attributes());
     }
 
-    /// Members with gates come first, because only they can detect a wrong value. The starter follows its equals,
-    /// so that it can still report a value that cuts hosts off.
-    private static List<RolloutDefinition.Target> targets(RolloutRequest request, Status status, RolloutHost host) {
-        List<String> keys = request.changes().stream().map(Draft::key).toList();
-        Set<Origin> gated = new TreeSet<>();
-        status.members().stream()
-                .filter(each -> host.hasGates(each.member(), keys))
-                .forEach(each -> gated.add(each.member().origin()));
-        Set<Origin> present = Rollout.presentMembers(status);
-        List<Member> members = status.members().stream()
-                .map(MemberStatus::member)
-                .sorted(Comparator.comparing((Member each) -> !present.contains(each.origin()))
-                        .thenComparing(each -> !gated.contains(each.origin()))
-                        .thenComparing(each -> each.origin().equals(status.origin())))
-                .toList();
-        Set<Origin> selected = new TreeSet<>();
-        List<RolloutDefinition.Target> targets = new ArrayList<>();
-        for (int index = 0; index < request.stages().size(); index++) {
-            String stage = request.stages().get(index);
-            boolean isTag = stage.startsWith(TAG);
-            long size = isTag ? members.size() : size(stage, members.size());
-            List<Member> candidates = members.stream()
-                    .filter(each -> !isTag || host.hasTag(each, stage.substring(TAG.length())))
-                    .toList();
-            require(!candidates.isEmpty(), "the stage '" + stage + "' selects no member");
-            for (Member each : candidates) {
-                if (selected.size() < size && selected.add(each.origin())) {
-                    targets.add(new RolloutDefinition.Target(each.origin(), index, gated.contains(each.origin())));
-                }
-            }
+    private void checkMembers() {
+        int members = status.members().size();
+        require(
+                request.stages().size() == 1 || members == 1 || !stages.beginsWithAll(members),
+                "the first stage '" + request.stages().getFirst() + "' already selects all " + members
+                        + " members; begin with fewer, such as 1 or 10%, or use the single stage 'all'");
+        for (String service : request.services()) {
             require(
-                    index > 0 || request.stages().size() == 1 || members.size() == 1 || targets.size() < members.size(),
-                    "the first stage '" + stage + "' already selects all " + members.size()
-                            + " members; begin with fewer, such as 1 or 10%, or use the single stage 'all'");
-            request.stages().subList(0, index).forEach(earlier -> requireOrder(earlier, stage));
+                    status.members().stream()
+                            .anyMatch(each ->
+                                    host.checks(each.member(), List.of(service)).hasInstance()),
+                    "no member runs the service '" + service + "'; 'rumor service list' shows the names");
         }
-        return targets;
-    }
-
-    /// The order of a count and a percentage depends on the size of the cluster, so both orders are valid.
-    private static void requireOrder(String earlier, String later) {
-        boolean areComparable = (earlier + "," + later).matches("[0-9]+,[0-9]+|[0-9]+%,[0-9]+%");
+        List<Target> failed = stages.targets().stream().filter(Target::isRetry).toList();
         require(
-                !earlier.equals("all") && !(areComparable && size(later, 100) <= size(earlier, 100)),
-                "the stage '" + later + "' cannot follow '" + earlier
-                        + "': a stage includes the earlier ones, so it must be larger");
+                failed.size() <= request.tolerated()
+                        || failed.stream().anyMatch(each -> each.role().takesPart()),
+                "these values have failed on "
+                        + RolloutTally.abridge(failed.stream()
+                                .map(each -> each.origin().name())
+                                .toList())
+                        + ", which is absent or in maintenance; correct the values, repair or evict that member, or"
+                        + " use --tolerate " + failed.size() + " to risk another one");
     }
 
-    private static long size(String stage, int members) {
-        if (stage.matches("([1-9][0-9]?|100)%")) {
-            return Math.ceilDiv(Long.parseLong(stage.replace("%", "")) * members, 100);
+    private void checkTests(RolloutDefinition definition) {
+        UserGroups groups = UserGroups.union(definition.targets().stream().map(Target::groups));
+        int present = Rollout.presentMembers(status).size();
+        for (int k = 0; k < items.size(); k++) {
+            Coverage coverage = definition.coverage().get(k);
+            if (coverage == Coverage.UNTESTED && !groups.canTest(k)) {
+                throw new IllegalArgumentException(
+                        "no member can test '" + items.get(k).key() + "': its users ("
+                                + RolloutTally.abridge(users.namesOfUsers(k)) + ") have no gate, are absent or are in"
+                                + " maintenance; add a health check or 'watch --exec', or use --allow-untested");
+            }
+            // Otherwise, a member that is cut off would find no user, and skip all tests.
+            require(
+                    coverage != Coverage.UNKNOWN
+                            || 2 * present > status.members().size(),
+                    "the users of '" + items.get(k).key() + "' are unknown, because this node reaches only " + present
+                            + " of " + status.members().size() + " members; try again later, or use --allow-untested");
         }
-        require(
-                stage.matches("all|[1-9][0-9]{0,9}"),
-                "a stage is a count, a percentage from 1% to 100%, tag:TAG or all, not '" + stage + "'");
-        return stage.equals("all") ? members : Long.parseLong(stage);
     }
 
-    private static void require(boolean condition, String problem) {
+    private Deployment complete(Deployment given) {
+        Duration deadline = given.deadline();
+        require(
+                !deadline.isNegative() && deadline.compareTo(RolloutDefinition.MAX_DEADLINE) <= 0,
+                "the deadline is between 0 and " + RolloutDefinition.MAX_DEADLINE.toDays() + " days");
+        for (int stage : given.approvals()) {
+            require(
+                    stage >= 0 && stage < request.stages().size(),
+                    "an approval follows a stage from 1 to " + request.stages().size() + ", not " + (stage + 1L));
+        }
+        return new Deployment(
+                given.allowsUntested(),
+                deadline.isZero()
+                        ? request.soak().multipliedBy(stages.stages().size()).plus(SPARE_TIME)
+                        : deadline,
+                given.approvals().stream()
+                        .map(stages::indexOf)
+                        .distinct()
+                        .sorted()
+                        .toList());
+    }
+
+    static void require(boolean condition, String problem) {
         if (!condition) {
             throw new IllegalArgumentException(problem);
         }

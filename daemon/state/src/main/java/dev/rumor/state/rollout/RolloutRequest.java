@@ -6,6 +6,7 @@ import dev.rumor.state.usage.Use;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 /// @param uses by the name of each member that has answered, in the order of the changes
 /// @param services their members are the users, and only their checks are gates; may be empty
 /// @param deployment null for a rollout that also completes without a test
-
 @NullMarked
 public record RolloutRequest(
         List<Draft> changes,
@@ -39,7 +39,19 @@ public record RolloutRequest(
         this(changes, stages, soak, tolerated, attributes, Map.of(), List.of(), null);
     }
 
-    public RolloutRequest withStages(List<String> other) {
-        return new RolloutRequest(changes, other, soak, tolerated, attributes, uses, services, deployment);
+    /// The request for the changes with these indexes.
+    RolloutRequest only(List<Integer> indexes, Map<String, List<Use>> answers) {
+        Map<String, List<Use>> kept = new TreeMap<>();
+        answers.forEach(
+                (member, all) -> kept.put(member, indexes.stream().map(all::get).toList()));
+        return new RolloutRequest(
+                indexes.stream().map(changes::get).toList(),
+                stages,
+                soak,
+                tolerated,
+                attributes,
+                kept,
+                services,
+                deployment);
     }
 }

@@ -1,8 +1,15 @@
 package dev.rumor.state.rollout;
 
 import dev.rumor.protocol.Status;
+import dev.rumor.protocol.Status.MemberStatus;
+import dev.rumor.protocol.cluster.Details;
+import dev.rumor.protocol.log.Origin;
 import dev.rumor.state.cluster.ClusterClock;
 import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
 /// The soak time of this member, and its contact with the cluster during that time.
@@ -13,7 +20,7 @@ import org.jspecify.annotations.NullMarked;
 final class RolloutSoak {
 
     private static final long PROBE_NANOS = Duration.ofSeconds(2).toNanos();
-    private static final long ANSWER_NANOS = Duration.ofSeconds(20).toNanos();
+    static final long ANSWER_NANOS = Duration.ofSeconds(20).toNanos();
 
     /// The members of a stage report one after the other, 500 in a second.
     private static final long SPREAD_NANOS = Duration.ofMillis(2).toNanos();
@@ -22,20 +29,31 @@ final class RolloutSoak {
     private static final int MAX_MESH = 64;
 
     private final ClusterClock clock;
-    private final long beganNanos;
-    private final int presentBefore;
+    private final long durationNanos;
+    private long beganNanos;
+    private final List<Origin> presentBefore;
     private int neededPeers;
+
+    /// The members of [#presentBefore] that have announced their stop, or have left.
+    private int excused;
+
     private boolean hasLostMajority;
     private long nextProbe;
     private long firstProbe = Long.MAX_VALUE;
 
     RolloutSoak(Rollout rollout, ClusterClock clock, Status status, long nanos) {
         this.clock = clock;
-        this.beganNanos = nanos;
-        this.presentBefore = Rollout.presentMembers(status).size();
+        this.presentBefore = List.copyOf(Rollout.presentMembers(status));
         this.neededPeers = status.members().size() > MAX_MESH ? 1 : Math.ceilDiv(clock.linkedMembers(), 2);
-        this.nextProbe =
-                nanos + rollout.definition.soak().toNanos() + (rollout.position(status.origin()) + 1) * SPREAD_NANOS;
+        this.durationNanos =
+                rollout.definition.soak().toNanos() + (rollout.position(status.origin()) + 1) * SPREAD_NANOS;
+        restart(nanos);
+    }
+
+    void restart(long nanos) {
+        beganNanos = nanos;
+        nextProbe = nanos + durationNanos;
+        firstProbe = Long.MAX_VALUE;
     }
 
     long beganNanos() {
@@ -48,15 +66,27 @@ final class RolloutSoak {
 
     /// Members that have left the cluster are not missing. One must still answer, because a member that is cut off
     /// can remove all others.
-    void membersChanged(Status status) {
+    void membersChanged(Status status, Predicate<Origin> hasDeparted) {
+        Set<Origin> stopped = new TreeSet<>();
+        status.members().stream()
+                .map(MemberStatus::member)
+                .filter(each -> each.details().has(Details.STOPPED))
+                .forEach(each -> stopped.add(each.origin()));
+        stopped.removeIf(each -> each.equals(status.origin()));
+        excused = (int)
+                presentBefore.stream().filter(hasDeparted.or(stopped::contains)).count();
         int members = status.members().size();
         neededPeers = Math.min(neededPeers, Math.max(1, members / 2));
-        hasLostMajority = 2 * Rollout.presentMembers(status).size() < Math.min(presentBefore, members);
+        hasLostMajority = 2 * Rollout.presentMembers(status).size() < Math.min(presentBefore.size() - excused, members);
+    }
+
+    private int neededNow() {
+        return excused == 0 ? neededPeers : Math.min(neededPeers, (presentBefore.size() - excused) / 2);
     }
 
     boolean hasLostContact(long nanos) {
         return hasLostMajority
-                || clock.linkedMembers() < neededPeers
+                || clock.linkedMembers() < neededNow()
                 || nanos - ANSWER_NANOS >= firstProbe && !isComplete();
     }
 
@@ -72,6 +102,6 @@ final class RolloutSoak {
     }
 
     boolean isComplete() {
-        return firstProbe != Long.MAX_VALUE && clock.answersSince(firstProbe) >= neededPeers;
+        return firstProbe != Long.MAX_VALUE && clock.answersSince(firstProbe) >= neededNow();
     }
 }

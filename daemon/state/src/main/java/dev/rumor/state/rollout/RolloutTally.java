@@ -7,6 +7,9 @@ import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.KeyEntry;
 import dev.rumor.state.entry.Lifetime;
 import dev.rumor.state.entry.RolloutKeys;
+import dev.rumor.state.rollout.RolloutDefinition.Item;
+import dev.rumor.state.rollout.RolloutDefinition.Target;
+import dev.rumor.state.rollout.RolloutNote.Step;
 import dev.rumor.state.rollout.RolloutProgress.Coverage;
 import dev.rumor.state.rollout.RolloutProgress.HostPhase;
 import dev.rumor.state.rollout.RolloutProgress.HostProgress;
@@ -15,8 +18,16 @@ import dev.rumor.state.rollout.RolloutProgress.Phase;
 import dev.rumor.state.rollout.RolloutProgress.Role;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -25,56 +36,111 @@ import org.jspecify.annotations.Nullable;
 final class RolloutTally {
 
     /// A member is silent if its report is this late.
-    private static final long GRACE_NANOS = Duration.ofSeconds(30).toNanos();
+    static final long GRACE_NANOS = Duration.ofSeconds(30).toNanos();
 
     private static final int MAX_NAMES = 5;
 
     private final Rollout rollout;
+    private final RolloutDefinition definition;
     private final Set<Origin> present;
     private final @Nullable RolloutEnd end;
-    private final boolean isLate;
+
+    /// Negative after the soak time of the current stage.
+    private final long soakLeftNanos;
+
+    /// In the order of the targets.
     private final List<HostProgress> hosts = new ArrayList<>();
 
+    private final SortedMap<String, List<String>> failedGates = new TreeMap<>();
+    private final BitSet tested;
+
     /// @param own the note of this member, which can be newer than its report
-    RolloutTally(Rollout rollout, Status status, long nanos, @Nullable RolloutNote own) {
+    /// @param hasDeparted see [Members#hasDeparted]
+    RolloutTally(Rollout rollout, Status status, long nanos, @Nullable RolloutNote own, Predicate<Origin> hasDeparted) {
         this.rollout = rollout;
+        this.definition = rollout.definition;
         this.present = Rollout.presentMembers(status);
-        KeyEntry endEntry = rollout.endEntry();
-        this.end = endEntry == null ? null : RolloutEnd.decode(endEntry.value());
-        this.isLate = nanos - rollout.stageNanos() >= rollout.definition.soak().toNanos() + GRACE_NANOS;
-        boolean hasFailed =
-                own != null && (own.step() == RolloutNote.Step.GATE_FAILED || own.hasLeft() && rollout.isRunning());
-        for (RolloutDefinition.Target target : rollout.definition.targets()) {
+        this.end = rollout.end().orElse(null);
+        this.soakLeftNanos = definition.soak().toNanos() - (nanos - rollout.stageNanos());
+        this.tested = end == null ? rollout.testedInEarlierStages() : end.tested();
+        boolean hasFailed = own != null && (own.step() == Step.GATE_FAILED || own.hasLeft() && rollout.isRunning());
+        for (Target target : rollout.targets()) {
             Origin origin = target.origin();
             RolloutNote report = hasFailed && origin.equals(status.origin()) ? own : rollout.report(origin);
-            boolean hasReported = report != null && rollout.isReporter(origin);
-            HostPhase phase = end == null ? phase(target, hasReported) : end.phase(hosts.size());
-            String reason = end == null ? "" : end.failures().getOrDefault(origin.name(), "");
-            if (report != null && report.hasLeft()) {
-                phase = HostPhase.FAILED;
-                reason = report.reason();
-            } else if (report != null && phase == HostPhase.HEALTHY) {
-                reason = report.reason();
+            Role role = target.role();
+            if (end != null) {
+                role = end.role(hosts.size(), role);
+            } else if (hasDeparted.test(origin)) {
+                role = Role.LEFT;
+            } else if (report != null && report.step() == Step.EXCUSED) {
+                role = Role.MAINTENANCE;
             }
-            hosts.add(new HostProgress(origin, target.stage(), target.hasGates(), phase, reason, Role.MEMBER));
+            count(target, role, report);
         }
     }
 
+    private void count(Target target, Role role, @Nullable RolloutNote report) {
+        String name = target.origin().name();
+        HostPhase phase = end == null ? phase(target, role, report) : end.phase(hosts.size());
+        String reason = end == null ? remark(role) : end.failures().getOrDefault(name, remark(role));
+        if (report != null
+                && (report.step() == Step.GATE_FAILED || report.step() == Step.WITHDRAWN && role.isRequired())) {
+            phase = HostPhase.FAILED;
+            reason = report.reason();
+            failedGates.put(name, report.failing());
+        } else if (report != null && phase == HostPhase.HEALTHY) {
+            reason = report.reason();
+            if (end == null) {
+                tested.or(report.tested());
+            }
+        }
+        hosts.add(new HostProgress(target.origin(), target.stage(), target.hasGates(), phase, reason, role));
+    }
+
     /// An absent member cannot report a later failure, so its earlier report does not count.
-    private HostPhase phase(RolloutDefinition.Target target, boolean hasReported) {
-        if (target.stage() > rollout.stage()) {
+    private HostPhase phase(Target target, Role role, @Nullable RolloutNote report) {
+        if (target.stage() > rollout.stage() || !role.takesPart()) {
             return HostPhase.WAITING;
         } else if (!present.contains(target.origin())) {
             return HostPhase.SILENT;
-        } else if (hasReported) {
-            return HostPhase.HEALTHY;
+        } else if (report != null && rollout.isReporter(target.origin())) {
+            return report.hasLeft() ? HostPhase.SILENT : HostPhase.HEALTHY;
         }
-        return isLate ? HostPhase.SILENT : HostPhase.SOAKING;
+        return isLate() ? HostPhase.SILENT : HostPhase.SOAKING;
+    }
+
+    private static String remark(Role role) {
+        return switch (role) {
+            case MEMBER, USER, UNKNOWN -> "";
+            case ABSENT -> "not awaited, because it was absent at the start";
+            case MAINTENANCE -> "not awaited, because it was in maintenance";
+            case LEFT -> "not awaited, because it has left the cluster";
+        };
+    }
+
+    private boolean isLate() {
+        return soakLeftNanos <= -GRACE_NANOS;
     }
 
     private List<HostProgress> hosts(HostPhase phase) {
         return hosts.stream().filter(each -> each.phase() == phase).toList();
     }
+
+    private List<HostProgress> required(HostPhase phase) {
+        return hosts(phase).stream().filter(each -> each.role().isRequired()).toList();
+    }
+
+    private UserGroups groups(Predicate<HostProgress> condition) {
+        return UserGroups.union(IntStream.range(0, hosts.size())
+                .filter(k -> condition.test(hosts.get(k)))
+                .mapToObj(k -> definition.targets().get(k).groups()));
+    }
+
+    private static boolean isSelected(HostProgress host) {
+        return host.phase() != HostPhase.WAITING;
+    }
+
+    // --- decisions
 
     /// Names the first failed member and its reason; empty if no member has failed.
     String failure() {
@@ -84,50 +150,94 @@ final class RolloutTally {
                 .orElse("");
     }
 
+    /// The position of a member of a later stage that has to replace a canary which no longer takes part.
+    OptionalInt substitute() {
+        UserGroups lacking = groups(each -> each.stage() <= rollout.stage()).without(groups(RolloutTally::isSelected));
+        boolean hasNoCanary = hosts.stream().noneMatch(RolloutTally::isSelected);
+        int[] waiting = IntStream.range(0, hosts.size())
+                .filter(k -> hosts.get(k).role().isRequired() && !isSelected(hosts.get(k)))
+                .toArray();
+        return IntStream.concat(
+                        IntStream.of(waiting)
+                                .filter(k ->
+                                        definition.targets().get(k).groups().intersects(lacking)),
+                        IntStream.of(waiting).filter(k -> hasNoCanary))
+                .findFirst();
+    }
+
     boolean isStageHealthy() {
-        return failure().isEmpty() && hosts(HostPhase.SOAKING).isEmpty() && !isTooSilent();
+        return failure().isEmpty()
+                && hosts(HostPhase.SOAKING).isEmpty()
+                && !isTooSilent()
+                && substitute().isEmpty()
+                && awaitedKeys().isEmpty();
     }
 
+    /// No tolerance covers the only canary of a group, while more members of that group wait.
     private boolean isTooSilent() {
-        return hosts(HostPhase.SILENT).size() > rollout.tolerated()
-                || hosts(HostPhase.HEALTHY).isEmpty()
-                        && hosts(HostPhase.SOAKING).isEmpty();
+        int silent = required(HostPhase.SILENT).size();
+        if (silent == 0 || silent > rollout.tolerated()) {
+            return silent > 0;
+        }
+        return required(HostPhase.HEALTHY).isEmpty()
+                        && required(HostPhase.SOAKING).isEmpty()
+                || groups(RolloutTally::isSelected)
+                        .without(groups(each -> isSelected(each) && each.phase() != HostPhase.SILENT))
+                        .intersects(
+                                groups(each -> !isSelected(each) && each.role().isRequired()));
     }
 
-    private String whyPaused() {
-        String advancer = rollout.advancer();
-        if (present.stream().noneMatch(each -> each.name().equals(advancer))) {
-            return "the advancing member " + advancer + " is absent; resume or abort the rollout on another member";
-        }
-        if (isLate && !rollout.hasAllBases()) { // damaged disks can have lost them for good
-            return "this member lacks the values that the rollout replaces; if they do not arrive, abort the rollout";
-        }
-        if (!failure().isEmpty() || !isTooSilent()) {
-            return "";
-        }
-        List<HostProgress> silent = hosts(HostPhase.SILENT);
-        List<String> names = silent.stream()
-                .limit(MAX_NAMES)
-                .map(each -> each.origin().name())
+    /// The keys that a deployment has to test before it completes.
+    List<String> untestedKeys() {
+        return untested().mapToObj(rollout.keys::get).toList();
+    }
+
+    /// The keys that a deployment has to test before it leaves this stage.
+    private List<String> awaitedKeys() {
+        return untested()
+                .filter(groups(RolloutTally::isSelected)::canTest)
+                .mapToObj(rollout.keys::get)
                 .toList();
-        return "no report from " + String.join(", ", names)
-                + (silent.size() > MAX_NAMES ? " and " + (silent.size() - MAX_NAMES) + " more" : "");
+    }
+
+    private IntStream untested() {
+        return IntStream.range(0, rollout.keys.size())
+                .filter(k -> definition.needsTests() && coverage(k) == Coverage.UNTESTED);
+    }
+
+    private Coverage coverage(int key) {
+        Coverage planned = definition.coverage().get(key);
+        return planned != Coverage.UNCHANGED && tested.get(key) ? Coverage.TESTED : planned;
+    }
+
+    boolean awaitsApproval() {
+        return rollout.lacksApproval() && isStageHealthy();
+    }
+
+    // --- writes
+
+    /// The entry keeps the tested keys, because a member that leaves takes its report with it.
+    Draft nextStage() {
+        return Draft.put(RolloutKeys.stage(rollout.id, rollout.stage() + 1), tested.toByteArray());
     }
 
     Draft end(RolloutEnd.Cause cause, String reason) {
         return Draft.put(
-                RolloutKeys.end(rollout.id, cause), RolloutEnd.of(reason, hosts).encode());
+                RolloutKeys.end(rollout.id, cause),
+                RolloutEnd.of(reason, hosts, tested, failedGates).encode());
     }
 
     /// The changes of the record that makes the values stable.
     List<Draft> finalWrite(String reason) {
         List<Draft> drafts = new ArrayList<>(List.of(end(RolloutEnd.Cause.COMPLETED, reason)));
-        for (RolloutDefinition.Item item : rollout.definition.items()) {
+        for (Item item : definition.changedItems()) {
             Attributes attributes = item.attributes().withRank(rollout.finalRank(item));
             drafts.add(new Draft(item.key(), item.value(), Lifetime.PERMANENT, null, attributes));
         }
         return drafts;
     }
+
+    // --- the status
 
     RolloutProgress progress() {
         RolloutEnd.Cause cause = rollout.cause();
@@ -140,6 +250,60 @@ final class RolloutTally {
         return progress(pause.isEmpty() ? Phase.RUNNING : Phase.PAUSED, pause);
     }
 
+    private boolean isAdvancerAbsent() {
+        String advancer = rollout.advancer();
+        return present.stream().noneMatch(each -> each.name().equals(advancer));
+    }
+
+    private String whyPaused() {
+        if (isAdvancerAbsent()) {
+            return "the advancing member " + rollout.advancer()
+                    + " is absent; resume or abort the rollout on another member";
+        } else if (isLate() && !rollout.hasAllBases()) { // damaged disks can have lost them for good
+            return "this member lacks the values that the rollout replaces; if they do not arrive, abort the rollout";
+        } else if (awaitsApproval()) {
+            return "stage " + (rollout.stage() + 1) + " waits for 'rumor rollout approve " + rollout.id + "'";
+        }
+        return failure().isEmpty() && isTooSilent() ? "no report from " + names(required(HostPhase.SILENT)) : "";
+    }
+
+    /// See [Outlook#waitingFor].
+    String waitingFor() {
+        List<HostProgress> soaking = hosts(HostPhase.SOAKING);
+        if (isAdvancerAbsent()) {
+            return "the advancing member " + rollout.advancer();
+        } else if (isTooSilent()) {
+            return "a report from " + names(required(HostPhase.SILENT));
+        } else if (!soaking.isEmpty()) {
+            return "the soak time and the gates of " + names(soaking);
+        } else if (!awaitedKeys().isEmpty()) {
+            return "a read of " + abridge(awaitedKeys()) + " on " + names(required(HostPhase.HEALTHY))
+                    + ", and then a passing gate (restart a program that reads only at its start)";
+        }
+        return awaitsApproval() ? "an approval" : "the next step of " + rollout.advancer();
+    }
+
+    private Duration remaining() {
+        long laterStages = hosts.stream()
+                .filter(each -> each.role().takesPart() && !isSelected(each))
+                .map(HostProgress::stage)
+                .distinct()
+                .count();
+        return definition
+                .soak()
+                .multipliedBy(laterStages)
+                .plusNanos(hosts(HostPhase.SOAKING).isEmpty() ? 0 : Math.max(0, soakLeftNanos));
+    }
+
+    private static String names(List<HostProgress> hosts) {
+        return abridge(hosts.stream().map(each -> each.origin().name()).toList());
+    }
+
+    static String abridge(List<String> names) {
+        return names.stream().limit(MAX_NAMES).collect(Collectors.joining(", "))
+                + (names.size() > MAX_NAMES ? " and " + (names.size() - MAX_NAMES) + " more" : "");
+    }
+
     private RolloutProgress progress(Phase phase, String reason) {
         KeyEntry endEntry = rollout.endEntry();
         return new RolloutProgress(
@@ -147,16 +311,18 @@ final class RolloutTally {
                 phase,
                 reason,
                 rollout.staged,
-                rollout.definition.stages(),
+                definition.stages(),
                 rollout.stage(),
-                List.copyOf(hosts),
-                rollout.definition.soak(),
+                hosts.stream()
+                        .sorted(Comparator.comparingInt(HostProgress::stage))
+                        .toList(),
+                definition.soak(),
                 rollout.tolerated(),
                 rollout.advancer(),
                 endEntry == null ? 0 : endEntry.wallMillis(),
-                rollout.keys.stream().map(key -> Coverage.UNKNOWN).toList(),
-                List.of(),
-                null,
-                Outlook.ENDED);
+                IntStream.range(0, rollout.keys.size()).mapToObj(this::coverage).toList(),
+                definition.services(),
+                definition.deployment(),
+                phase.hasEnded() ? Outlook.ENDED : new Outlook(waitingFor(), awaitsApproval(), remaining()));
     }
 }

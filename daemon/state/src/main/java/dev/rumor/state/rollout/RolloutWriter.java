@@ -115,7 +115,12 @@ final class RolloutWriter {
                 write(tally(rollout).end(RolloutEnd.Cause.CONFLICT, "a concurrent write has changed one of the keys"));
             }
         } else if (rollout.isRunning()) {
-            if (isAdvancer) {
+            boolean isOverdue = rollout.isOverdue(own, context.nanos(), context.wallMillis());
+            if (isOverdue && (isAdvancer || hasTurn(rollout.id, own))) {
+                RolloutTally tally = tally(rollout);
+                write(tally.end(
+                        RolloutEnd.Cause.EXPIRED, "the deadline has passed while waiting for " + tally.waitingFor()));
+            } else if (isAdvancer) {
                 advance(rollout);
             }
         } else if (cause == null && (isAdvancer || hasTurn(rollout.id, own))) {
@@ -127,13 +132,22 @@ final class RolloutWriter {
         RolloutTally tally = tally(rollout);
         if (!tally.failure().isEmpty()) {
             write(tally.end(RolloutEnd.Cause.FAILED, tally.failure()));
-        } else if (tally.isStageHealthy()
-                && rollout.hasAllBases()
-                && context.status().isCaughtUp()) {
-            if (rollout.stage() + 1 < rollout.definition.stages().size()) {
-                write(Draft.put(RolloutKeys.stage(rollout.id, rollout.stage() + 1), new byte[0]));
-                return;
+        } else if (rollout.hasAllBases() && context.status().isCaughtUp()) {
+            tally.substitute().ifPresent(position -> write(rollout.substitution(position)));
+            if (tally.isStageHealthy() && !rollout.lacksApproval()) {
+                endStage(rollout, tally);
             }
+        }
+    }
+
+    private void endStage(Rollout rollout, RolloutTally tally) {
+        if (rollout.stage() + 1 < rollout.definition.stages().size()) {
+            write(tally.nextStage());
+        } else if (!tally.untestedKeys().isEmpty()) {
+            write(tally.end(
+                    RolloutEnd.Cause.FAILED,
+                    "no remaining member can test " + RolloutTally.abridge(tally.untestedKeys())));
+        } else {
             String problem = write(tally.finalWrite(""), rollout.entry.attributes());
             if (!problem.isEmpty()) {
                 write(tally.end(RolloutEnd.Cause.FAILED, "cannot write the stable values: " + problem));
@@ -142,7 +156,7 @@ final class RolloutWriter {
     }
 
     RolloutTally tally(Rollout rollout) {
-        return new RolloutTally(rollout, context.status(), context.nanos(), participant.note(rollout));
+        return participant.tally(rollout);
     }
 
     private boolean hasTurn(String task, Origin own) {

@@ -4,7 +4,6 @@ import org.jspecify.annotations.NullMarked;
 
 /// The strongest use of one key on one member. A later constant shows a new value sooner. The order is part of the
 /// protocol.
-
 @NullMarked
 public enum Use {
     NONE,

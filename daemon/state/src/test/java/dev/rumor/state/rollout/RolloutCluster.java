@@ -24,10 +24,12 @@ import dev.rumor.state.entry.StateEvent;
 import dev.rumor.state.entry.StateRecord;
 import dev.rumor.state.entry.SystemKeys;
 import dev.rumor.state.map.StateMap;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -39,6 +41,7 @@ final class RolloutCluster {
 
     final List<Host> hosts = new ArrayList<>();
     private final ArrayDeque<Runnable> messages = new ArrayDeque<>();
+    ClusterVersion version = ClusterVersion.V0_3;
     private long millis = 1_000_000;
 
     /// Whether the hosts have noticed the partition.
@@ -56,6 +59,8 @@ final class RolloutCluster {
         final List<String> conflicts = new ArrayList<>();
         Limits limits = TestNode.LIMITS;
 
+        boolean isReading;
+        boolean isInMaintenance;
         private int side;
 
         private Host(String name) {
@@ -106,7 +111,7 @@ final class RolloutCluster {
 
         void check(RolloutHost.Verdict verdict) {
             gates.clear();
-            gates.add(new Gate("check web", false, verdict, "500"));
+            gates.add(Gate.check("check web", verdict, "500", "web", Duration.ofSeconds(1)));
             handle(ReplicaEvent.Signal.GATES_CHANGED);
         }
 
@@ -161,7 +166,7 @@ final class RolloutCluster {
                             new Member(each.origin, 1, true, 0, false, List.of(), "0.3.0"),
                             isDetected && each.side != side ? Reachability.ABSENT : Reachability.CONNECTED))
                     .toList();
-            return new Status(origin, true, members, List.of(), 0, 0, ClusterVersion.V0_3, List.of());
+            return new Status(origin, true, members, List.of(), 0, 0, version, List.of());
         }
 
         @Override
@@ -170,8 +175,23 @@ final class RolloutCluster {
         }
 
         @Override
-        public boolean hasGates(Member member, List<String> keys) {
-            return hosts.stream().anyMatch(each -> each.origin.equals(member.origin()) && !each.gates.isEmpty());
+        public Checks checks(Member member, List<String> services) {
+            Host host = hosts.stream()
+                    .filter(each -> each.origin.equals(member.origin()))
+                    .findAny()
+                    .orElseThrow();
+            List<Gate> checks = host.gates.stream()
+                    .filter(each -> !each.isCommand() && (services.isEmpty() || services.contains(each.service())))
+                    .toList();
+            int passing = (int) checks.stream()
+                    .filter(each -> each.verdict() == Verdict.PASSING)
+                    .count();
+            return new Checks(!checks.isEmpty(), passing, checks.size() - passing, host.isInMaintenance);
+        }
+
+        @Override
+        public OptionalLong receivedNanos(String key) {
+            return isReading ? OptionalLong.of(0) : OptionalLong.empty();
         }
 
         @Override

@@ -130,9 +130,9 @@ class RolloutEngineTest {
     }
 
     @Test
-    void a_restart_during_the_soak_fails_the_rollout() {
+    void a_crash_during_the_soak_fails_the_rollout() {
         start("1,all");
-        canary.restart();
+        canary.crash();
         cluster.run(1);
         assertEnded(Phase.FAILED, "old");
     }

@@ -1,0 +1,200 @@
+package dev.rumor.state.rollout;
+
+import dev.rumor.state.rollout.RolloutDefinition.Target;
+import dev.rumor.state.rollout.RolloutHost.Gate;
+import dev.rumor.state.rollout.RolloutHost.Verdict;
+import dev.rumor.state.rollout.RolloutNote.Step;
+import dev.rumor.state.rollout.RolloutProgress.Role;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/// Judges the staged values of one rollout by the gates of this member, at one moment.
+@NullMarked
+final class RolloutGates {
+
+    /// Bounds the names in a report.
+    private static final int MAX_FAILED = 8;
+
+    private final Rollout rollout;
+    private final Target target;
+    private final RolloutHost local;
+    private final RolloutNote note;
+    private final BitSet received = new BitSet();
+
+    /// An earlier result says nothing about the value that a program has received last.
+    private long sinceNanos;
+
+    private final List<Gate> counted;
+
+    /// @param beganNanos the start of the soak time, or [Long#MIN_VALUE]
+    RolloutGates(Rollout rollout, Target target, RolloutHost local, RolloutNote note, long beganNanos) {
+        this.rollout = rollout;
+        this.target = target;
+        this.local = local;
+        this.note = note;
+        this.sinceNanos = beganNanos;
+        for (int k = 0; k < rollout.keys.size(); k++) {
+            OptionalLong nanos = local.receivedNanos(rollout.keys.get(k));
+            received.set(k, nanos.isPresent());
+            sinceNanos = Math.max(sinceNanos, nanos.orElse(Long.MIN_VALUE));
+        }
+        this.counted = local.gates(rollout.id, rollout.keys, sinceNanos).stream()
+                .filter(gate ->
+                        gate.isCommand() || isConcerned() && note.gates().contains(gate.name()))
+                .toList();
+    }
+
+    /// Chooses the gates before the member shows the values.
+    static RolloutNote firstNote(Rollout rollout, Target target, RolloutHost local) {
+        List<String> holding = new ArrayList<>();
+        List<String> failing = new ArrayList<>();
+        for (Gate gate : current(rollout, local)) {
+            if (gate.isCommand() || gate.verdict() == Verdict.PASSING || gate.verdict() == Verdict.UNCHECKED) {
+                holding.add(gate.name());
+            } else if (!rollout.definition.services().isEmpty()
+                    || target.failedGates().contains(gate.name())) {
+                failing.add(gate.name());
+            }
+        }
+        return RolloutNote.of(Step.SOAKING, "").withGates(holding, failing);
+    }
+
+    /// The commands and the checks of the named services, with their latest results.
+    private static List<Gate> current(Rollout rollout, RolloutHost local) {
+        List<String> services = rollout.definition.services();
+        return local.gates(rollout.id, rollout.keys, Long.MIN_VALUE).stream()
+                .filter(gate -> gate.isCommand()
+                        || services.isEmpty()
+                        || services.stream().anyMatch(gate.service()::equalsIgnoreCase))
+                .toList();
+    }
+
+    /// Whether the values can be the cause of a failing check.
+    private boolean isConcerned() {
+        return target.role().isRequired() || !received.isEmpty();
+    }
+
+    Optional<RolloutNote> failure() {
+        return failureOf(
+                counted.stream()
+                        .filter(gate -> gate.verdict() == Verdict.FAILING)
+                        .toList(),
+                "");
+    }
+
+    /// The note with the checks that have begun to pass, and must hold from now on. A deployment also accepts such a
+    /// check if the member has no other gate, so that it can test the fix of a program that is down.
+    Optional<RolloutNote> recovery() {
+        boolean needsGate = rollout.definition.needsTests()
+                && note.gates().isEmpty()
+                && note.failing().isEmpty()
+                && !received.isEmpty();
+        if (note.failing().isEmpty() && !needsGate) {
+            return Optional.empty();
+        }
+        List<String> passing = current(rollout, local).stream()
+                .filter(gate -> gate.verdict() == Verdict.PASSING)
+                .map(Gate::name)
+                .filter(name -> needsGate || note.failing().contains(name))
+                .toList();
+        return passing.isEmpty()
+                ? Optional.empty()
+                : Optional.of(note.withGates(
+                        Stream.concat(note.gates().stream(), passing.stream()).toList(),
+                        note.failing().stream()
+                                .filter(name -> !passing.contains(name))
+                                .toList()));
+    }
+
+    /// The failure of the checks that have not recovered within the soak time and one more run.
+    Optional<RolloutNote> missedRecovery(long nanos) {
+        if (note.failing().isEmpty() || !isConcerned()) {
+            return Optional.empty();
+        }
+        long late = nanos - sinceNanos - rollout.definition.soak().toNanos();
+        return failureOf(
+                current(rollout, local).stream()
+                        .filter(gate -> note.failing().contains(gate.name()) && gate.verdict() != Verdict.PASSING)
+                        .filter(gate ->
+                                late >= (isSlow(gate) ? 0 : gate.period().toNanos()))
+                        .toList(),
+                "it has not recovered with the new values");
+    }
+
+    private static Optional<RolloutNote> failureOf(List<Gate> failed, String remark) {
+        return failed.stream()
+                .findFirst()
+                .map(first -> failed(
+                        failed.stream().map(Gate::name).toList(),
+                        Stream.of(remark, first.detail())
+                                .filter(text -> !text.isEmpty())
+                                .collect(Collectors.joining("; "))));
+    }
+
+    private static RolloutNote failed(List<String> names, String detail) {
+        return RolloutNote.of(Step.GATE_FAILED, names.getFirst() + " failed" + (detail.isEmpty() ? "" : ": " + detail))
+                .withGates(List.of(), names.stream().limit(MAX_FAILED).toList());
+    }
+
+    /// A gate that has disappeared does not pass.
+    boolean arePassing() {
+        List<String> names = counted.stream().map(Gate::name).toList();
+        return (!isConcerned() || note.failing().isEmpty() && names.containsAll(note.gates()))
+                && counted.stream().allMatch(gate -> gate.verdict() == Verdict.PASSING || isDispensable(gate));
+    }
+
+    private boolean isDispensable(Gate gate) {
+        return isSlow(gate)
+                && !target.failedGates().contains(gate.name())
+                && (!tested().isEmpty() || hasPassingCheck());
+    }
+
+    private boolean isSlow(Gate gate) {
+        long soak = rollout.definition.soak().toNanos();
+        return gate.period().toNanos() > soak + Math.max(soak, RolloutTally.GRACE_NANOS);
+    }
+
+    private boolean hasPassingCheck() {
+        return counted.stream().anyMatch(gate -> !gate.isCommand() && gate.verdict() == Verdict.PASSING);
+    }
+
+    private BitSet tested() {
+        Set<String> applied = new TreeSet<>();
+        counted.stream().filter(gate -> gate.verdict() == Verdict.PASSING).forEach(gate -> applied.addAll(gate.keys()));
+        BitSet tested = (BitSet) note.tested().clone();
+        IntStream.range(0, rollout.keys.size())
+                .filter(k -> applied.contains(rollout.keys.get(k)))
+                .forEach(tested::set);
+        if (hasPassingCheck()) {
+            tested.or(received);
+        }
+        return tested;
+    }
+
+    /// The note after the soak time, if the gates [are passing][#arePassing].
+    RolloutNote result() {
+        BitSet tested = tested();
+        // A program that crashes can take its check with it.
+        if (target.isRetry()
+                && tested.isEmpty()
+                && !target.failedGates().isEmpty()
+                && rollout.definition.services().isEmpty()
+                && Collections.disjoint(target.failedGates(), note.gates())) {
+            return failed(target.failedGates(), "it has been missing since these values last failed");
+        }
+        String remark = counted.isEmpty()
+                ? "no gate has tested the values"
+                : target.role() == Role.USER ? "no program has read the values" : "";
+        return new RolloutNote(Step.HEALTHY, tested.isEmpty() ? remark : "", note.gates(), List.of(), tested);
+    }
+}

@@ -1,0 +1,177 @@
+package dev.rumor.state.rollout;
+
+import dev.rumor.protocol.Status;
+import dev.rumor.protocol.Status.MemberStatus;
+import dev.rumor.protocol.Status.Reachability;
+import dev.rumor.protocol.cluster.Member;
+import dev.rumor.state.rollout.RolloutDefinition.Target;
+import dev.rumor.state.rollout.RolloutHost.Checks;
+import dev.rumor.state.rollout.RolloutProgress.Coverage;
+import dev.rumor.state.rollout.RolloutProgress.Role;
+import dev.rumor.state.usage.Use;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.NullMarked;
+
+/// Decides which members a new rollout concerns, and which of them are the best canaries.
+@NullMarked
+final class RolloutUsers {
+
+    /// @param uses of each key
+    private record Candidate(Member member, boolean isPresent, List<Use> uses, Use strongest, Checks checks) {
+
+        boolean isAvailable() {
+            return isPresent && !checks.isInMaintenance();
+        }
+
+        boolean hasGateFor(Use use) {
+            return use == Use.COMMAND || use.isUser() && checks.passing() + checks.failing() > 0;
+        }
+
+        boolean hasWorkingGate() {
+            return strongest == Use.COMMAND || checks.passing() > 0;
+        }
+    }
+
+    private final RolloutRequest request;
+    private final EarlierFailures failures;
+    private final List<Candidate> candidates;
+    private final boolean knowsUsers;
+
+    /// The keys with a gated user that will receive a new value soon. Rare readers need not test these.
+    private final BitSet followed = new BitSet();
+
+    /// The keys that the members of the named services use.
+    private final BitSet ofServices = new BitSet();
+
+    RolloutUsers(RolloutRequest request, Status status, RolloutHost host, EarlierFailures failures) {
+        this.request = request;
+        this.failures = failures;
+        // The starter follows its equals, so that it can still report a value that cuts hosts off.
+        this.candidates = status.members().stream()
+                .map(each -> candidate(each, host))
+                .sorted(Comparator.comparing((Candidate each) -> !each.isPresent)
+                        .thenComparing(each -> !isNamed(each))
+                        .thenComparing(each -> !each.hasWorkingGate())
+                        .thenComparing(each -> each.checks.failing() > 0 == each.hasWorkingGate())
+                        .thenComparing(Candidate::strongest, Comparator.reverseOrder())
+                        .thenComparing(each -> each.member.origin().equals(status.origin())))
+                .toList();
+        this.knowsUsers = candidates.stream().anyMatch(each -> each.strongest.isUser() || isNamed(each));
+        for (Candidate each : candidates) {
+            if (isNamed(each)) {
+                keys(each, Use::isUser).forEach(ofServices::set);
+            }
+            if (each.isAvailable()) {
+                keys(each, use -> use != Use.READ && each.hasGateFor(use)).forEach(followed::set);
+            }
+        }
+    }
+
+    private Candidate candidate(MemberStatus status, RolloutHost host) {
+        Member member = status.member();
+        int keys = request.changes().size();
+        Checks checks = host.checks(member, request.services());
+        List<Use> uses = request.uses().getOrDefault(member.name(), Collections.nCopies(keys, Use.UNKNOWN));
+        boolean isPresent = status.reachability() != Reachability.ABSENT;
+        return new Candidate(member, isPresent, uses, Collections.max(uses), checks);
+    }
+
+    private boolean isNamed(Candidate candidate) {
+        return !request.services().isEmpty() && candidate.checks.hasInstance();
+    }
+
+    private static IntStream keys(Candidate candidate, Predicate<Use> condition) {
+        return IntStream.range(0, candidate.uses.size()).filter(k -> condition.test(candidate.uses.get(k)));
+    }
+
+    /// The client says that the services use the keys. If no read shows which ones, they must test all.
+    private boolean isUseAssumed() {
+        return !request.services().isEmpty() && ofServices.isEmpty();
+    }
+
+    /// The members that the rollout lists, the best canary first.
+    List<Target> ranked() {
+        return candidates.stream()
+                .filter(this::isListed)
+                .map(each -> target(each, role(each)))
+                .toList();
+    }
+
+    /// The members with a tag count also if they use none of the keys.
+    List<Target> tagged(Predicate<Member> hasTag) {
+        return candidates.stream()
+                .filter(each -> hasTag.test(each.member) && role(each).takesPart())
+                .map(each -> target(each, isUser(each) ? Role.USER : Role.MEMBER))
+                .toList();
+    }
+
+    private boolean countsAllMembers() {
+        return !knowsUsers && request.deployment() == null;
+    }
+
+    private boolean isListed(Candidate candidate) {
+        return countsAllMembers() || isUser(candidate) || candidate.strongest == Use.UNKNOWN;
+    }
+
+    /// Named services replace the other readers of their keys, which have no gate then.
+    private boolean isUser(Candidate candidate) {
+        return isNamed(candidate)
+                || candidate.strongest == Use.COMMAND
+                || !isUseAssumed() && keys(candidate, Use::isUser).anyMatch(k -> !ofServices.get(k));
+    }
+
+    private Role role(Candidate candidate) {
+        if (!candidate.isAvailable() && !countsAllMembers()) {
+            return candidate.isPresent ? Role.MAINTENANCE : Role.ABSENT;
+        } else if (isUser(candidate)) {
+            return Role.USER;
+        }
+        return knowsUsers && !failures.repeatsAllValues(candidate.member.name()) ? Role.UNKNOWN : Role.MEMBER;
+    }
+
+    private Target target(Candidate candidate, Role role) {
+        BitSet groups = new BitSet();
+        for (int k = 0; role == Role.USER && k < candidate.uses.size(); k++) {
+            Use use = isNamed(candidate) && isUseAssumed() ? Use.READ : candidate.uses.get(k);
+            if (candidate.hasGateFor(use) && (use != Use.READ || !followed.get(k))) {
+                groups.set(UserGroups.bit(k, use == Use.COMMAND));
+            }
+        }
+        String name = candidate.member.name();
+        boolean hasGates = role.isRequired()
+                && (candidate.hasWorkingGate()
+                        || candidate.checks.failing() > 0
+                                && (isNamed(candidate) || !failures.gates(name).isEmpty()));
+        return new Target(
+                candidate.member.origin(),
+                0,
+                hasGates,
+                role,
+                new UserGroups(groups),
+                failures.gates(name),
+                failures.repeatsAllValues(name));
+    }
+
+    Coverage coverage(int key) {
+        Use strongest = candidates.stream()
+                .map(each -> each.uses.get(key))
+                .max(Comparator.naturalOrder())
+                .orElse(Use.UNKNOWN);
+        if (strongest.isUser() || isUseAssumed()) {
+            return Coverage.UNTESTED;
+        }
+        return strongest == Use.NONE ? Coverage.UNUSED : Coverage.UNKNOWN;
+    }
+
+    List<String> namesOfUsers(int key) {
+        return candidates.stream()
+                .filter(each -> each.uses.get(key).isUser() || isNamed(each) && isUseAssumed())
+                .map(each -> each.member.name())
+                .toList();
+    }
+}

@@ -1,0 +1,43 @@
+package dev.rumor.state.rollout;
+
+import java.util.BitSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/// A set of groups of users. Each key has two groups: the members that apply it with a command, and those whose
+/// checked programs read it. One member of a group can test the key for all others.
+///
+/// @param bits never modified
+@NullMarked
+record UserGroups(BitSet bits) {
+
+    static final UserGroups NONE = new UserGroups(new BitSet());
+
+    static int bit(int key, boolean isCommand) {
+        return 2 * key + (isCommand ? 0 : 1);
+    }
+
+    static UserGroups union(Stream<UserGroups> all) {
+        BitSet union = new BitSet();
+        all.forEach(each -> union.or(each.bits));
+        return new UserGroups(union);
+    }
+
+    UserGroups without(UserGroups other) {
+        BitSet rest = (BitSet) bits.clone();
+        rest.andNot(other.bits);
+        return new UserGroups(rest);
+    }
+
+    boolean intersects(UserGroups other) {
+        return bits.intersects(other.bits);
+    }
+
+    boolean isEmpty() {
+        return bits.isEmpty();
+    }
+
+    boolean canTest(int key) {
+        return bits.get(bit(key, true)) || bits.get(bit(key, false));
+    }
+}
