@@ -19,7 +19,7 @@ import org.jspecify.annotations.NullMarked;
 /// @param phases the ordinal of a [HostPhase] for each target
 /// @param failures the reasons of the first failed members, by name
 /// @param roles the ordinal of a [Role] for each target. Release 0.3 writes neither this nor the following fields
-/// @param tested the indexes of the tested keys
+/// @param tested the bits of the [UserGroups] that have tested the values
 /// @param failedGates the names of the gates of the first failed members
 @NullMarked
 public record RolloutEnd(

@@ -14,7 +14,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -172,25 +171,32 @@ final class RolloutGates {
         Set<String> applied = new TreeSet<>();
         counted.stream().filter(gate -> gate.verdict() == Verdict.PASSING).forEach(gate -> applied.addAll(gate.keys()));
         BitSet tested = (BitSet) note.tested().clone();
-        IntStream.range(0, rollout.keys.size())
-                .filter(k -> applied.contains(rollout.keys.get(k)))
-                .forEach(tested::set);
-        if (hasPassingCheck()) {
-            tested.or(received);
+        boolean hasCheck = hasPassingCheck();
+        for (int k = 0; k < rollout.keys.size(); k++) {
+            boolean isApplied = applied.contains(rollout.keys.get(k));
+            if (isApplied || hasCheck && received.get(k)) {
+                tested.set(UserGroups.bit(k, isApplied));
+            }
         }
         return tested;
+    }
+
+    /// Only a new test clears values that have failed a gate. A deployment waits for that test, unless the program has
+    /// taken its check with it.
+    private boolean mustRetest() {
+        boolean isAwaited = rollout.definition.needsTests() && !target.groups().isEmpty();
+        return target.isRetry()
+                && !target.failedGates().isEmpty()
+                && (target.role() == Role.USER && !isAwaited
+                        || Collections.disjoint(target.failedGates(), note.gates()));
     }
 
     /// The note after the soak time, if the gates [are passing][#arePassing].
     RolloutNote result() {
         BitSet tested = tested();
-        // A program that crashes can take its check with it.
-        if (target.isRetry()
-                && tested.isEmpty()
-                && !target.failedGates().isEmpty()
-                && rollout.definition.services().isEmpty()
-                && Collections.disjoint(target.failedGates(), note.gates())) {
-            return failed(target.failedGates(), "it has been missing since these values last failed");
+        if (tested.isEmpty() && mustRetest()) {
+            return failed(
+                    target.failedGates(), "these values have failed before, and no program has tested them again");
         }
         String remark = counted.isEmpty()
                 ? "no gate has tested the values"

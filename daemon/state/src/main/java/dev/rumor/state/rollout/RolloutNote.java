@@ -15,7 +15,7 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// @param gates the names of the gates that must hold
 /// @param failing the names of the gates that have failed, or that must recover during the soak time
-/// @param tested the indexes of the keys that this member has tested; never modified
+/// @param tested the bits of the [UserGroups] for which this member has tested the values; never modified
 @NullMarked
 record RolloutNote(Step step, String reason, List<String> gates, List<String> failing, BitSet tested) {
 

@@ -25,6 +25,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -189,25 +190,28 @@ final class RolloutTally {
 
     /// The keys that a deployment has to test before it completes.
     List<String> untestedKeys() {
-        return untested().mapToObj(rollout.keys::get).toList();
+        return keysToTest(k -> coverage(k) == Coverage.UNTESTED);
     }
 
     /// The keys that a deployment has to test before it leaves this stage.
     private List<String> awaitedKeys() {
-        return untested()
-                .filter(groups(RolloutTally::isSelected)::canTest)
+        return keysToTest(untestedGroups()::canTest);
+    }
+
+    private UserGroups untestedGroups() {
+        return groups(RolloutTally::isSelected).without(new UserGroups(tested));
+    }
+
+    private List<String> keysToTest(IntPredicate condition) {
+        return IntStream.range(0, definition.needsTests() ? rollout.keys.size() : 0)
+                .filter(condition)
                 .mapToObj(rollout.keys::get)
                 .toList();
     }
 
-    private IntStream untested() {
-        return IntStream.range(0, rollout.keys.size())
-                .filter(k -> definition.needsTests() && coverage(k) == Coverage.UNTESTED);
-    }
-
     private Coverage coverage(int key) {
         Coverage planned = definition.coverage().get(key);
-        return planned != Coverage.UNCHANGED && tested.get(key) ? Coverage.TESTED : planned;
+        return planned != Coverage.UNCHANGED && new UserGroups(tested).canTest(key) ? Coverage.TESTED : planned;
     }
 
     boolean awaitsApproval() {
@@ -216,7 +220,7 @@ final class RolloutTally {
 
     // --- writes
 
-    /// The entry keeps the tested keys, because a member that leaves takes its report with it.
+    /// The entry keeps the tested groups, because a member that leaves takes its report with it.
     Draft nextStage() {
         return Draft.put(RolloutKeys.stage(rollout.id, rollout.stage() + 1), tested.toByteArray());
     }
@@ -277,7 +281,13 @@ final class RolloutTally {
         } else if (!soaking.isEmpty()) {
             return "the soak time and the gates of " + names(soaking);
         } else if (!awaitedKeys().isEmpty()) {
-            return "a read of " + abridge(awaitedKeys()) + " on " + names(required(HostPhase.HEALTHY))
+            UserGroups untested = untestedGroups();
+            List<HostProgress> readers = IntStream.range(0, hosts.size())
+                    .filter(k -> isSelected(hosts.get(k))
+                            && definition.targets().get(k).groups().intersects(untested))
+                    .mapToObj(hosts::get)
+                    .toList();
+            return "a read of " + abridge(awaitedKeys()) + " on " + names(readers)
                     + ", and then a passing gate (restart a program that reads only at its start)";
         }
         return awaitsApproval() ? "an approval" : "the next step of " + rollout.advancer();

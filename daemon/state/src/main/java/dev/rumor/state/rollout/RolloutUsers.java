@@ -42,6 +42,9 @@ final class RolloutUsers {
     private final List<Candidate> candidates;
     private final boolean knowsUsers;
 
+    /// The keys with a user whose gate counts from the start. A user with only failing checks need not test these.
+    private final BitSet gated = new BitSet();
+
     /// The keys with a gated user that will receive a new value soon. Rare readers need not test these.
     private final BitSet followed = new BitSet();
 
@@ -57,6 +60,7 @@ final class RolloutUsers {
                 .sorted(Comparator.comparing((Candidate each) -> !each.isPresent)
                         .thenComparing(each -> !isNamed(each))
                         .thenComparing(each -> !each.hasWorkingGate())
+                        .thenComparing(each -> !hasGates(each))
                         .thenComparing(each -> each.checks.failing() > 0 == each.hasWorkingGate())
                         .thenComparing(Candidate::strongest, Comparator.reverseOrder())
                         .thenComparing(each -> each.member.origin().equals(status.origin())))
@@ -66,7 +70,8 @@ final class RolloutUsers {
             if (isNamed(each)) {
                 keys(each, Use::isUser).forEach(ofServices::set);
             }
-            if (each.isAvailable()) {
+            if (each.isAvailable() && hasGates(each)) {
+                keys(each, each::hasGateFor).forEach(gated::set);
                 keys(each, use -> use != Use.READ && each.hasGateFor(use)).forEach(followed::set);
             }
         }
@@ -83,6 +88,13 @@ final class RolloutUsers {
 
     private boolean isNamed(Candidate candidate) {
         return !request.services().isEmpty() && candidate.checks.hasInstance();
+    }
+
+    private boolean hasGates(Candidate candidate) {
+        return candidate.hasWorkingGate()
+                || candidate.checks.failing() > 0
+                        && (isNamed(candidate)
+                                || !failures.gates(candidate.member.name()).isEmpty());
     }
 
     private static IntStream keys(Candidate candidate, Predicate<Use> condition) {
@@ -135,18 +147,15 @@ final class RolloutUsers {
     }
 
     private Target target(Candidate candidate, Role role) {
+        boolean hasGates = role.isRequired() && hasGates(candidate);
         BitSet groups = new BitSet();
         for (int k = 0; role == Role.USER && k < candidate.uses.size(); k++) {
             Use use = isNamed(candidate) && isUseAssumed() ? Use.READ : candidate.uses.get(k);
-            if (candidate.hasGateFor(use) && (use != Use.READ || !followed.get(k))) {
+            if (candidate.hasGateFor(use) && (use != Use.READ || !followed.get(k)) && (hasGates || !gated.get(k))) {
                 groups.set(UserGroups.bit(k, use == Use.COMMAND));
             }
         }
         String name = candidate.member.name();
-        boolean hasGates = role.isRequired()
-                && (candidate.hasWorkingGate()
-                        || candidate.checks.failing() > 0
-                                && (isNamed(candidate) || !failures.gates(name).isEmpty()));
         return new Target(
                 candidate.member.origin(),
                 0,

@@ -51,7 +51,7 @@ class RolloutEntriesTest {
                 .map(each -> new Status.MemberStatus(each, Status.Reachability.CONNECTED))
                 .toList();
         return new RolloutTally(
-                rollout, new Status(starter.origin, true, members, List.of(), 0, 0), age.toNanos(), null);
+                rollout, new Status(starter.origin, true, members, List.of(), 0, 0), age.toNanos(), null, any -> false);
     }
 
     private void receiveHealthyReport(Origin from) {
