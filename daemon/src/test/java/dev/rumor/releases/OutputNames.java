@@ -70,10 +70,12 @@ final class OutputNames {
                 useServices();
                 useRollouts();
             }
-            // Release 0.4 has added backups and the doctor.
+            // Release 0.4 has added backups, the doctor and deployments.
             if (String.join("\n", release.run(directory, "help")).contains("  backup  ")) {
                 useBackups();
                 useDoctor();
+                useSchemas();
+                useDeployments();
             }
             useStatus();
             removeMembers();
@@ -225,6 +227,33 @@ final class OutputNames {
             }
         }
         command(n1, "rollout list");
+    }
+
+    private void useSchemas() throws IOException {
+        Files.writeString(directory.resolve("schema.json"), "{\"type\": \"object\"}");
+        command(n1, "schema set", "edited", "--json-schema=schema.json");
+        command(n1, "schema list");
+        command(n1, "schema delete", "edited");
+    }
+
+    /// The hosts and their states depend on timing, so only the first and the last line of a deployment count.
+    private void useDeployments() throws IOException {
+        Files.writeString(directory.resolve("keys.env"), "deployed=2\n");
+        command(n1, "set", "deployed", "1");
+        command(n1, "get", "deployed");
+        command(n1, "usage", "deployed");
+        command(n1, "deploy --dry-run", "keys.env", "--allow-untested");
+        String start = "deploy keys.env --allow-untested --soak=1ms --approve-after=1 --json --node=" + n1.address();
+        try (Program deploy = release.start(directory, Map.of(), List.of(start.split(" ")))) {
+            await("a deployment that needs an approval").until(() -> hasLine(deploy, "\"awaits_approval\":true"));
+            JsonNode plan = parse(deploy.outputLines().getFirst());
+            String id = plan.at("/rollout/id").asString();
+            release.run(directory, "rollout", "approve", id, "--node=" + n1.address());
+            names.add("exit " + deploy.exitCode() + " deploy");
+            addFields("json deploy ", plan);
+            addFields("json deploy ", parse(deploy.outputLines().getLast()));
+            command(n1, "rollout undo ID", id);
+        }
     }
 
     private int soakingMembers(String rollout) {

@@ -1,7 +1,10 @@
 package dev.rumor.client.cli;
 
 import dev.rumor.client.cli.common.Stdio;
+import dev.rumor.client.cli.deploy.DeployCommand;
 import dev.rumor.client.cli.deploy.RolloutCommand;
+import dev.rumor.client.cli.deploy.SchemaCommands;
+import dev.rumor.client.cli.deploy.UsageCommand;
 import dev.rumor.client.cli.watch.WatchCommand;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -27,6 +30,9 @@ public final class ClientCommands {
         commands.put("import", () -> new ImportCommand(stdio).spec());
         commands.put("backup", () -> new BackupCommand(stdio).spec());
         commands.put("rollout", () -> RolloutCommand.spec(stdio));
+        commands.put("deploy", () -> new DeployCommand(stdio).spec());
+        commands.put("usage", () -> new UsageCommand(stdio).spec());
+        commands.put("schema", () -> SchemaCommands.spec(stdio));
         commands.put("service", () -> ServiceCommand.spec(stdio));
         commands.put("members", () -> new MembersCommand(stdio).spec());
         commands.put("status", () -> new StatusCommand(stdio).spec());

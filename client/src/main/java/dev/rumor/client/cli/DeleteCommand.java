@@ -10,8 +10,10 @@ import dev.rumor.client.Wait;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.ExitCode;
 import dev.rumor.client.cli.common.MessageOption;
+import dev.rumor.client.cli.common.MissingReceipts;
 import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Stdio;
+import dev.rumor.client.cli.common.WaitOptions;
 import dev.rumor.client.cli.formats.InputKey;
 import dev.rumor.client.cli.formats.KeyDiff;
 import dev.rumor.client.text.JsonFormat;
@@ -125,7 +127,7 @@ public final class DeleteCommand implements Callable<Integer> {
             stdio.printError("would delete " + InputKey.count(keys.size()));
             return ExitCode.DONE.number();
         }
-        Acknowledgement last = new KeyBatches(client, client.status().limits(), stdio, "deleted")
+        Acknowledgement last = new KeyBatches(client::write, client.status().limits(), stdio, "deleted")
                 .write(keys, message.text(), wait)
                 .orElseThrow();
         stdio.printError("deleted " + InputKey.count(keys.size()));

@@ -71,25 +71,26 @@ public final class GetCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        try (RumorClient client = node.connect()) {
+        boolean isTerminal = stdio.printsToTerminal();
+        try (RumorClient client = history ? node.connect() : node.connect(node.identity(isTerminal))) {
             Optional<AttributedValue> value = stable
                     ? client.getStable(key, after, node.timeout())
                     : client.getWithAttributes(key, after, node.timeout());
             if (history) {
                 printHistory(client.history(key));
             } else {
-                value.ifPresent(this::print);
+                value.ifPresent(found -> print(found, isTerminal));
             }
             stdio.out().flush();
             return (value.isPresent() || history ? ExitCode.DONE : ExitCode.NOT_FOUND).number();
         }
     }
 
-    private void print(AttributedValue attributed) {
+    private void print(AttributedValue attributed, boolean isTerminal) {
         KeyValue value = attributed.value();
         if (json) {
             stdio.out().println(RolloutJson.value(value, attributed.attributes()));
-        } else if (stdio.printsToTerminal()) {
+        } else if (isTerminal) {
             stdio.out().println(TerminalText.escape(value.value()));
         } else {
             stdio.out().print(value.value());

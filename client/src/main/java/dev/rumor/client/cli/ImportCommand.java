@@ -12,11 +12,9 @@ import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.formats.ImportSource;
 import dev.rumor.client.cli.formats.InputKey;
 import dev.rumor.client.cli.formats.KeyDiff;
-import dev.rumor.client.text.Quantity;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 
 public final class ImportCommand implements Callable<Integer> {
 
@@ -51,10 +49,7 @@ public final class ImportCommand implements Callable<Integer> {
     CommandSpec spec() {
         CommandBuilder command = source.addTo(new CommandBuilder("import", this, DESCRIPTION))
                 .flag("--dry-run", "Print the differences, and write nothing.", on -> dryRun = on)
-                .flag(
-                        "--prune",
-                        "Delete the keys below --prefix that are not in the input and have no lifetime.",
-                        on -> prune = on)
+                .flag("--prune", ImportSource.PRUNE_HELP, on -> prune = on)
                 .flag(
                         "--force",
                         "Prune even more than half of the keys, or on a node that is out of contact.",
@@ -66,18 +61,11 @@ public final class ImportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (prune && source.prefix().isEmpty()) {
-            throw new ParameterException(spec.commandLine(), "--prune needs a --prefix that is not empty");
-        }
-        if (force && !prune) {
-            throw new ParameterException(spec.commandLine(), "--force needs --prune");
-        }
+        source.checkPruning(prune, force, spec);
         try {
             importAll(source.read(stdio));
         } catch (OutOfMemoryError e) {
-            throw RumorException.failed("the input does not fit into the heap of "
-                    + Quantity.bytes(Runtime.getRuntime().maxMemory())
-                    + ": split it, or set a larger heap, as in RUMOR_JAVA_OPTS=-Xmx4g");
+            throw ImportSource.tooLarge();
         }
         return ExitCode.DONE.number();
     }
@@ -109,7 +97,7 @@ public final class ImportCommand implements Callable<Integer> {
             }
             if (!dryRun) {
                 String action = prune ? "imported or pruned" : "imported";
-                new KeyBatches(client, status.limits(), stdio, action)
+                new KeyBatches(client::write, status.limits(), stdio, action)
                         .write(plan.changes(), message.text(), Wait.local());
             }
             report(plan, input.size() - own.size());

@@ -43,13 +43,7 @@ final class ImportPlan {
 
     /// The longest prefix of all keys of the input.
     String commonPrefix() {
-        String prefix = writes.keySet().stream().findFirst().orElse("");
-        for (String key : writes.keySet()) {
-            while (!key.startsWith(prefix)) {
-                prefix = prefix.substring(0, prefix.offsetByCodePoints(prefix.length(), -1));
-            }
-        }
-        return prefix;
+        return InputKey.commonPrefix(writes.keySet());
     }
 
     /// Call this once for each value of the node.
@@ -69,7 +63,7 @@ final class ImportPlan {
             pruned.add(InputKey.delete(current.key()));
         } else if (isPermanent
                 && !isOutdated
-                && wanted.attributes().equals(stored.attributes())
+                && wanted.attributes().flags() == stored.attributes().flags()
                 && wanted.change().equals(KeyChange.set(current.key(), current.value()))) {
             writes.remove(current.key());
             unchanged++;

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.ErrorCode;
-import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.Status;
 import dev.rumor.client.Wait;
@@ -24,15 +23,15 @@ final class KeyBatches {
     private static final int MAX_CHANGES = 1_000;
     private static final int CHANGE_OVERHEAD_BYTES = 32;
 
-    private final RumorClient client;
+    private final InputKey.WriteMethod method;
     private final Stdio stdio;
     private final String action;
     private final long maxBytes;
     private int maxChanges = MAX_CHANGES;
 
     /// @param action a verb for messages, for example "deleted"
-    KeyBatches(RumorClient client, Status.Limits limits, Stdio stdio, String action) {
-        this.client = client;
+    KeyBatches(InputKey.WriteMethod method, Status.Limits limits, Stdio stdio, String action) {
+        this.method = method;
         this.stdio = stdio;
         this.action = action;
         this.maxBytes = LineBroadcaster.batchBytes(limits, Math.min(MAX_BYTES, limits.maxPayload()));
@@ -89,7 +88,7 @@ final class KeyBatches {
     /// @return nothing if the batch was too large
     private Optional<Acknowledgement> tryWrite(List<InputKey> batch, String message, Wait wait) {
         try {
-            return Optional.of(InputKey.write(client, batch, message, wait));
+            return Optional.of(InputKey.write(method, batch, message, wait));
         } catch (RumorException e) {
             if (e.code() != ErrorCode.TOO_LARGE || batch.size() == 1) {
                 throw e;

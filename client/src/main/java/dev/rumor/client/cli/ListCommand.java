@@ -51,7 +51,7 @@ public final class ListCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        try (RumorClient client = node.connect()) {
+        try (RumorClient client = node.connect(node.identity(stdio.printsToTerminal()))) {
             client.forEachKey(prefix, json ? value -> stdio.out().println(JsonFormat.value(value)) : this::addRow);
             table.print(stdio.out());
         } finally {

@@ -102,7 +102,7 @@ final class PrefixRestore {
             stdio.printError("nothing was restored");
             return ExitCode.FAILED;
         }
-        new KeyBatches(client, limits, stdio, options.prune() ? "restored or pruned" : "restored")
+        new KeyBatches(client::restore, limits, stdio, options.prune() ? "restored or pruned" : "restored")
                 .write(plan.changes(), message(backup, client.versions()), Wait.local());
         report(plan);
         return ExitCode.DONE;

@@ -1,11 +1,13 @@
 package dev.rumor.client.cli;
 
 import dev.rumor.client.cli.common.CommandBuilder;
+import dev.rumor.client.cli.common.CommandGroup;
 import dev.rumor.client.cli.common.ExitCode;
 import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.text.TerminalText;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.NullMarked;
@@ -26,9 +28,7 @@ abstract class ServiceCommand implements Callable<Integer> {
     }
 
     static CommandSpec spec(Stdio stdio) {
-        ServiceCommand group = new Group(stdio);
-        CommandSpec parent = group.define().spec();
-        group.spec = parent;
+        List<CommandSpec> commands = new ArrayList<>();
         for (ServiceCommand each : List.of(
                 new ServiceAddCommand(stdio),
                 new ServiceRemoveCommand(stdio),
@@ -36,9 +36,9 @@ abstract class ServiceCommand implements Callable<Integer> {
                 new ServiceReportCommand(stdio),
                 new ServiceMaintenanceCommand(stdio))) {
             each.spec = each.node.addTo(each.define().flag("--json", "Print JSON.", on -> each.json = on));
-            parent.addSubcommand(each.spec.name(), each.spec);
+            commands.add(each.spec);
         }
-        return parent;
+        return CommandGroup.of("service", commands, "Register and list services with health checks.");
     }
 
     /// Defines the command with its own options.
@@ -59,22 +59,5 @@ abstract class ServiceCommand implements Callable<Integer> {
 
     void print(JsonObject object, String text) {
         stdio.out().println(json ? object : TerminalText.escape(text));
-    }
-
-    private static final class Group extends ServiceCommand {
-
-        Group(Stdio stdio) {
-            super(stdio);
-        }
-
-        @Override
-        CommandBuilder define() {
-            return new CommandBuilder("service", this, "Register and list services with health checks.");
-        }
-
-        @Override
-        void run() {
-            throw usageError("service needs a command: add, remove, list, report or maintenance");
-        }
     }
 }

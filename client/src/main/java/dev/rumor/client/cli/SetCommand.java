@@ -7,8 +7,10 @@ import dev.rumor.client.RumorClient;
 import dev.rumor.client.Wait;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.MessageOption;
+import dev.rumor.client.cli.common.MissingReceipts;
 import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Stdio;
+import dev.rumor.client.cli.common.WaitOptions;
 import dev.rumor.client.cli.formats.InputKey;
 import dev.rumor.client.cli.formats.KeyLines;
 import dev.rumor.client.cli.formats.ValueArgument;
@@ -120,7 +122,7 @@ public final class SetCommand implements Callable<Integer> {
         try (RumorClient client = node.connect()) {
             Acknowledgement result = batch == null
                     ? client.write(single, message.text(), wait)
-                    : InputKey.write(client, lines, message.text(), wait);
+                    : InputKey.write(client::write, lines, message.text(), wait);
             stdio.out().println(json ? JsonFormat.acknowledgement(result, 0, !wait.isLocal()) : result.first());
             stdio.out().flush();
             return MissingReceipts.report(result, wait, stdio);

@@ -65,8 +65,8 @@ final class TokenCommand implements Callable<Integer> {
                         named(
                                 "--allow",
                                 "RIGHTS",
-                                "Any of: write TOPIC, read TOPIC, set PREFIX, get PREFIX, register SERVICE, "
-                                        + "discover SERVICE, metrics, admin."),
+                                "Any of: write TOPIC, read TOPIC, set PREFIX, get PREFIX, deploy PREFIX, "
+                                        + "register SERVICE, discover SERVICE, metrics, admin."),
                         TokenCommand::parseRights,
                         value -> rights = value)
                 .option(

@@ -1,6 +1,7 @@
 package dev.rumor.client.cli.common;
 
 import dev.rumor.client.Address;
+import dev.rumor.client.ClientIdentity;
 import dev.rumor.client.ConnectOptions;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
@@ -59,8 +60,18 @@ public final class NodeOptions {
         return spec;
     }
 
+    /// The reads of this client do not make the host a user of the keys.
     public RumorClient connect() {
-        return whenListening(this::connectOnce);
+        return connect(ClientIdentity.INSPECTING);
+    }
+
+    public RumorClient connect(ClientIdentity identity) {
+        return whenListening(() -> connectOnce(identity));
+    }
+
+    /// A command that passes values to a program or a file uses the keys. A person at a terminal only looks at them.
+    public ClientIdentity identity(boolean printsToTerminal) {
+        return new ClientIdentity("rumor " + spec.name(), printsToTerminal);
     }
 
     /// Opens a connection, and waits briefly for a daemon that is starting. A refused connection has carried no
@@ -87,7 +98,7 @@ public final class NodeOptions {
 
     /// Waits for any answer, because a daemon opens its port before it writes its local token.
     private boolean isListening() {
-        try (RumorClient client = connectOnce()) {
+        try (RumorClient client = connectOnce(ClientIdentity.INSPECTING)) {
             client.status();
             return true;
         } catch (RumorException failed) {
@@ -99,17 +110,17 @@ public final class NodeOptions {
         return failure.getCause() instanceof ConnectException;
     }
 
-    private RumorClient connectOnce() {
+    private RumorClient connectOnce(ClientIdentity identity) {
         List<Address> addresses = addresses();
         ConnectOptions options = options();
         for (Address each : addresses.subList(0, addresses.size() - 1)) {
             try {
-                return RumorClient.connect(each, options);
+                return RumorClient.connect(each, options, identity);
             } catch (RumorException unreachable) {
                 // Try the next node. Only the error of the last node is reported.
             }
         }
-        return RumorClient.connect(addresses.get(addresses.size() - 1), options);
+        return RumorClient.connect(addresses.get(addresses.size() - 1), options, identity);
     }
 
     public ConnectOptions options() {

@@ -1,9 +1,10 @@
 package dev.rumor.client.cli.deploy;
 
-import static dev.rumor.client.cli.common.CommandBuilder.named;
-
-import dev.rumor.client.RolloutStatus;
+import dev.rumor.client.ErrorCode;
+import dev.rumor.client.RolloutReport;
+import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.common.CommandBuilder;
+import dev.rumor.client.cli.common.CommandGroup;
 import dev.rumor.client.cli.common.ExitCode;
 import dev.rumor.client.cli.common.NodeOptions;
 import dev.rumor.client.cli.common.Stdio;
@@ -11,17 +12,17 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 
-/// The common part of the subcommands of `rumor rollout`.
+/// The common part of `rumor deploy` and the subcommands of `rumor rollout`.
 @NullMarked
 public abstract class RolloutCommand implements Callable<Integer> {
 
     final Stdio stdio;
     final NodeOptions node = new NodeOptions();
+    CommandSpec spec = CommandSpec.create();
     boolean json;
 
     RolloutCommand(Stdio stdio) {
@@ -29,17 +30,20 @@ public abstract class RolloutCommand implements Callable<Integer> {
     }
 
     public static CommandSpec spec(Stdio stdio) {
-        CommandSpec parent = new Group().spec;
         List<RolloutCommand> commands = new ArrayList<>(List.of(
                 new RolloutStartCommand(stdio), new RolloutStatusCommand(stdio), new RolloutListCommand(stdio)));
         for (RolloutControlCommand.Action action : RolloutControlCommand.Action.values()) {
             commands.add(new RolloutControlCommand(stdio, action));
         }
-        for (RolloutCommand each : commands) {
-            CommandSpec spec = each.node.addTo(each.define().flag("--json", "Print JSON.", on -> each.json = on));
-            parent.addSubcommand(spec.name(), spec);
-        }
-        return parent;
+        return CommandGroup.of(
+                "rollout",
+                commands.stream().map(each -> each.spec()).toList(),
+                "Change keys in stages, and stop if a host fails.");
+    }
+
+    public CommandSpec spec() {
+        spec = node.addTo(define().flag("--json", "Print JSON.", on -> json = on));
+        return spec;
     }
 
     /// Defines the command with its own options.
@@ -53,36 +57,24 @@ public abstract class RolloutCommand implements Callable<Integer> {
         return ExitCode.DONE.number();
     }
 
+    /// Sends the request that starts a rollout.
+    <T> T start(Supplier<T> request) {
+        try {
+            return request.get();
+        } catch (RumorException e) {
+            if (e.code() == ErrorCode.OUTCOME_UNKNOWN && e.kind() != RumorException.Kind.FAILED) {
+                stdio.printError("the rollout may have started; see 'rumor rollout list'");
+            }
+            throw e;
+        }
+    }
+
     /// Shows the progress until the end.
     ///
-    /// @throws RumorException unless the values have become stable
-    void follow(RolloutStatus status) {
-        new RolloutFollower(node, stdio, new RolloutPrinter(stdio, json)).follow(status);
-    }
-
-    static CommandBuilder addTolerate(CommandBuilder command, Consumer<Integer> field) {
-        return command.option(
-                named("--tolerate", "N", "Do not pause if at most N hosts do not report."),
-                RolloutCommand::parseCount,
-                field);
-    }
-
-    private static Integer parseCount(String text) {
-        if (!text.matches("[0-9]{1,6}")) {
-            throw new IllegalArgumentException("must be a number of hosts from 0 to 999999, not '" + text + "'");
-        }
-        return Integer.valueOf(text);
-    }
-
-    private static final class Group implements Callable<Integer> {
-
-        private final CommandSpec spec =
-                new CommandBuilder("rollout", this, "Change keys in stages, and stop if a host fails.").spec();
-
-        @Override
-        public Integer call() {
-            throw new ParameterException(
-                    spec.commandLine(), "rollout needs a command: start, status, list, abort, resume or promote");
-        }
+    /// @param isOwn whether this command has started the rollout
+    /// @throws RumorException unless the rollout has succeeded
+    void follow(RolloutReport first, boolean isOwn) {
+        RolloutReport end = new RolloutFollower(node, stdio, new RolloutPrinter(stdio, json)).follow(first, isOwn);
+        new RolloutOutcome(node, stdio).report(end);
     }
 }

@@ -2,25 +2,30 @@ package dev.rumor.client.cli.deploy;
 
 import static dev.rumor.client.cli.common.CommandBuilder.positional;
 
+import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.common.CommandBuilder;
+import dev.rumor.client.cli.common.MessageOption;
 import dev.rumor.client.cli.common.Stdio;
+import dev.rumor.client.text.JsonObject;
 import dev.rumor.client.text.RolloutJson;
 import dev.rumor.client.text.TerminalText;
 import java.util.Locale;
 import java.util.OptionalInt;
 import org.jspecify.annotations.NullMarked;
 
-/// The commands that change an open rollout.
+/// The commands that change a rollout.
 @NullMarked
 final class RolloutControlCommand extends RolloutCommand {
 
     enum Action {
         ABORT("End a rollout. All hosts return to the stable values."),
         RESUME("Continue a paused rollout. This node then advances it."),
-        PROMOTE("Make the values of a rollout stable, without the remaining stages.");
+        PROMOTE("Make the values of a rollout stable, without the remaining stages."),
+        APPROVE("Continue a deployment that waits for an approval."),
+        UNDO("Restore the values before a completed rollout, on all hosts at once.");
 
         private final String description;
 
@@ -30,6 +35,7 @@ final class RolloutControlCommand extends RolloutCommand {
     }
 
     private final Action action;
+    private final MessageOption message = new MessageOption();
     private String id = "";
     private OptionalInt tolerated = OptionalInt.empty();
 
@@ -42,38 +48,72 @@ final class RolloutControlCommand extends RolloutCommand {
     CommandBuilder define() {
         CommandBuilder command = new CommandBuilder(action.name().toLowerCase(Locale.ROOT), this, action.description)
                 .parameter(positional(0, "ID", true, "See 'rumor rollout list'."), text -> text, text -> id = text);
-        return action == Action.RESUME ? addTolerate(command, count -> tolerated = OptionalInt.of(count)) : command;
+        return switch (action) {
+            case RESUME -> StageOptions.addTolerate(command, count -> tolerated = OptionalInt.of(count));
+            case UNDO -> message.addTo(command);
+            default -> command;
+        };
     }
 
     @Override
     void run() {
-        RolloutStatus status = request();
-        // Another end of the rollout can win against this request.
-        boolean hasWorked = switch (action) {
-            case ABORT -> status.state().hasEnded() && status.state() != RolloutStatus.State.COMPLETED;
-            case RESUME ->
-                status.state() == RolloutStatus.State.RUNNING || status.state() == RolloutStatus.State.COMPLETED;
-            case PROMOTE -> status.state() == RolloutStatus.State.COMPLETED;
-        };
-        if (!hasWorked) {
-            throw RumorException.failed(RolloutText.result(status));
+        try (RumorClient client = node.connect()) {
+            switch (action) {
+                case ABORT -> print(client.abortRollout(id));
+                case RESUME -> resume(client);
+                case PROMOTE -> print(client.promoteRollout(id));
+                case APPROVE -> approve(client);
+                case UNDO -> undo(client);
+            }
         }
-        stdio.out().println(json ? RolloutJson.status(status) : TerminalText.escape(RolloutText.result(status)));
-        stdio.out().flush();
+    }
+
+    private void resume(RumorClient client) {
+        RolloutStatus status =
+                tolerated.isPresent() ? client.resumeRollout(id, tolerated.getAsInt()) : client.resumeRollout(id);
+        if (status.state() == RolloutStatus.State.PAUSED) {
+            throw RumorException.failed(RolloutText.result(client.rolloutReport(id)));
+        }
+        print(status);
         if (status.state() == RolloutStatus.State.RUNNING && !json) {
             stdio.printError("the rollout pauses again if a stage has more silent hosts than --tolerate "
                     + status.tolerated() + " allows; 'rumor rollout status --follow " + id + "' waits for the result");
         }
     }
 
-    private RolloutStatus request() {
-        try (RumorClient client = node.connect()) {
-            return switch (action) {
-                case ABORT -> client.abortRollout(id);
-                case RESUME ->
-                    tolerated.isPresent() ? client.resumeRollout(id, tolerated.getAsInt()) : client.resumeRollout(id);
-                case PROMOTE -> client.promoteRollout(id);
-            };
+    private void approve(RumorClient client) {
+        RolloutReport report = client.approveRollout(id);
+        check(report);
+        print(RolloutJson.status(report), "approved; " + RolloutText.result(report));
+    }
+
+    private void undo(RumorClient client) {
+        RolloutReport report = client.undoRollout(id, message.text());
+        print(
+                RolloutJson.status(report),
+                "rollout " + id + " undone: restored " + RolloutText.keys(report.status(), RolloutText.MAX_NAMES));
+    }
+
+    /// Another end of the rollout can win against the request.
+    private void check(RolloutReport report) {
+        boolean hasWorked = switch (report.status().state()) {
+            case RUNNING, PAUSED -> action == Action.RESUME || action == Action.APPROVE;
+            case COMPLETED -> action != Action.ABORT;
+            case FAILED, ABORTED, SUPERSEDED -> action == Action.ABORT;
+        };
+        if (!hasWorked) {
+            throw RumorException.failed(RolloutText.result(report));
         }
+    }
+
+    private void print(RolloutStatus status) {
+        RolloutReport report = RolloutReport.of(status);
+        check(report);
+        print(RolloutJson.status(status), RolloutText.result(report));
+    }
+
+    private void print(JsonObject object, String text) {
+        stdio.out().println(json ? object : TerminalText.escape(text));
+        stdio.out().flush();
     }
 }

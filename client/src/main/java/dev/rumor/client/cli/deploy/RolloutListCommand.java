@@ -1,5 +1,6 @@
 package dev.rumor.client.cli.deploy;
 
+import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.cli.common.CommandBuilder;
@@ -26,13 +27,13 @@ final class RolloutListCommand extends RolloutCommand {
     @Override
     void run() {
         try (RumorClient client = node.connect()) {
-            List<RolloutStatus> all = client.rollouts();
+            List<RolloutReport> all = client.rolloutReports();
             if (json) {
                 stdio.out()
                         .println(JsonObject.array(
                                 all.stream().map(RolloutJson::summary).toList()));
             } else {
-                print(all);
+                print(all.stream().map(RolloutReport::status).toList());
             }
         }
         stdio.out().flush();

@@ -2,16 +2,19 @@ package dev.rumor.client.cli.deploy;
 
 import static dev.rumor.client.cli.common.CommandBuilder.named;
 
+import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.cli.common.Output;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.client.text.RolloutJson;
 import dev.rumor.client.text.TerminalText;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -23,55 +26,112 @@ final class RolloutPrinter {
     /// A large stage reports its healthy hosts in this number of steps.
     private static final int STEPS = 10;
 
+    /// The cause of a wait can change with each host. Some CI systems end a job that prints nothing.
+    private static final Duration MIN_PAUSE = Duration.ofSeconds(5);
+
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
+
     private final Stdio stdio;
     private final boolean json;
-    private @Nullable RolloutStatus last;
+    private @Nullable RolloutReport last;
     private int begunStages;
+    private String shownWait = "";
+    private Duration shownTimeLeft = Duration.ZERO;
 
     RolloutPrinter(Stdio stdio, boolean json) {
         this.stdio = stdio;
         this.json = json;
     }
 
-    void show(RolloutStatus status) {
+    synchronized void show(RolloutReport report) {
+        if (!json) {
+            print(stdio, out -> lines(report).forEach(line -> out.println(TerminalText.escape(line))));
+        } else if (last == null || report.hasChangedSince(last)) {
+            print(stdio, out -> out.println(RolloutJson.status(report)));
+        }
+        last = report;
+    }
+
+    /// Prints why a deployment waits, unless the last such line is recent.
+    ///
+    /// @param timeLeft until the deadline
+    synchronized void showWait(Duration timeLeft) {
+        if (json
+                || last == null
+                || last.status().state().hasEnded()
+                || last.waitingFor().isEmpty()) {
+            return;
+        }
+        Duration pause = last.waitingFor().equals(shownWait) ? MAX_PAUSE : MIN_PAUSE;
+        if (shownWait.isEmpty() || shownTimeLeft.minus(timeLeft).compareTo(pause) >= 0) {
+            shownWait = last.waitingFor();
+            shownTimeLeft = timeLeft;
+            String remaining =
+                    last.remaining().isZero() ? "" : "at least " + Quantity.format(last.remaining()) + " remaining, ";
+            String line =
+                    "  waiting for " + shownWait + " (" + remaining + "deadline in " + Quantity.format(timeLeft) + ")";
+            print(stdio, out -> out.println(TerminalText.escape(line)));
+        }
+    }
+
+    static void print(Stdio stdio, Consumer<Output> lines) {
         try {
-            if (!json) {
-                lines(status).forEach(line -> stdio.out().println(TerminalText.escape(line)));
-            } else if (!status.equals(last)) {
-                stdio.out().println(RolloutJson.status(status));
-            }
+            lines.accept(stdio.out());
             stdio.out().flush();
         } catch (Output.PipeClosedException closed) {
             // Other commands now exit with code 0, which here would mean that the values are stable.
         }
-        last = status;
     }
 
-    private List<String> lines(RolloutStatus status) {
+    private List<String> lines(RolloutReport report) {
+        RolloutStatus status = report.status();
         List<String> lines = new ArrayList<>();
         if (last == null) {
             lines.add("rollout " + status.id() + " of " + RolloutText.keys(status, RolloutText.MAX_NAMES)
                     + ", soak time " + Quantity.format(status.soak()));
         }
-        for (int stage = 0; stage <= status.stage(); stage++) {
-            List<RolloutStatus.Host> hosts = status.hostsOf(stage);
-            if (stage == begunStages) {
-                lines.add("stage " + RolloutText.stage(status, stage) + ": " + RolloutText.names(hosts));
-                begunStages++;
-                boolean isSoaking = hosts.stream().anyMatch(host -> host.state() == RolloutStatus.HostState.SOAKING);
-                if (isSoaking && !status.state().hasEnded() && stdio.printsToTerminal()) {
-                    lines.add("  soaking for " + Quantity.format(status.soak()));
-                }
-            }
-            addHosts(lines, last == null ? List.of() : last.hostsOf(stage), hosts);
+        for (int stage = 0; stage <= status.stage() && !status.hosts().isEmpty(); stage++) {
+            addStage(lines, report, stage);
         }
-        RolloutStatus.State state = status.state();
+        // The plan of a deployment has already listed these hosts.
+        List<String> listed = last != null
+                ? RolloutText.unawaitedHosts(last)
+                : report.deployment().isPresent() ? RolloutText.unawaitedHosts(report) : List.of();
+        RolloutText.unawaitedHosts(report).stream()
+                .filter(line -> !listed.contains(line))
+                .forEach(lines::add);
         // An unsuccessful end is the error of the command.
-        boolean isError = state.hasEnded() && state != RolloutStatus.State.COMPLETED;
-        if (state != (last == null ? RolloutStatus.State.RUNNING : last.state()) && !isError) {
-            lines.add(RolloutText.result(status));
+        boolean isError = status.state().hasEnded() && !report.hasSucceeded();
+        if (hasNewState(report) && !isError) {
+            lines.add(RolloutText.result(report));
         }
         return lines;
+    }
+
+    private boolean hasNewState(RolloutReport report) {
+        RolloutStatus status = report.status();
+        if (last == null) {
+            return status.state() != RolloutStatus.State.RUNNING;
+        }
+        return status.state() != last.status().state()
+                || report.awaitsApproval()
+                        && (!last.awaitsApproval()
+                                || status.stage() != last.status().stage());
+    }
+
+    private void addStage(List<String> lines, RolloutReport report, int stage) {
+        RolloutStatus status = report.status();
+        List<RolloutStatus.Host> hosts = RolloutText.hostsOf(report, stage);
+        if (stage == begunStages) {
+            lines.add("stage " + RolloutText.stage(status, stage) + ": " + RolloutText.names(hosts));
+            begunStages++;
+            shownWait = "";
+            boolean isSoaking = hosts.stream().anyMatch(host -> host.state() == RolloutStatus.HostState.SOAKING);
+            if (isSoaking && !status.state().hasEnded() && report.deployment().isEmpty() && stdio.printsToTerminal()) {
+                lines.add("  soaking for " + Quantity.format(status.soak()));
+            }
+        }
+        addHosts(lines, last == null ? List.of() : last.status().hostsOf(stage), hosts);
     }
 
     private static void addHosts(List<String> lines, List<RolloutStatus.Host> before, List<RolloutStatus.Host> now) {

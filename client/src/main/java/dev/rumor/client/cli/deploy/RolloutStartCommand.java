@@ -3,28 +3,21 @@ package dev.rumor.client.cli.deploy;
 import static dev.rumor.client.cli.common.CommandBuilder.named;
 import static dev.rumor.client.cli.common.CommandBuilder.positional;
 
-import dev.rumor.client.ErrorCode;
 import dev.rumor.client.KeyChange;
 import dev.rumor.client.RolloutPlan;
-import dev.rumor.client.RolloutStage;
-import dev.rumor.client.RolloutStatus;
+import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RumorClient;
-import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.common.CommandBuilder;
-import dev.rumor.client.cli.common.MessageOption;
 import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.cli.formats.InputKey;
 import dev.rumor.client.cli.formats.KeyLine;
 import dev.rumor.client.cli.formats.KeyLines;
 import dev.rumor.client.cli.formats.ValueArgument;
-import dev.rumor.client.text.Quantity;
 import java.io.File;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 
 @NullMarked
@@ -47,11 +40,7 @@ final class RolloutStartCommand extends RolloutCommand {
     private @Nullable String value;
     private @Nullable File file;
     private @Nullable File batch;
-    private List<RolloutStage> stages = RolloutStage.parseList(RolloutPlan.DEFAULT_STAGES);
-    private Duration soak = RolloutPlan.DEFAULT_SOAK;
-    private int tolerated;
-    private final MessageOption message = new MessageOption();
-    private CommandSpec spec = CommandSpec.create();
+    private final StageOptions stages = new StageOptions();
 
     RolloutStartCommand(Stdio stdio) {
         super(stdio);
@@ -59,12 +48,7 @@ final class RolloutStartCommand extends RolloutCommand {
 
     @Override
     CommandBuilder define() {
-        String stagesHelp = "The hosts of each stage, including earlier ones: a number, a percentage, tag:NAME, "
-                + "tag:NAME=VALUE or all. Default: " + RolloutPlan.DEFAULT_STAGES.replace("%", "%%") + ".";
-        String soakHelp = "For how long the gates must hold in each stage. Default: " + Quantity.format(soak) + ".";
-        CommandBuilder command = new CommandBuilder("start", this, DESCRIPTION)
-                .option(named("--stages", "LIST", stagesHelp), RolloutStage::parseList, list -> stages = list)
-                .option(named("--soak", "DURATION", soakHelp), Quantity::parseTimeout, time -> soak = time)
+        return stages.addTo(new CommandBuilder("start", this, DESCRIPTION))
                 .option(named("--file", "FILE", "Use the content of this file."), File::new, path -> file = path)
                 .option(
                         named("--batch", "FILE", "Change the keys in this file, which has the format of export."),
@@ -75,33 +59,22 @@ final class RolloutStartCommand extends RolloutCommand {
                         positional(1, "VALUE", false, "Put -- before a value that starts with a dash."),
                         text -> text,
                         text -> value = text);
-        spec = message.addTo(command).spec();
-        return addTolerate(command, count -> tolerated = count);
     }
 
     @Override
     void run() throws IOException {
-        RolloutStatus status = start(new RolloutPlan(changes(), stages, soak, tolerated, message.text()));
-        if (!status.hasGates()) {
+        RolloutPlan plan = stages.plan(changes());
+        RolloutReport report;
+        try (RumorClient client = node.connect()) {
+            report = start(() -> client.startRollout(plan, stages.services()));
+        }
+        if (!report.status().hasGates()) {
             stdio.printError("warning: no host of this rollout is known to have a gate, so a bad value may reach all"
                     + " hosts. A check that already fails does not count: see 'rumor service list', or add a health"
                     + " check or 'rumor watch --exec'");
         }
-        if (!stages.contains(RolloutStage.all()) && !stages.contains(RolloutStage.percent(100))) {
-            stdio.printError("after the last stage, all other hosts get the values at once");
-        }
-        follow(status);
-    }
-
-    private RolloutStatus start(RolloutPlan plan) {
-        try (RumorClient client = node.connect()) {
-            return client.startRollout(plan);
-        } catch (RumorException e) {
-            if (e.code() == ErrorCode.OUTCOME_UNKNOWN && e.kind() != RumorException.Kind.FAILED) {
-                stdio.printError("the rollout may have started; see 'rumor rollout list'");
-            }
-            throw e;
-        }
+        stages.warnOfUnselectedHosts(stdio);
+        follow(report, true);
     }
 
     private List<KeyChange> changes() throws IOException {

@@ -3,6 +3,7 @@ package dev.rumor.client.cli.deploy;
 import static dev.rumor.client.cli.common.CommandBuilder.positional;
 
 import dev.rumor.client.ErrorCode;
+import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
@@ -12,6 +13,7 @@ import dev.rumor.client.cli.common.Table;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.client.text.RolloutJson;
 import dev.rumor.client.text.Timestamps;
+import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
@@ -42,36 +44,37 @@ final class RolloutStatusCommand extends RolloutCommand {
 
     @Override
     void run() {
-        RolloutStatus status = read();
+        RolloutReport report = read();
         if (follows) {
-            follow(status);
+            follow(report, false);
             return;
         }
         if (json) {
-            stdio.out().println(RolloutJson.status(status));
+            stdio.out().println(RolloutJson.status(report));
         } else {
-            printPlan(status);
+            printPlan(report);
             stdio.out().println("");
-            printHosts(status);
+            printHosts(report);
         }
         stdio.out().flush();
     }
 
-    private RolloutStatus read() {
+    private RolloutReport read() {
         try (RumorClient client = node.connect()) {
             if (!isNewest) {
-                return client.rollout(id);
+                return client.rolloutReport(id);
             }
-            return client.rollouts().stream()
+            return client.rolloutReports().stream()
                     .findFirst()
                     .orElseThrow(() -> RumorException.of(ErrorCode.NOT_KNOWN, "this node knows no rollout"));
         }
     }
 
-    private void printPlan(RolloutStatus status) {
+    private void printPlan(RolloutReport report) {
+        RolloutStatus status = report.status();
         Table table = new Table()
                 .row("rollout", status.id())
-                .row("state", RolloutText.state(status) + RolloutText.hint(status))
+                .row("state", RolloutText.state(status) + RolloutText.hint(report))
                 .row("keys", RolloutText.keys(status, RolloutText.MAX_NAMES))
                 .row("author", RolloutText.author(status));
         if (!status.message().isEmpty()) {
@@ -81,22 +84,62 @@ final class RolloutStatusCommand extends RolloutCommand {
         status.ended().ifPresent(time -> table.row("ended", Timestamps.format(time)));
         table.row("soak time", Quantity.format(status.soak()))
                 .row("tolerated", Quantity.number(status.tolerated()))
-                .row("advanced by", status.advancingMember())
-                .print(stdio.out());
+                .row("advanced by", status.advancingMember());
+        addTests(report, table);
+        addOutlook(report, table);
+        table.print(stdio.out());
     }
 
-    private void printHosts(RolloutStatus status) {
+    private static void addTests(RolloutReport report, Table table) {
+        addList(table, "services", report.services());
+        for (RolloutReport.Coverage coverage : RolloutReport.Coverage.values()) {
+            addList(table, RolloutText.coverage(coverage), report.keys(coverage));
+        }
+    }
+
+    private static void addOutlook(RolloutReport report, Table table) {
+        report.deployment().ifPresent(deployment -> {
+            addList(
+                    table,
+                    "approvals",
+                    deployment.approvals().stream()
+                            .map(stage -> "after stage " + stage)
+                            .toList());
+            table.row("deadline", Timestamps.format(deployment.deadline()));
+        });
+        if (!report.waitingFor().isEmpty()) {
+            table.row("waiting for", report.waitingFor())
+                    .row("remaining", "at least " + Quantity.format(report.remaining()));
+        }
+    }
+
+    private static void addList(Table table, String title, List<String> names) {
+        if (!names.isEmpty()) {
+            table.row(title, RolloutText.list(names));
+        }
+    }
+
+    private void printHosts(RolloutReport report) {
+        RolloutStatus status = report.status();
         Table table = new Table().row("STAGE", "STATE", "HOSTS");
         for (int stage = 0; stage < status.stages().size(); stage++) {
             String name = RolloutText.stage(status, stage);
             status.hostsOf(stage).stream()
-                    .collect(Collectors.groupingBy(host -> label(status, host), TreeMap::new, Collectors.toList()))
+                    .collect(Collectors.groupingBy(host -> label(report, host), TreeMap::new, Collectors.toList()))
                     .forEach((label, hosts) -> table.row(name, label, RolloutText.names(hosts)));
         }
         table.print(stdio.out());
     }
 
-    private static String label(RolloutStatus status, RolloutStatus.Host host) {
+    private static String label(RolloutReport report, RolloutStatus.Host host) {
+        String role = RolloutText.role(report.roleOf(host));
+        if (!RolloutText.takesPart(report.roleOf(host))) {
+            return role;
+        }
+        return state(report.status(), host) + (role.isEmpty() ? "" : " (" + role + ")");
+    }
+
+    private static String state(RolloutStatus status, RolloutStatus.Host host) {
         String label = host.state().label();
         return switch (host.state()) {
             case WAITING -> status.state().hasEnded() ? "not begun" : label;

@@ -1,6 +1,7 @@
 package dev.rumor.client.cli.deploy;
 
 import dev.rumor.client.KeyChange;
+import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.cli.formats.InputKey;
 import dev.rumor.client.text.Quantity;
@@ -18,16 +19,61 @@ final class RolloutText {
 
     private RolloutText() {}
 
-    static String result(RolloutStatus status) {
-        return "rollout " + status.id() + " " + state(status) + hint(status);
+    static String result(RolloutReport report) {
+        return "rollout " + report.id() + " " + state(report.status()) + hint(report);
     }
 
     /// Empty unless the rollout is paused.
-    static String hint(RolloutStatus status) {
-        String id = status.id();
-        return status.state() == RolloutStatus.State.PAUSED
-                ? "; see 'rumor rollout resume " + id + " --tolerate N' and 'rumor rollout abort " + id + "'"
+    static String hint(RolloutReport report) {
+        String id = report.id();
+        String next = report.awaitsApproval() ? "approve " + id : "resume " + id + " --tolerate N";
+        return report.status().state() == RolloutStatus.State.PAUSED
+                ? "; see 'rumor rollout " + next + "' and 'rumor rollout abort " + id + "'"
                 : "";
+    }
+
+    /// Empty for a host whose report the rollout needs.
+    static String role(RolloutReport.Role role) {
+        return switch (role) {
+            case USER, MEMBER -> "";
+            case UNKNOWN -> "use unknown";
+            case ABSENT -> "absent";
+            case MAINTENANCE -> "in maintenance";
+            case LEFT -> "left";
+        };
+    }
+
+    static boolean takesPart(RolloutReport.Role role) {
+        return switch (role) {
+            case USER, MEMBER, UNKNOWN -> true;
+            case ABSENT, MAINTENANCE, LEFT -> false;
+        };
+    }
+
+    /// The hosts that get the values in this stage.
+    static List<RolloutStatus.Host> hostsOf(RolloutReport report, int stage) {
+        return report.status().hostsOf(stage).stream()
+                .filter(host -> takesPart(report.roleOf(host)))
+                .toList();
+    }
+
+    /// One line for each reason why hosts are not awaited.
+    static List<String> unawaitedHosts(RolloutReport report) {
+        Map<String, List<RolloutStatus.Host>> hosts = report.status().hosts().stream()
+                .collect(Collectors.groupingBy(host -> role(report.roleOf(host)), TreeMap::new, Collectors.toList()));
+        hosts.remove("");
+        return hosts.entrySet().stream()
+                .map(each -> "not awaited (" + each.getKey() + "): " + names(each.getValue()))
+                .toList();
+    }
+
+    static String coverage(RolloutReport.Coverage coverage) {
+        return switch (coverage) {
+            case TESTED, UNCHANGED -> coverage.label();
+            case UNTESTED -> "not tested";
+            case UNUSED -> "nobody uses";
+            case UNKNOWN -> "users unknown";
+        };
     }
 
     static String state(RolloutStatus status) {
@@ -57,9 +103,13 @@ final class RolloutText {
     }
 
     static String names(List<RolloutStatus.Host> hosts) {
-        List<String> shown =
-                hosts.stream().limit(MAX_NAMES).map(RolloutStatus.Host::name).toList();
-        return shown.isEmpty() ? "no further host" : list(shown, hosts.size());
+        return hosts.isEmpty()
+                ? "no further host"
+                : list(hosts.stream().map(RolloutStatus.Host::name).toList());
+    }
+
+    static String list(List<String> all) {
+        return list(all.stream().limit(MAX_NAMES).toList(), all.size());
     }
 
     private static String list(List<String> shown, int count) {

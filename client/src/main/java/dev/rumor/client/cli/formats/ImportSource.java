@@ -3,6 +3,7 @@ package dev.rumor.client.cli.formats;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.cli.common.Stdio;
+import dev.rumor.client.text.Quantity;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,12 +11,17 @@ import java.nio.file.AccessDeniedException;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
+import picocli.CommandLine.ParameterException;
 
-/// The options of `import` that select the input and name its keys.
+/// The options of `import` and `deploy` that select the input and name its keys.
 @NullMarked
 public final class ImportSource {
+
+    public static final String PRUNE_HELP =
+            "Delete the keys below --prefix that are not in the input and have no lifetime.";
 
     private static final String STANDARD_INPUT = "-";
 
@@ -62,6 +68,22 @@ public final class ImportSource {
 
     public String prefix() {
         return prefix;
+    }
+
+    public void checkPruning(boolean prune, boolean force, CommandSpec spec) {
+        if (prune && prefix.isEmpty()) {
+            throw new ParameterException(spec.commandLine(), "--prune needs a --prefix that is not empty");
+        }
+        if (force && !prune) {
+            throw new ParameterException(spec.commandLine(), "--force needs --prune");
+        }
+    }
+
+    /// The error for an [OutOfMemoryError].
+    public static RumorException tooLarge() {
+        return RumorException.failed("the input does not fit into the heap of "
+                + Quantity.bytes(Runtime.getRuntime().maxMemory())
+                + ": split it, or set a larger heap, as in RUMOR_JAVA_OPTS=-Xmx4g");
     }
 
     public List<InputKey> read(Stdio stdio) {

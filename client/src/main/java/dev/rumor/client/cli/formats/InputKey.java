@@ -5,11 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyChange;
-import dev.rumor.client.RumorClient;
 import dev.rumor.client.RumorException;
 import dev.rumor.client.Wait;
 import dev.rumor.client.text.Quantity;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +55,16 @@ public record InputKey(
         return Quantity.number(keys) + (keys == 1 ? " key" : " keys");
     }
 
+    public static String commonPrefix(Collection<String> keys) {
+        String prefix = keys.stream().findFirst().orElse("");
+        for (String key : keys) {
+            while (!key.startsWith(prefix)) {
+                prefix = prefix.substring(0, prefix.offsetByCodePoints(prefix.length(), -1));
+            }
+        }
+        return prefix;
+    }
+
     public static String shorten(String text) {
         return text.codePointCount(0, text.length()) <= MAX_SHOWN_CHARACTERS
                 ? text
@@ -90,11 +100,17 @@ public record InputKey(
         }
     }
 
+    /// A method of the client that writes one record.
+    public interface WriteMethod {
+        Acknowledgement write(
+                List<KeyChange> changes, Map<String, KeyAttributes> attributes, String message, Wait wait);
+    }
+
     /// Writes the keys in one record.
-    public static Acknowledgement write(RumorClient client, List<InputKey> keys, String message, Wait wait) {
+    public static Acknowledgement write(WriteMethod method, List<InputKey> keys, String message, Wait wait) {
         Map<String, KeyAttributes> attributes = new HashMap<>();
         keys.forEach(each -> attributes.put(each.key(), each.attributes()));
-        return client.write(keys.stream().map(InputKey::withRemainingLifetime).toList(), attributes, message, wait);
+        return method.write(keys.stream().map(InputKey::withRemainingLifetime).toList(), attributes, message, wait);
     }
 
     /// A long import must not extend a lifetime. At least a millisecond remains, because zero means "no limit".

@@ -1,7 +1,9 @@
 package dev.rumor.client.cli.formats;
 
 import dev.rumor.client.RumorClient;
+import dev.rumor.client.RumorException;
 import dev.rumor.client.cli.common.Stdio;
+import dev.rumor.client.text.Utf8;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -26,5 +28,11 @@ public final class ValueArgument {
             stdio.writeError("Reading the value from standard input. Press Ctrl-D to finish.\n");
         }
         return stdio.in().readNBytes(RumorClient.MAX_PAYLOAD_BYTES + 1);
+    }
+
+    /// Reads a file that must contain UTF-8.
+    public static String readText(File file) throws IOException {
+        byte[] bytes = KeyLines.readFile(file);
+        return Utf8.decode(bytes).orElseThrow(() -> RumorException.failed(file + ": " + KeyLines.wrongEncoding(bytes)));
     }
 }

@@ -1,5 +1,6 @@
 package dev.rumor.client.cli.watch;
 
+import dev.rumor.client.ClientIdentity;
 import dev.rumor.client.ConnectOptions;
 import dev.rumor.client.KeyAttributes;
 import dev.rumor.client.KeyEvent;
@@ -129,9 +130,11 @@ public final class WatchCommand implements Callable<Integer> {
     }
 
     private KeyWatch openKeys() {
+        ClientIdentity identity = node.identity(!apply.areUsed() && stdio.printsToTerminal());
         return apply.gateName()
                 .map(name -> KeyWatch.openGate(prefix, name, node.addresses(), node.options(), stdio::printError))
-                .orElseGet(() -> KeyWatch.open(prefix, from, node.addresses(), node.options(), stdio::printError));
+                .orElseGet(() ->
+                        KeyWatch.open(prefix, from, node.addresses(), node.options(), identity, stdio::printError));
     }
 
     private void applyAsGate(KeyWatch watch) {
@@ -150,7 +153,8 @@ public final class WatchCommand implements Callable<Integer> {
             if (service.areUsed()) {
                 service.open(node, options, message -> {}).close();
             } else {
-                KeyWatch.open(prefix, "", node.addresses(), options, null).close();
+                KeyWatch.open(prefix, "", node.addresses(), options, ClientIdentity.INSPECTING, null)
+                        .close();
             }
             reconnect.accept(options);
             stdio.printError("reloaded after SIGHUP");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.client.FakeDaemon;
 import dev.rumor.client.KeyChange;
+import dev.rumor.client.RolloutReport;
 import dev.rumor.client.RolloutStatus;
 import dev.rumor.client.cli.Cli;
 import dev.rumor.client.cli.common.Stdio;
@@ -45,7 +46,7 @@ class RolloutPrinterTest {
         RolloutPrinter progress = new RolloutPrinter(Stdio.of(InputStream.nullInputStream(), out, out), false);
 
         for (int count = 0; count <= 1000; count += 20) {
-            progress.show(status("running", count, state));
+            progress.show(RolloutReport.of(status("running", count, state)));
         }
 
         assertThat(out.toString(UTF_8)).contains("n9 and 990 more").doesNotContain("\033");

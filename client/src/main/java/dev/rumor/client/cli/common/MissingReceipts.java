@@ -1,25 +1,23 @@
-package dev.rumor.client.cli;
+package dev.rumor.client.cli.common;
 
 import dev.rumor.client.Acknowledgement;
 import dev.rumor.client.Wait;
-import dev.rumor.client.cli.common.ExitCode;
-import dev.rumor.client.cli.common.Stdio;
 import dev.rumor.client.text.Quantity;
 import java.util.Set;
 import java.util.TreeSet;
 
 /// The number of records that too few members stored in time, and the members that lack any of these records.
-final class MissingReceipts {
+public final class MissingReceipts {
     private final Wait wait;
     private final Set<String> missing = new TreeSet<>();
     private int active = Wait.MAX_MEMBERS;
     private long records;
 
-    MissingReceipts(Wait wait) {
+    public MissingReceipts(Wait wait) {
         this.wait = wait;
     }
 
-    void add(Acknowledgement acknowledgement) {
+    public void add(Acknowledgement acknowledgement) {
         if (!acknowledgement.reached()) {
             records += acknowledgement.count();
             acknowledgement.receipts().ifPresent(receipts -> active = receipts.active());
@@ -30,7 +28,7 @@ final class MissingReceipts {
     /// Reports the members that have not stored a record in time.
     ///
     /// @return the exit code
-    static int report(Acknowledgement result, Wait wait, Stdio stdio) {
+    public static int report(Acknowledgement result, Wait wait, Stdio stdio) {
         MissingReceipts missing = new MissingReceipts(wait);
         missing.add(result);
         if (missing.isEmpty()) {
@@ -40,11 +38,11 @@ final class MissingReceipts {
         return ExitCode.TIMED_OUT.number();
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return records == 0;
     }
 
-    String message() {
+    public String message() {
         return (records == 1 ? "" : Quantity.records(records) + " ") + "not stored by " + quorum() + " within "
                 + Quantity.format(wait.within()) + reason();
     }

@@ -1,7 +1,6 @@
-package dev.rumor.client.cli;
+package dev.rumor.client.cli.common;
 
 import dev.rumor.client.Wait;
-import dev.rumor.client.cli.common.CommandBuilder;
 import dev.rumor.client.text.Quantity;
 import java.time.Duration;
 import picocli.CommandLine.Model.CommandSpec;
@@ -9,14 +8,14 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 
 /// The options of commands that can wait until other members have stored a record.
-final class WaitOptions {
+public final class WaitOptions {
 
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(5);
 
     private String quorum;
     private Duration within;
 
-    CommandBuilder addTo(CommandBuilder command) {
+    public CommandBuilder addTo(CommandBuilder command) {
         return command.option(
                         OptionSpec.builder("--wait")
                                 .paramLabel("MEMBERS")
@@ -34,7 +33,7 @@ final class WaitOptions {
                         value -> within = value);
     }
 
-    Wait toWait(CommandSpec spec) {
+    public Wait toWait(CommandSpec spec) {
         Wait wait;
         try {
             wait = Wait.parse(quorum, within == null ? DEFAULT_TIMEOUT : within);

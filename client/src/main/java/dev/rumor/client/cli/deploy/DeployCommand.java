@@ -1,0 +1,146 @@
+package dev.rumor.client.cli.deploy;
+
+import static dev.rumor.client.cli.common.CommandBuilder.named;
+
+import dev.rumor.client.DeployPlan;
+import dev.rumor.client.DeployResult;
+import dev.rumor.client.KeyAttributes;
+import dev.rumor.client.KeyChange;
+import dev.rumor.client.RumorClient;
+import dev.rumor.client.RumorException;
+import dev.rumor.client.Status;
+import dev.rumor.client.cli.common.CommandBuilder;
+import dev.rumor.client.cli.common.Stdio;
+import dev.rumor.client.cli.formats.ImportSource;
+import dev.rumor.client.cli.formats.InputKey;
+import dev.rumor.client.text.Quantity;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+
+@NullMarked
+public final class DeployCommand extends RolloutCommand {
+
+    private static final String[] DESCRIPTION = {
+        "Roll out a directory or a file, tested on the hosts that use it.",
+        "",
+        "  rumor deploy config/ --prefix web/ --prune",
+        "",
+        "Takes the inputs of 'rumor import'. The command validates the values, prints the differences and the chosen "
+                + "hosts, and rolls out the changed keys in stages. If a health check or the command of a watcher "
+                + "fails, all hosts return to the stable values.",
+        "",
+        "Exits with code 0 if nothing has changed, or if the values have become stable and each changed key that has "
+                + "users was tested. The deployment continues after Ctrl-C. With --json, the first line is the plan, "
+                + "and each further line is the newest state of the rollout.",
+        ""
+    };
+
+    private final ImportSource source = new ImportSource();
+    private final StageOptions stages = new StageOptions();
+    private final OptionSpec approvals = CommandBuilder.repeatable(
+            "--approve-after", "STAGE", "Wait for 'rumor rollout approve' after this stage. The first stage is 1.");
+    private Duration deadline = Duration.ZERO;
+    private boolean dryRun;
+    private boolean prune;
+    private boolean force;
+    private boolean allowsUntested;
+
+    public DeployCommand(Stdio stdio) {
+        super(stdio);
+    }
+
+    @Override
+    CommandBuilder define() {
+        CommandBuilder command = source.addTo(new CommandBuilder("deploy", this, DESCRIPTION))
+                .flag("--dry-run", "Validate, print the plan, and write nothing.", on -> dryRun = on)
+                .flag("--prune", ImportSource.PRUNE_HELP, on -> prune = on)
+                .flag("--force", "Prune even more than half of the keys.", on -> force = on);
+        return stages.addTo(command)
+                .option(approvals)
+                .option(
+                        named("--deadline", "DURATION", "Abort after this time. Default: 30m plus the soak times."),
+                        Quantity::parseTtl,
+                        time -> deadline = time)
+                .flag(
+                        "--allow-untested",
+                        "Also change keys whose users cannot test them. Needs the right set.",
+                        on -> allowsUntested = on);
+    }
+
+    @Override
+    void run() {
+        source.checkPruning(prune, force, spec);
+        DeployResult result;
+        try {
+            result = send(emptyPlan(), source.read(stdio));
+        } catch (OutOfMemoryError e) {
+            throw ImportSource.tooLarge();
+        }
+        RolloutPrinter.print(stdio, out -> new DeployPrinter(out, json).print(result));
+        result.rollout().ifPresent(report -> {
+            stages.warnOfUnselectedHosts(stdio);
+            if (!dryRun) {
+                follow(report, true);
+            }
+        });
+    }
+
+    private DeployPlan emptyPlan() {
+        List<Integer> numbers = CommandBuilder.values(approvals).stream()
+                .flatMap(text -> Stream.of(text.split(",", -1)))
+                .map(this::stageNumber)
+                .distinct()
+                .sorted()
+                .toList();
+        DeployPlan plan = DeployPlan.of(stages.plan(List.of()))
+                .services(stages.services())
+                .deadline(deadline)
+                .allowUntested(allowsUntested)
+                .approveAfter(numbers);
+        return prune ? plan.prune(source.prefix(), force) : plan;
+    }
+
+    private int stageNumber(String text) {
+        int number = text.strip().matches("[0-9]{1,6}") ? Integer.parseInt(text.strip()) : 0;
+        if (number < 1 || number > stages.count()) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--approve-after must be the number of a stage, from 1 to " + stages.count() + ", not '" + text
+                            + "'");
+        }
+        return number;
+    }
+
+    private DeployResult send(DeployPlan emptyPlan, List<InputKey> input) {
+        if (input.isEmpty()) {
+            // A failed checkout must neither pass as "no change" nor prune all keys.
+            throw RumorException.failed("the input has no keys, so nothing was deployed: check the path");
+        }
+        try (RumorClient client = node.connect()) {
+            DeployPlan plan = withKeys(emptyPlan, input, client.status().limits());
+            return dryRun ? client.planDeployment(plan) : start(() -> client.deploy(plan));
+        }
+    }
+
+    /// As in an import, the last value of a repeated key counts.
+    private static DeployPlan withKeys(DeployPlan plan, List<InputKey> input, Status.Limits limits) {
+        Map<String, KeyChange> changes = new TreeMap<>();
+        Map<String, KeyAttributes> attributes = new HashMap<>();
+        for (InputKey each : input) {
+            each.check(limits.maxPayload());
+            if (each.change().whileUp() || !each.change().ttl().isZero()) {
+                throw each.invalid("has a lifetime, which a deployment cannot set: remove it from the input");
+            }
+            changes.put(each.key(), each.change());
+            attributes.put(each.key(), each.attributes());
+        }
+        return plan.changes(List.copyOf(changes.values())).attributes(attributes);
+    }
+}

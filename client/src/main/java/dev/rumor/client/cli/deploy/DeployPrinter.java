@@ -1,0 +1,70 @@
+package dev.rumor.client.cli.deploy;
+
+import dev.rumor.client.DeployResult;
+import dev.rumor.client.RolloutReport;
+import dev.rumor.client.RolloutStatus;
+import dev.rumor.client.cli.common.Output;
+import dev.rumor.client.cli.formats.InputKey;
+import dev.rumor.client.cli.formats.KeyDiff;
+import dev.rumor.client.text.JsonObject;
+import dev.rumor.client.text.Quantity;
+import dev.rumor.client.text.RolloutJson;
+import dev.rumor.client.text.TerminalText;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/// Prints the plan of a deployment: the differences, the chosen hosts, and the keys that no host will test.
+@NullMarked
+record DeployPrinter(Output out, boolean json) {
+
+    void print(DeployResult result) {
+        if (json) {
+            JsonObject object = RolloutJson.result(result);
+            // Scripts find the result in the last line, also if no rollout follows.
+            out.println(result.rollout().isEmpty() ? object.put("succeeded", true) : object);
+        } else if (result.rollout().isEmpty()) {
+            line("no changes: " + InputKey.count(result.unchanged()) + " unchanged");
+        } else {
+            printChanges(result);
+            printHosts(result.rollout().get());
+            printKeysWithoutUsers(result.rollout().get());
+        }
+    }
+
+    private void printChanges(DeployResult result) {
+        KeyDiff diff = new KeyDiff(out, false);
+        result.changes()
+                .forEach(change ->
+                        diff.print(change, result.previous(change.key()).orElse(null)));
+        long deleted = result.changes().stream()
+                .filter(change -> change.value() == null)
+                .count();
+        line((result.isDryRun() ? "would deploy " : "deploying ")
+                + InputKey.count(result.changes().size())
+                + (deleted == 0 ? "" : " (" + Quantity.number(deleted) + " to delete)")
+                + (result.unchanged() == 0 ? "" : ", " + Quantity.number(result.unchanged()) + " unchanged"));
+    }
+
+    private void printHosts(RolloutReport report) {
+        RolloutStatus status = report.status();
+        List<Integer> approvals =
+                report.deployment().map(RolloutReport.Deployment::approvals).orElse(List.of());
+        for (int stage = 0; stage < status.stages().size() && !status.hosts().isEmpty(); stage++) {
+            line("  stage " + RolloutText.stage(status, stage) + ": "
+                    + RolloutText.names(RolloutText.hostsOf(report, stage))
+                    + (approvals.contains(stage + 1) ? "; then an approval" : ""));
+        }
+        RolloutText.unawaitedHosts(report).forEach(text -> line("  " + text));
+    }
+
+    /// Lists each key, because a misspelled name of a file appears only here.
+    private void printKeysWithoutUsers(RolloutReport report) {
+        for (RolloutReport.Coverage each : List.of(RolloutReport.Coverage.UNUSED, RolloutReport.Coverage.UNKNOWN)) {
+            report.keys(each).forEach(key -> line("  " + RolloutText.coverage(each) + ": " + key));
+        }
+    }
+
+    private void line(String text) {
+        out.println(TerminalText.escape(text));
+    }
+}

@@ -1,0 +1,88 @@
+package dev.rumor.client.cli.deploy;
+
+import dev.rumor.client.KeyUsage;
+import dev.rumor.client.RolloutReport;
+import dev.rumor.client.RolloutStatus;
+import dev.rumor.client.RumorClient;
+import dev.rumor.client.RumorException;
+import dev.rumor.client.cli.common.NodeOptions;
+import dev.rumor.client.cli.common.Stdio;
+import dev.rumor.client.cli.formats.InputKey;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/// Explains the end of a rollout on standard error.
+@NullMarked
+record RolloutOutcome(NodeOptions node, Stdio stdio) {
+
+    /// The hosts of a stage usually fail for the same reason.
+    private static final int MAX_EXPLAINED_HOSTS = 3;
+
+    /// A little more than a node waits for silent members.
+    private static final Duration USAGE_TIME = Duration.ofSeconds(7);
+
+    /// @throws RumorException unless the rollout has succeeded
+    void report(RolloutReport end) {
+        if (end.hasSucceeded()) {
+            warn(
+                    "no gate has passed after a program read the new value of ",
+                    end.keys(RolloutReport.Coverage.UNTESTED));
+            if (end.deployment().isEmpty()) {
+                warn("no program has read ", end.keys(RolloutReport.Coverage.UNUSED));
+                warn("no program is known to have read ", end.keys(RolloutReport.Coverage.UNKNOWN));
+            }
+            return;
+        }
+        if (end.status().state() == RolloutStatus.State.COMPLETED) {
+            throw RumorException.failed(
+                    "rollout " + end.id() + " completed without a test of " + InputKey.count(end.untestedKeys()) + " ("
+                            + RolloutText.list(end.keys(RolloutReport.Coverage.UNTESTED)) + "); 'rumor rollout undo "
+                            + end.id() + "' reverts it");
+        }
+        // A daemon of release 0.3 reports no coverage, and knows no users.
+        if (end.status().state() == RolloutStatus.State.FAILED
+                && !end.coverage().isEmpty()) {
+            explainFailure(end);
+        }
+        throw RumorException.failed(RolloutText.result(end));
+    }
+
+    private void warn(String problem, List<String> keys) {
+        if (!keys.isEmpty()) {
+            stdio.printError("warning: " + problem + RolloutText.list(keys));
+        }
+    }
+
+    private void explainFailure(RolloutReport end) {
+        String keys = InputKey.commonPrefix(end.coverage().keySet());
+        boolean isPrefix = end.coverage().size() > 1;
+        if (end.deployment().isPresent()) {
+            try (BackgroundCall<KeyUsage> call = new BackgroundCall<>(() -> ask(keys, isPrefix))) {
+                call.await(USAGE_TIME).ifPresent(usage -> printCommands(end.status(), usage));
+            } catch (RumorException e) {
+                stdio.printError("cannot ask for the output of failed commands: " + e.getMessage());
+            }
+        }
+        stdio.printError("'rumor usage " + (isPrefix ? "--prefix " : "") + (keys.isEmpty() ? "\"\"" : keys)
+                + "' shows the clients and the output of failed commands");
+    }
+
+    private KeyUsage ask(String keys, boolean isPrefix) {
+        try (RumorClient client = node.connect()) {
+            return client.usage(keys, isPrefix);
+        }
+    }
+
+    private void printCommands(RolloutStatus status, KeyUsage usage) {
+        List<String> failed = status.hosts().stream()
+                .filter(host -> host.state() == RolloutStatus.HostState.FAILED)
+                .map(RolloutStatus.Host::name)
+                .limit(MAX_EXPLAINED_HOSTS)
+                .toList();
+        usage.hosts().stream()
+                .filter(host -> failed.contains(host.name()))
+                .flatMap(host -> UsagePrinter.failures(host).stream())
+                .forEach(stdio::printError);
+    }
+}

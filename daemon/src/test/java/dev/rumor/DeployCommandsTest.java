@@ -1,0 +1,284 @@
+package dev.rumor;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.rumor.client.Address;
+import dev.rumor.client.ClientIdentity;
+import dev.rumor.client.ConnectOptions;
+import dev.rumor.client.RumorClient;
+import dev.rumor.client.cli.common.Stdio;
+import dev.rumor.node.Rumor;
+import dev.rumor.node.TestNodes;
+import dev.rumor.node.TestTimeout;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Runs `deploy`, `usage` and `schema` against real nodes. Each test has a prefix of its own.
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class DeployCommandsTest {
+
+    private final TestNodes nodes = new TestNodes();
+    private ExecutorService background;
+    private Rumor first;
+    private String address;
+
+    @TempDir
+    private Path directory;
+
+    /// A command in the background, with its standard output and standard error.
+    private record Running(ByteArrayOutputStream output, Future<Integer> code) {
+
+        String awaitText(String text) {
+            return await(text).until(() -> output.toString(UTF_8), all -> all.contains(text));
+        }
+
+        String id() {
+            return awaitText(", soak time").replaceFirst("(?s).*\nrollout (\\S+) of .*", "$1");
+        }
+
+        String end(int expectedCode) throws Exception {
+            assertThat(code.get()).as(output.toString(UTF_8)).isEqualTo(expectedCode);
+            return output.toString(UTF_8);
+        }
+    }
+
+    @BeforeAll
+    void startNode() throws IOException {
+        first = nodes.start("n1").ready().join();
+    }
+
+    @BeforeEach
+    void selectNode() {
+        address = TestNodes.address(first);
+        background = Executors.newCachedThreadPool();
+    }
+
+    @AfterEach
+    void stopCommands() {
+        background.shutdownNow();
+        background.close();
+    }
+
+    @AfterAll
+    void stopNodes() {
+        nodes.close();
+    }
+
+    private Running start(boolean isTerminal, String command, String... more) {
+        ByteArrayOutputStream text = new ByteArrayOutputStream();
+        Stream<String> words = Stream.of((command + " --timeout 2m --node " + address).split(" "))
+                .map(word -> word.replace("DIR", directory.toString()));
+        String[] arguments = Stream.concat(words, Stream.of(more)).toArray(String[]::new);
+        Stdio stdio = new Stdio(InputStream.nullInputStream(), text, text, stream -> isTerminal && stream == 1);
+        return new Running(
+                text, background.submit(() -> Main.commandLine(stdio, Map.of()).execute(arguments)));
+    }
+
+    private Running start(String command, String... more) {
+        return start(false, command, more);
+    }
+
+    private String run(int expectedCode, String command) throws Exception {
+        return start(command).end(expectedCode);
+    }
+
+    private void write(String name, String content) throws IOException {
+        Files.createDirectories(directory.resolve(name).getParent());
+        Files.writeString(directory.resolve(name), content);
+    }
+
+    /// Starts a watcher whose command fails if the key `k` has the value `bad`.
+    private void watch(String prefix) throws Exception {
+        run(0, "set " + prefix + "k old");
+        String command =
+                "! grep -q bad '" + directory + "/.files/k' || { printf 'line 1\\n\\033[2Jline 2\\n'; exit 1; }";
+        start("watch " + prefix + " --write DIR/.files", "--exec", command);
+        await().until(() -> run(0, "usage " + prefix).contains("applied"));
+    }
+
+    @Test
+    void onlyTheDifferencesOfAGitDirectoryAreDeployedAndCanBeUndone() throws Exception {
+        for (String name : List.of("same", "edited", "gone", ".git/config")) {
+            write(name, "1");
+        }
+        run(0, "import DIR --prefix git/");
+        Files.move(directory.resolve("gone"), directory.resolve("new"));
+        write("edited", "2\033[2J");
+        String deploy = "deploy DIR --prefix git/ --prune";
+
+        assertThat(run(0, deploy + " --dry-run")).isEqualTo("""
+            - git/edited  1
+            + git/edited  2\\u001b[2J
+            - git/gone  1
+            + git/new  1
+            would deploy 3 keys (1 to delete), 1 unchanged
+              nobody uses: git/edited
+              nobody uses: git/gone
+              nobody uses: git/new
+            """);
+        run(5, "get git/new --stable");
+
+        Running deployment = start(deploy + " --message release-7");
+        assertThat(deployment.end(0)).contains("completed");
+        assertThat(run(0, deploy)).isEqualTo("no changes: 3 keys unchanged\n");
+        assertThat(run(0, deploy + " --json")).contains("\"changed\":0", "\"succeeded\":true");
+        assertThat(run(0, "history git/edited")).contains("release-7");
+        assertThat(run(0, "history git/same")).doesNotContain("release-7");
+
+        assertThat(run(0, "rollout undo " + deployment.id())).contains("undone");
+        write(".export", run(0, "export git/"));
+        assertThat(directory.resolve(".export")).content().contains("git/gone").doesNotContain("git/new");
+        assertThat(run(0, "import DIR/.export")).contains("3 unchanged");
+    }
+
+    @Test
+    void anEmptyOrWrongDirectoryPrunesNothing() throws Exception {
+        run(0, "set prune/a 1");
+        write(".git/config", "");
+        assertThat(run(1, "deploy DIR --prefix prune/ --prune --force")).contains("has no keys");
+        write("other", "1");
+        assertThat(run(1, "deploy DIR --prefix prune/ --prune")).contains("more than half", "force");
+        run(0, "get prune/a --stable");
+
+        run(0, "deploy DIR --prefix prune/ --prune --force");
+        run(5, "get prune/a --stable");
+    }
+
+    @Test
+    void aFailedDeploymentShowsTheOutputOfTheCommandAsText() throws Exception {
+        watch("fail/");
+        write("k", "bad");
+
+        assertThat(run(1, "deploy DIR --prefix fail/"))
+                .contains("n1 failed", "  | line 1\n", "line 2", "rumor usage fail/k")
+                .doesNotContain("\033");
+        assertThat(run(0, "usage fail/k")).contains("  | line 1\n").doesNotContain("\033");
+        assertThat(run(0, "get fail/k --stable")).isEqualTo("old");
+    }
+
+    @Test
+    void aStageWaitsForAnApproval() throws Exception {
+        watch("approve/");
+        write("k", "new");
+        Running deploy = start("deploy DIR --prefix approve/ --soak 1ms --approve-after 1");
+        deploy.awaitText("'rumor rollout approve " + deploy.id());
+
+        assertThat(run(0, "rollout status")).contains("waiting for", "deadline").containsPattern("\ntested +approve/k");
+        assertThat(run(0, "get approve/k --stable")).isEqualTo("old");
+        run(0, "rollout approve " + deploy.id());
+
+        assertThat(deploy.end(0)).contains("n1; then an approval", "n1 healthy", "completed");
+        assertThat(run(0, "get approve/k --stable")).isEqualTo("new");
+    }
+
+    @Test
+    void aKeyWithUsersNeedsATest() throws Exception {
+        run(5, "get strict/k");
+        write("k", "1");
+
+        assertThat(run(1, "deploy DIR --prefix strict/ --soak 1ms")).contains("strict/k", "--allow-untested");
+        assertThat(run(0, "deploy DIR --prefix strict/ --soak 1ms --allow-untested"))
+                .contains("warning: no gate has passed");
+    }
+
+    @Test
+    void neitherTheDeadlineNorAPromotionWithoutATestIsASuccess() throws Exception {
+        address = TestNodes.address(nodes.start("checked").ready().join());
+        run(0, "service add web --port 80 --check-ttl 1h");
+        run(0, "service report web");
+        write("k", "1");
+        String deploy = "deploy DIR --prefix late/ --service web --soak 1ms";
+
+        assertThat(run(1, deploy + " --deadline 500ms")).contains("deadline");
+        await().until(() -> run(0, "rollout status").contains("aborted"));
+        run(5, "get late/k --stable");
+
+        Running promoted = start(deploy);
+        promoted.awaitText("  waiting for ");
+        run(0, "rollout promote " + promoted.id());
+        assertThat(promoted.end(1)).contains("completed without a test of 1 key (late/k)");
+        assertThat(run(1, "rollout start late/k 2 --service typo")).contains("typo");
+    }
+
+    @Test
+    void onlyProgramsCountAsUsers() throws Exception {
+        run(0, "set use/k 1");
+        start(true, "watch use/").awaitText("use/k");
+        start(true, "get use/k").end(0);
+        start(true, "list use/").end(0);
+        for (String command : List.of("export use/", "history use/k", "get use/k --stable", "get use/k --history")) {
+            run(0, command);
+        }
+        assertThat(run(0, "usage use/")).isEqualTo("no client uses use/*\n");
+        assertThat(run(0, "rollout start use/k 2 --soak 1ms")).contains("warning: no program has read use/k");
+
+        run(0, "get use/k");
+        try (RumorClient client = RumorClient.connect(
+                Address.parse(address), ConnectOptions.of(TestTimeout.LIMIT), ClientIdentity.named("shop\033[2J"))) {
+            client.get("use/k");
+        }
+        assertThat(run(0, "usage --prefix us"))
+                .contains("rumor get", "shop", "current")
+                .doesNotContain("\033");
+        assertThat(run(0, "usage use/k --json")).contains("\"complete\":true", "rumor get");
+    }
+
+    @Test
+    void aRuleRefusesValuesButNotARestore() throws Exception {
+        run(0, "set rule/k 99");
+        run(0, "backup DIR/.backup");
+        write(".schema", "\uFEFF{\r\n\"maximum\": 10}\r\n");
+        assertThat(run(0, "schema set rule/ --json-schema DIR/.schema")).contains("1 invalid", "  rule/k: ");
+        assertThat(run(0, "schema list")).containsPattern("rule/ +json-schema");
+        assertThat(run(0, "schema list --json")).contains("maximum");
+
+        write("k", "11");
+        assertThat(run(1, "deploy DIR --prefix rule/ --dry-run")).contains("rule/k", "10");
+        run(0, "set rule/k 1");
+        run(0, "restore DIR/.backup --prefix rule/ --yes");
+        assertThat(run(0, "get rule/k --stable")).isEqualTo("99");
+
+        run(0, "schema delete rule/");
+        run(0, "deploy DIR --prefix rule/");
+        write("app.json", "{\n,}");
+        assertThat(run(1, "deploy DIR --prefix rule/")).contains("rule/app.json", "line 2");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            2 | deploy DIR --prune                         | needs a --prefix
+            2 | deploy DIR --prefix app                    | as in app/
+            2 | deploy DIR --approve-after 0               | from 1 to 3
+            2 | deploy DIR --approve-after 1,all           | not 'all'
+            1 | deploy DIR/missing                         | cannot read
+            1 | deploy --prefix app/                       | has no keys
+            2 | usage                                      | either KEY or --prefix
+            2 | schema set k                               | either --format or --json-schema
+            2 | schema set k --format xml                  | json, yaml, toml, number
+            5 | schema delete k                            | no rule has the pattern k
+            1 | rollout undo unknown                       | rumor rollout list
+            """)
+    void theCommandsExplainTheirInput(int code, String command, String text) throws Exception {
+        assertThat(run(code, command)).contains(text);
+    }
+}
