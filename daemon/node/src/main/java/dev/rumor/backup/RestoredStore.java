@@ -16,6 +16,7 @@ import dev.rumor.state.entry.OriginProgress;
 import dev.rumor.state.entry.RolloutKeys;
 import dev.rumor.state.entry.StateRecord;
 import dev.rumor.state.entry.StateRecordId;
+import dev.rumor.state.entry.SystemKeys;
 import dev.rumor.state.entry.WriteVersion;
 import dev.rumor.state.entry.Writes;
 import dev.rumor.state.history.HistoryBatch;
@@ -114,6 +115,9 @@ final class RestoredStore implements BackupFile.Visitor {
 
     private void add(KeyEntry entry) {
         needed = needed.max(Format.neededFor(entry.key(), entry.attributes()).clusterVersion);
+        if (SystemKeys.isRule(entry.key())) {
+            needed = needed.max(ClusterVersion.V0_4);
+        }
         entries.add(entry);
     }
 

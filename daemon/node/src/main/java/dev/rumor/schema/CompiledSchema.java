@@ -36,6 +36,9 @@ final class CompiledSchema {
 
     private final Schema schema;
 
+    /// The library would log an exception of [#compileRegex] as an error of the node.
+    private String regexProblem = "";
+
     /// @param text JSON or YAML
     CompiledSchema(String text) {
         JsonNode document = parse(text);
@@ -48,7 +51,10 @@ final class CompiledSchema {
             schema = registry().getSchema(document);
             schema.initializeValidators();
         } catch (SchemaException e) {
-            throw explain(e);
+            throw SchemaRun.explain(e);
+        }
+        if (!regexProblem.isEmpty()) {
+            throw new InvalidValueException(regexProblem);
         }
         SchemaRun.findProblem(schema, JsonNodeFactory.instance.objectNode()); // throws for a circle of references
     }
@@ -80,12 +86,12 @@ final class CompiledSchema {
         return SchemaRun.normalise(document);
     }
 
-    private static SchemaRegistry registry() {
+    private SchemaRegistry registry() {
         SchemaRegistryConfig config = SchemaRegistryConfig.builder()
                 .pathType(PathType.JSON_POINTER)
                 .locale(Locale.ROOT)
                 .preloadSchema(false)
-                .regularExpressionFactory(CompiledSchema::compileRegex)
+                .regularExpressionFactory(this::compileRegex)
                 .build();
         return SchemaRegistry.withDefaultDialect(
                 DRAFT,
@@ -101,21 +107,29 @@ final class CompiledSchema {
         return true;
     }
 
-    private static RegularExpression compileRegex(String regex) {
+    private RegularExpression compileRegex(String regex) {
         CpuBudget.check();
         String translated = ESCAPE.matcher(RegularExpressions.replaceLongformCharacterProperties(regex))
                 .replaceAll(escape -> escape.group(1) == null ? "$0" : "\\\\x{$1}");
-        Predicate<CharSequence> compiled = REGEX_LIMITS.compile(
-                translated,
-                problem -> new SchemaException(
-                        "the pattern '" + regex + "' " + problem + " (RE2 has no lookaround and no backreferences)"));
-        return text -> compiled.test(new CpuBudget.MeteredText(text));
+        try {
+            Predicate<CharSequence> compiled = REGEX_LIMITS.compile(translated, InvalidValueException::new);
+            return text -> matches(compiled, text);
+        } catch (InvalidValueException e) {
+            String problem =
+                    "the pattern '" + regex + "' " + e.problem() + " (RE2 has no lookaround and no backreferences)";
+            regexProblem = problem;
+            return text -> {
+                throw new SchemaException(problem);
+            };
+        }
     }
 
-    private static InvalidValueException explain(Throwable failure) {
-        Throwable cause = failure.getCause();
-        return cause != null
-                ? explain(cause)
-                : new InvalidValueException(String.valueOf(failure.getMessage()).replaceFirst("^: ", ""));
+    /// The library logs each exception but its own, with names from the value.
+    private static boolean matches(Predicate<CharSequence> regex, String text) {
+        try {
+            return regex.test(new CpuBudget.MeteredText(text));
+        } catch (InvalidValueException e) {
+            throw new SchemaException(e);
+        }
     }
 }

@@ -4,6 +4,7 @@ import com.networknt.schema.Error;
 import com.networknt.schema.ExecutionConfig;
 import com.networknt.schema.ExecutionContext;
 import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaException;
 import com.networknt.schema.ValidationLimitExceededException;
 import com.networknt.schema.path.NodePath;
 import com.networknt.schema.path.PathType;
@@ -42,12 +43,21 @@ final class SchemaRun extends ExecutionContext {
         SchemaRun run = new SchemaRun();
         try {
             schema.validate(run, normalise(document));
+        } catch (SchemaException e) {
+            throw explain(e);
         } catch (ValidationLimitExceededException e) {
             String unit = e.getLimit() == CONFIG.getMaxEvaluationDepth() ? " nested schemas" : " steps";
             throw new InvalidValueException(
                     "the validation exceeds its limit of " + e.getLimit() + unit + "; check the $ref of the schema");
         }
         return run.getErrors().isEmpty() ? Optional.empty() : Optional.of(run.firstErrors());
+    }
+
+    static InvalidValueException explain(Throwable failure) {
+        Throwable cause = failure.getCause();
+        return cause != null
+                ? explain(cause)
+                : new InvalidValueException(String.valueOf(failure.getMessage()).replaceFirst("^: ", ""));
     }
 
     private String firstErrors() {

@@ -13,6 +13,7 @@ import dev.rumor.host.KeyMapper;
 import dev.rumor.host.records.RequestHandler;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
+import dev.rumor.protocol.version.ClusterVersion;
 import dev.rumor.state.Replica;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.entry.Limits;
@@ -89,7 +90,7 @@ final class KeyWriter {
                     ErrorCode.NOT_READY, "the disk of this node hangs: it does not finish saving the keys"));
             return () -> {};
         }
-        return append(replica.prepare(drafts, by.attributes()), by, wait, callback);
+        return append(replica.prepare(drafts, by.attributes()), ClusterVersion.V0_2, by, wait, callback);
     }
 
     /// Appends a record of the replica, for which no client waits.
@@ -99,16 +100,22 @@ final class KeyWriter {
 
     /// The callback succeeds when the map has applied the record.
     void append(Preparation prepared, Callback<Acknowledgement> callback) {
-        append(prepared, Authorship.NONE, Wait.local(), callback);
+        append(prepared, ClusterVersion.V0_2, callback);
+    }
+
+    /// @param needed the node raises the cluster version to this one, or refuses the record
+    void append(Preparation prepared, ClusterVersion needed, Callback<Acknowledgement> callback) {
+        append(prepared, needed, Authorship.NONE, Wait.local(), callback);
     }
 
     /// The event loop passes the records to the node in the order in which they were prepared, and not while the node
     /// handles an event.
-    private Runnable append(Preparation prepared, Authorship by, Wait wait, Callback<Acknowledgement> callback) {
+    private Runnable append(
+            Preparation prepared, ClusterVersion needed, Authorship by, Wait wait, Callback<Acknowledgement> callback) {
         CompletableFuture<Runnable> cancel = new CompletableFuture<>();
         switch (prepared) {
             case Preparation.Ready(StateRecord record) ->
-                loop.execute(() -> cancel.complete(broadcast(record, by, wait, callback)));
+                loop.execute(() -> cancel.complete(broadcast(record, encode(record, needed, by), wait, callback)));
             case Preparation.ConditionFailed failed -> callback.failed(KeyMapper.failure(failed));
             case Preparation.Rejected rejected -> callback.failed(KeyMapper.failure(rejected));
         }
@@ -116,8 +123,7 @@ final class KeyWriter {
     }
 
     /// @return a task that stops waiting for other members
-    private Runnable broadcast(StateRecord record, Authorship by, Wait wait, Callback<Acknowledgement> callback) {
-        Run.Draft draft = encode(record, by).withFreesSpace(replica.freesSpace(record));
+    private Runnable broadcast(StateRecord record, Run.Draft draft, Wait wait, Callback<Acknowledgement> callback) {
         Callback<Acknowledgement> stored =
                 Callback.of(result -> succeedWhenApplied(record, result, callback), failure -> {
                     // A record that waits for the disk still counts for the conditions of later writes.
@@ -144,8 +150,10 @@ final class KeyWriter {
     }
 
     /// The author and the message do not count towards the size limit.
-    private Run.Draft encode(StateRecord record, Authorship by) {
-        Run.Draft draft = RecordCodec.draft(record, by.label());
+    private Run.Draft encode(StateRecord record, ClusterVersion needed, Authorship by) {
+        Run.Draft plain = RecordCodec.draft(record, by.label());
+        Run.Draft draft = new Run.Draft(
+                plain.records(), plain.clusterVersion().max(needed), replica.freesSpace(record), plain.isInternal());
         long added = by.encodedBytes();
         return added == 0 ? draft : RecordCodec.allowing(limits.maxValueBytes() + added, draft);
     }
