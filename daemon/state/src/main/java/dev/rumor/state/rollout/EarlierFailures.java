@@ -4,6 +4,7 @@ import dev.rumor.state.rollout.RolloutDefinition.Item;
 import dev.rumor.state.rollout.RolloutDefinition.Target;
 import dev.rumor.state.rollout.RolloutProgress.HostPhase;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -73,7 +74,7 @@ final class EarlierFailures {
     }
 
     List<String> gates(String member) {
-        return List.copyOf(gates.getOrDefault(member, Set.of()));
+        return List.copyOf(gates.getOrDefault(member, Collections.emptySet()));
     }
 
     /// Whether one of the new values was part of a failure on this member.

@@ -8,6 +8,7 @@ import dev.rumor.state.rollout.RolloutProgress.HostProgress;
 import dev.rumor.state.rollout.RolloutProgress.Phase;
 import dev.rumor.state.rollout.RolloutProgress.Role;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -56,7 +57,7 @@ public record RolloutEnd(
     }
 
     public static RolloutEnd of(String reason, List<HostProgress> hosts) {
-        return of(reason, hosts, new BitSet(), Map.of());
+        return of(reason, hosts, new BitSet(), Collections.emptyMap());
     }
 
     static RolloutEnd of(String reason, List<HostProgress> hosts, BitSet tested, Map<String, List<String>> gates) {

@@ -18,8 +18,8 @@ import dev.rumor.state.rollout.RolloutProgress.Coverage;
 import dev.rumor.state.rollout.RolloutRequest.Deployment;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
@@ -56,7 +56,7 @@ final class RolloutPlanner {
         // A member of release 0.3 would ignore the roles.
         boolean hasRoles =
                 status.members().size() == 1 || !status.clusterVersion().isBefore(ClusterVersion.V0_4);
-        this.request = whole.only(kept, hasRoles ? whole.uses() : Map.of());
+        this.request = whole.only(kept, hasRoles ? whole.uses() : Collections.emptyMap());
         this.items = kept.stream().map(all::get).toList();
         this.failures = new EarlierFailures(items, ended);
         this.users = new RolloutUsers(request, status, host, failures);
@@ -75,6 +75,7 @@ final class RolloutPlanner {
 
     RolloutDefinition plan() {
         checkMembers();
+        stages.checkOrder();
         Deployment deployment = request.deployment();
         RolloutDefinition definition = new RolloutDefinition(
                 status.origin().name(),

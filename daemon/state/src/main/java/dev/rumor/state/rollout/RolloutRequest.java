@@ -4,6 +4,7 @@ import dev.rumor.state.entry.Attributes;
 import dev.rumor.state.entry.Draft;
 import dev.rumor.state.usage.Use;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -36,7 +37,7 @@ public record RolloutRequest(
     /// A request without knowledge of the users, in which all members count.
     public RolloutRequest(
             List<Draft> changes, List<String> stages, Duration soak, int tolerated, Attributes attributes) {
-        this(changes, stages, soak, tolerated, attributes, Map.of(), List.of(), null);
+        this(changes, stages, soak, tolerated, attributes, Collections.emptyMap(), List.of(), null);
     }
 
     /// The request for the changes with these indexes.

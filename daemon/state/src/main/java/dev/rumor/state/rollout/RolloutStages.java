@@ -47,7 +47,6 @@ final class RolloutStages {
             } else {
                 addCount(stage, failed);
             }
-            requested.subList(0, indexes.size()).forEach(earlier -> requireOrder(earlier, stage));
             indexes.add(stages.size() - 1);
         }
         insertUnlessEqual(canaries(), List.of()); // the final write reaches all groups
@@ -153,6 +152,14 @@ final class RolloutStages {
 
     private long upTo(int stage) {
         return selected.values().stream().filter(each -> each.stage() <= stage).count();
+    }
+
+    void checkOrder() {
+        for (int k = 1; k < requested.size(); k++) {
+            for (String earlier : requested.subList(0, k)) {
+                requireOrder(earlier, requested.get(k));
+            }
+        }
     }
 
     /// The order of a count and a percentage depends on the size of the cluster, so both orders are valid.

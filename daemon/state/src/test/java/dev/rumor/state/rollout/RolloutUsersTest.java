@@ -1,0 +1,372 @@
+package dev.rumor.state.rollout;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rumor.protocol.Effect;
+import dev.rumor.protocol.cluster.Removal;
+import dev.rumor.protocol.version.ClusterVersion;
+import dev.rumor.state.entry.Attributes;
+import dev.rumor.state.entry.Draft;
+import dev.rumor.state.entry.KeyEntry;
+import dev.rumor.state.rollout.RolloutCluster.Host;
+import dev.rumor.state.rollout.RolloutHost.Gate;
+import dev.rumor.state.rollout.RolloutHost.Verdict;
+import dev.rumor.state.rollout.RolloutProgress.Coverage;
+import dev.rumor.state.rollout.RolloutProgress.Phase;
+import dev.rumor.state.rollout.RolloutProgress.Role;
+import dev.rumor.state.rollout.RolloutRequest.Deployment;
+import dev.rumor.state.usage.Use;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/// The hosts `b`, `c` and `d` read the key `k`, unless a test changes this. The host `f` starts the rollouts.
+class RolloutUsersTest {
+
+    private static final Deployment STRICT = new Deployment(false, Duration.ZERO, List.of());
+
+    private final RolloutCluster cluster = new RolloutCluster("a", "b", "c", "d", "e", "f");
+    private final Host starter = host("f");
+    private final Host canary = host("b");
+    private final Map<String, List<Use>> uses = new TreeMap<>();
+    private List<String> services = List.of();
+    private Deployment deployment = STRICT;
+    private String stages = "1,10%,all";
+    private int started;
+
+    RolloutUsersTest() {
+        cluster.version = ClusterVersion.V0_4;
+        starter.write(put("k", "old"), put("same", "old"));
+        cluster.hosts.forEach(each -> each.check(Verdict.PASSING));
+        use(Use.NONE, "a", "e", "f");
+        use(Use.POLL, "b", "c", "d");
+        cluster.run(1);
+    }
+
+    private Host host(String name) {
+        return cluster.hosts.get(name.charAt(0) - 'a');
+    }
+
+    private void use(Use use, String... names) {
+        for (String name : names) {
+            uses.put(name, List.of(Use.POLL, use));
+            host(name).isReading = use.compareTo(Use.POLL) >= 0;
+            if (use == Use.COMMAND) {
+                host(name).gates.add(Gate.command("reload", Verdict.PASSING, "", List.of("k")));
+            }
+        }
+    }
+
+    private static Draft put(String key, String value) {
+        return Draft.put(key, value.getBytes(UTF_8));
+    }
+
+    private RolloutRequest request(String value) {
+        return new RolloutRequest(
+                List.of(put("same", "old"), put("k", value)),
+                List.of(stages.split(",")),
+                Duration.ofSeconds(5),
+                0,
+                Attributes.NONE,
+                uses,
+                services,
+                deployment);
+    }
+
+    private void start(String value) {
+        starter.submit(starter.engine().start("r" + ++started, request(value)));
+        cluster.run(1);
+    }
+
+    private RolloutProgress status() {
+        return starter.engine().status("r" + started).orElseThrow();
+    }
+
+    private void assertEnds(Phase phase) {
+        cluster.run(40);
+        assertThat(status().phase()).as(status().toString()).isEqualTo(phase);
+    }
+
+    private List<String> plan() {
+        return starter.engine().preview(request("new")).plan().hosts().stream()
+                .map(each -> each.stage() + " " + each.origin().name() + " " + each.role())
+                .toList();
+    }
+
+    private void assertRefused(String value, String reason) {
+        assertThat(starter.engine().preview(request(value)).refusal())
+                .asString()
+                .contains(reason);
+    }
+
+    private List<String> reachedBy(String value) {
+        return cluster.hosts.stream()
+                .filter(each -> each.seen.contains(value))
+                .map(each -> each.origin.name())
+                .toList();
+    }
+
+    private void crashCanary() {
+        start("bad");
+        canary.check(Verdict.FAILING);
+        use(Use.READ, "b");
+        assertEnds(Phase.FAILED);
+    }
+
+    private void remove(Host member, Removal.Reason reason) {
+        cluster.cut(member);
+        cluster.detect();
+        starter.performed(new Effect.SaveEntry(new Removal(member.origin, reason, 1, 0)));
+    }
+
+    @Test
+    void gated_watchers_come_first_and_unknown_members_last() {
+        use(Use.WATCH, "c", "d");
+        host("c").gates.clear();
+        uses.remove("a");
+        assertThat(plan()).containsExactly("0 d USER", "2 b USER", "2 c USER", "2 a UNKNOWN");
+    }
+
+    @Test
+    void each_group_tests_the_value_before_any_group_gets_more() {
+        use(Use.COMMAND, "a", "e");
+        canary.isReading = false;
+        start("new");
+        cluster.run(60);
+        assertThat(reachedBy("new")).containsExactly("a", "b");
+        assertThat(status().outlook().waitingFor()).startsWith("a read of k on b,");
+        canary.isReading = true;
+        assertEnds(Phase.COMPLETED);
+        assertThat(status().coverage()).containsExactly(Coverage.TESTED);
+    }
+
+    @Test
+    void members_that_read_nothing_neither_fail_nor_pause_a_rollout() {
+        uses.keySet().removeAll(List.of("a", "e"));
+        start("new");
+        cluster.run(7);
+        assertThat(host("a").get("k")).isEqualTo("new");
+        host("a").check(Verdict.FAILING);
+        starter.check(Verdict.FAILING);
+        host("e").crash();
+        assertEnds(Phase.COMPLETED);
+    }
+
+    @Test
+    void absent_members_and_those_in_maintenance_are_listed_but_not_awaited() {
+        uses.remove("a");
+        cluster.cut(host("a"));
+        cluster.detect();
+        canary.isInMaintenance = true;
+        assertThat(plan()).containsExactly("0 c USER", "2 d USER", "2 b MAINTENANCE", "2 a ABSENT");
+        start("new");
+        host("d").isInMaintenance = true;
+        assertEnds(Phase.COMPLETED);
+        assertThat(status().hosts().get(1).role()).isEqualTo(Role.MAINTENANCE);
+    }
+
+    @Test
+    void retries_reach_only_the_member_on_which_the_value_has_failed() {
+        crashCanary();
+        for (String each : List.of("1,all", "2,all", "tag:c,all", "50%,all")) {
+            stages = each;
+            deployment = deployment == null ? STRICT : null;
+            start("bad");
+            assertEnds(Phase.FAILED);
+        }
+        canary.gates.clear();
+        start("bad");
+        assertEnds(Phase.FAILED);
+        assertThat(reachedBy("bad")).containsExactly("b");
+        assertThat(cluster.values("k")).containsOnly("old");
+    }
+
+    @Test
+    void a_failure_is_remembered_after_many_other_rollouts() {
+        crashCanary();
+        for (int k = 0; k < RolloutIndex.MAX_ENDED + 5; k++) {
+            start("other");
+            starter.submit(starter.engine().abort("r" + started, Attributes.NONE));
+        }
+        cluster.run(10);
+        start("bad");
+        assertEnds(Phase.FAILED);
+        assertThat(reachedBy("bad")).containsExactly("b");
+    }
+
+    @Test
+    void a_value_that_stops_its_whole_host_gets_no_second_one() {
+        deployment = new Deployment(false, Duration.ofSeconds(30), List.of());
+        start("bad");
+        remove(canary, Removal.Reason.ABSENT);
+        assertEnds(Phase.ABORTED);
+        assertThat(status().reason()).isEqualTo("the deadline has passed while waiting for a report from b");
+        assertRefused("bad", "have failed on b");
+        start("fix");
+        assertEnds(Phase.COMPLETED);
+    }
+
+    @Test
+    void a_retry_completes_if_the_member_passes_this_time() {
+        crashCanary();
+        start("bad");
+        canary.isReading = true;
+        canary.check(Verdict.PASSING);
+        assertEnds(Phase.COMPLETED);
+    }
+
+    @Test
+    void a_fix_reaches_a_service_that_is_down_with_and_without_its_name() {
+        List.of("a", "d", "e", "f").forEach(each -> host(each).gates.clear());
+        use(Use.NONE, "d");
+        for (List<String> named : List.of(List.of("web"), List.<String>of())) {
+            services = named;
+            List.of("b", "c").forEach(each -> host(each).check(Verdict.FAILING));
+            start("fix " + named);
+            for (int second = 0; second < 20; second++) {
+                Stream.of(canary, host("c"))
+                        .filter(each -> each.get("k").equals("fix " + named))
+                        .forEach(each -> each.check(Verdict.PASSING));
+                cluster.run(1);
+            }
+            assertEnds(Phase.COMPLETED);
+            assertThat(status().coverage()).containsExactly(Coverage.TESTED);
+        }
+    }
+
+    @Test
+    void only_the_checks_of_a_named_service_are_gates() {
+        services = List.of("api");
+        assertRefused("new", "no member runs the service 'api'");
+        host("d").gates.add(Gate.check("check api", Verdict.PASSING, "", "api", Duration.ofSeconds(1)));
+        assertThat(plan()).containsExactly("0 d USER");
+        start("new");
+        host("d").gates.set(0, Gate.check("check web", Verdict.FAILING, "", "web", Duration.ofSeconds(1)));
+        assertEnds(Phase.COMPLETED);
+    }
+
+    @Test
+    void a_slow_check_is_awaited_only_without_another_gate() {
+        canary.gates.set(0, Gate.check("backup", Verdict.UNCHECKED, "", "", Duration.ofDays(1)));
+        use(Use.NONE, "c", "d");
+        start("new");
+        assertEnds(Phase.PAUSED);
+        starter.submit(starter.engine().abort("r1", Attributes.NONE));
+        use(Use.COMMAND, "b");
+        start("new");
+        assertEnds(Phase.COMPLETED);
+    }
+
+    @Test
+    void one_member_replaces_a_canary_that_leaves() {
+        start("new");
+        remove(canary, Removal.Reason.LEFT);
+        cluster.run(4);
+        assertThat(reachedBy("new")).containsExactly("b", "c");
+        assertEnds(Phase.COMPLETED);
+        assertThat(status().hosts().getFirst().role()).isEqualTo(Role.LEFT);
+    }
+
+    @Test
+    void a_deployment_fails_if_the_only_user_leaves_without_a_test() {
+        use(Use.NONE, "c", "d");
+        start("new");
+        remove(canary, Removal.Reason.LEFT);
+        assertEnds(Phase.FAILED);
+        assertThat(status().reason()).isEqualTo("no remaining member can test k");
+    }
+
+    @Test
+    void a_clean_restart_repeats_the_soak_time() {
+        start("new");
+        cluster.run(3);
+        canary.restart();
+        cluster.run(4);
+        assertThat(reachedBy("new")).containsExactly("b");
+        assertEnds(Phase.COMPLETED);
+        assertThat(canary.seen).containsExactly("old", "new");
+    }
+
+    @Test
+    void users_without_a_gate_need_permission() {
+        cluster.hosts.forEach(each -> each.gates.clear());
+        assertRefused("new", "no member can test 'k': its users (b, c, d)");
+        deployment = new Deployment(true, Duration.ZERO, List.of());
+        start("new");
+        assertEnds(Phase.COMPLETED);
+        assertThat(status().coverage()).containsExactly(Coverage.UNTESTED);
+    }
+
+    @Test
+    void a_key_without_users_needs_no_soak_unless_the_starter_is_cut_off() {
+        use(Use.NONE, "b", "c", "d");
+        start("new");
+        assertThat(status().phase()).isEqualTo(Phase.COMPLETED);
+        assertThat(status().coverage()).containsExactly(Coverage.UNUSED);
+        cluster.cut(starter);
+        cluster.detect();
+        uses.keySet().retainAll(List.of("f"));
+        assertRefused("newer", "reaches only 1 of 6 members");
+    }
+
+    @Test
+    void an_approval_follows_its_healthy_stage() {
+        deployment = new Deployment(false, Duration.ZERO, List.of(0));
+        start("new");
+        assertThat(starter.engine().approve("r1", Attributes.NONE)).asString().contains("needs no approval now");
+        assertEnds(Phase.PAUSED);
+        assertThat(reachedBy("new")).containsExactly("b");
+        host("a").submit(host("a").engine().approve("r1", Attributes.NONE));
+        assertEnds(Phase.COMPLETED);
+    }
+
+    @Test
+    void the_deadline_of_a_member_that_is_cut_off_undoes_nothing() {
+        deployment = new Deployment(false, Duration.ofSeconds(25), List.of());
+        start("new");
+        cluster.cut(host("a"));
+        cluster.detect();
+        assertEnds(Phase.COMPLETED);
+        assertThat(host("a").engine().status("r1").orElseThrow().phase()).isEqualTo(Phase.ABORTED);
+        cluster.heal();
+        assertThat(cluster.values("k")).containsOnly("new");
+    }
+
+    @Test
+    void unchanged_values_get_no_write_and_an_undo_restores_the_others() {
+        KeyEntry same = starter.replica.map().get("same");
+        start("new");
+        assertEnds(Phase.COMPLETED);
+        KeyEntry changed = starter.replica.map().get("k");
+        deployment = null;
+        start("new");
+        assertEnds(Phase.COMPLETED);
+        assertThat(starter.replica.map().get("k").version()).isEqualTo(changed.version());
+        starter.submit(starter.engine().undo("r1", Attributes.NONE));
+        cluster.run(1);
+        assertThat(cluster.values("k")).containsOnly("old");
+        assertThat(starter.replica.map().get("same").version()).isEqualTo(same.version());
+        assertThat(starter.engine().undo("r1", Attributes.NONE)).asString().contains("'k' has changed since");
+    }
+
+    @Test
+    void stages_are_weaker_if_they_reach_more_users_earlier() {
+        assertThat(Stream.of("1,all", "1,2,all", "tag:a,all", "2,all", "all", "1")
+                        .filter(each -> {
+                            stages = each;
+                            return starter.engine().hasWeakerStages(request("new"), List.of("1", "10%", "all"));
+                        }))
+                .containsExactly("2,all", "all", "1");
+    }
+
+    @Test
+    void all_members_count_below_the_cluster_version_of_the_roles() {
+        cluster.version = ClusterVersion.V0_3;
+        deployment = null;
+        assertThat(plan()).hasSize(6).allMatch(each -> each.endsWith("MEMBER"));
+    }
+}
