@@ -98,6 +98,8 @@ public interface Session {
 
     History history();
 
+    Schemas schemas();
+
     /// Begins nothing until the first part is requested.
     BackupStream backup();
 

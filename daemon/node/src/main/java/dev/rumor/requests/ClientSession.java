@@ -8,6 +8,7 @@ import dev.rumor.api.KeyView;
 import dev.rumor.api.NodeException;
 import dev.rumor.api.Principal;
 import dev.rumor.api.Rollouts;
+import dev.rumor.api.Schemas;
 import dev.rumor.api.Services;
 import dev.rumor.api.Session;
 import dev.rumor.api.WatcherGate;
@@ -149,7 +150,18 @@ sealed class ClientSession implements Session permits ApplicationSession {
     @Override
     public CompletableFuture<Written> write(
             List<KeyChange> changes, Map<String, KeyAttributes> attributes, WriteNote note, Wait wait) {
-        return start(answer -> keys.write(changes, attributes, note, wait, answer));
+        return start(answer -> keys.write(
+                changes,
+                attributes,
+                note,
+                wait,
+                answer,
+                write -> new SchemaRequests(this).whenValid(changes, note, answer, write)));
+    }
+
+    @Override
+    public Schemas schemas() {
+        return new SchemaRequests(this);
     }
 
     @Override

@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -296,12 +297,24 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait, boole
         return Authorship.of(isVerified ? client.rights().name() : "", note);
     }
 
+    /// Ignores the rules for values, which never block a revert or an undo.
     void write(
             List<KeyChange> changes,
             Map<String, KeyAttributes> attributes,
             WriteNote note,
             Wait wait,
             Answer<Written> answer) {
+        write(changes, attributes, note, wait, answer, Runnable::run);
+    }
+
+    /// @param validation gets the write when the map accepts it; see [SchemaRequests#whenValid]
+    void write(
+            List<KeyChange> changes,
+            Map<String, KeyAttributes> attributes,
+            WriteNote note,
+            Wait wait,
+            Answer<Written> answer,
+            Consumer<Runnable> validation) {
         Authorship by = authorship(note);
         Rights rights = client.rights();
         for (int k = 0; k < changes.size(); k++) {
@@ -330,10 +343,10 @@ record KeyRequests(NodeRequests parts, Principal client, Duration maxWait, boole
                 Future<?> timer = failWithoutCluster(wait.isLocal() ? MAX_CLUSTER_WAIT : wait.within(), answer);
                 await(Map.of(), maxWait, NO_KEYS, answer, () -> {
                     timer.cancel(false);
-                    whenWritable(answer, write);
+                    whenWritable(answer, () -> validation.accept(write));
                 });
             } else {
-                whenWritable(answer, write);
+                whenWritable(answer, () -> validation.accept(write));
             }
         });
     }
