@@ -76,8 +76,8 @@ final class MessageVerifier implements Verifier {
                     Message.Attach _,
                     Message.Subscribe _,
                     Message.InTransit _,
-                    Message.DoctorQuery _,
-                    Message.DoctorAnswer _,
+                    Message.Query _,
+                    Message.QueryAnswer _,
                     Message.Relayed _, // the relay verifies it at its destination
                     Message.Checkpoint _, // only a tree uses checkpoints
                     Message.CheckpointReceipts _,

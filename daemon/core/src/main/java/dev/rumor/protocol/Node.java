@@ -378,7 +378,7 @@ public final class Node implements Links.Listener, Routing.Listener {
             case Message.StatusQuery query -> statusQueries.requested(link, query);
             case Message.StatusAnswer answer -> statusQueries.received(link, answer);
             case Message.StateSync sync -> context.add(new Effect.ReceiveState(link.id, sync));
-            case Message.DoctorQuery _, Message.DoctorAnswer _ -> {} // the host handles them
+            case Message.Query _, Message.QueryAnswer _ -> {} // the host handles them
             case Message.DirectoryQuery _,
                     Message.DirectoryStatus _,
                     Message.Hello _,

@@ -3,12 +3,14 @@ package dev.rumor.doctor;
 import static dev.rumor.client.Finding.Severity.CRITICAL;
 import static dev.rumor.client.Finding.Severity.UNKNOWN;
 import static dev.rumor.client.Finding.Severity.WARNING;
+import static dev.rumor.protocol.query.MemberQueries.canAnswer;
+import static dev.rumor.protocol.query.MemberQueries.hasStopped;
+import static dev.rumor.protocol.query.MemberQueries.isTooOld;
 
 import dev.rumor.client.DoctorReport;
 import dev.rumor.client.Finding;
 import dev.rumor.client.Finding.Severity;
 import dev.rumor.client.Health;
-import dev.rumor.client.protocol.DoctorMapper;
 import dev.rumor.client.text.Quantity;
 import dev.rumor.host.NodeState;
 import dev.rumor.protocol.Duplicate;
@@ -18,7 +20,7 @@ import dev.rumor.protocol.cluster.Details;
 import dev.rumor.protocol.cluster.Member;
 import dev.rumor.protocol.liveness.Connectivity;
 import dev.rumor.protocol.log.Origin;
-import dev.rumor.protocol.version.ClusterVersion;
+import dev.rumor.protocol.query.MemberQueries;
 import java.lang.module.ModuleDescriptor.Version;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -55,20 +57,6 @@ final class ClusterFindings {
         for (MemberStatus each : state.status().members()) {
             members.merge(each.member().name(), each, (one, other) -> canAnswer(one) ? one : other);
         }
-    }
-
-    static boolean canAnswer(MemberStatus status) {
-        return status.reachability() != Reachability.ABSENT
-                && !hasStopped(status.member())
-                && !isTooOld(status.member());
-    }
-
-    private static boolean hasStopped(Member member) {
-        return member.details().has(Details.STOPPED) || member.software().endsWith(Member.STOPPED_SUFFIX);
-    }
-
-    private static boolean isTooOld(Member member) {
-        return ClusterVersion.supportedBy(member.software()).isBefore(ClusterVersion.V0_4);
     }
 
     DoctorReport report(ClockComparison clocks) {
@@ -176,7 +164,7 @@ final class ClusterFindings {
                 UNKNOWN,
                 "unknown",
                 name,
-                "it has not answered within " + DoctorMapper.MAX_WAIT.toSeconds() + " s",
+                "it has not answered within " + MemberQueries.MAX_WAIT.toSeconds() + " s",
                 "check the load and the network of this host, and run 'rumor doctor' there");
     }
 

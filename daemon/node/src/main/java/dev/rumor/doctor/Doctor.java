@@ -6,18 +6,12 @@ import dev.rumor.client.ErrorCode;
 import dev.rumor.client.Finding;
 import dev.rumor.host.Callback;
 import dev.rumor.host.NodeState;
-import dev.rumor.host.ProtocolNode;
 import dev.rumor.host.keys.KeyValues;
-import dev.rumor.protocol.KnownMembers;
-import dev.rumor.protocol.Signatures;
-import dev.rumor.protocol.log.Origin;
-import dev.rumor.protocol.message.Message;
-import dev.rumor.protocol.message.Message.DoctorAnswer;
-import dev.rumor.protocol.message.Message.DoctorQuery;
-import dev.rumor.protocol.message.Message.StatedFinding;
-import dev.rumor.protocol.version.ClusterVersion;
+import dev.rumor.protocol.query.MemberQueries;
+import dev.rumor.protocol.query.Question;
 import dev.rumor.security.NodeSecurity;
-import dev.rumor.wire.MalformedException;
+import dev.rumor.wire.DoctorCodec;
+import dev.rumor.wire.DoctorCodec.Overdue;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -25,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -34,14 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class Doctor {
 
     /// @param state includes the connectivity
-    /// @param send sends a message on links
-    /// @param signatures null without security
-    public record Host(
-            ProtocolNode node,
-            Supplier<NodeState> state,
-            BiConsumer<List<Long>, Message> send,
-            ScheduledExecutorService loop,
-            @Nullable Signatures signatures) {}
+    public record Host(String name, Supplier<NodeState> state, MemberQueries queries, ScheduledExecutorService loop) {}
 
     /// Clients share a report for this time per member. However many of them ask, this node then receives about 100
     /// answers per second at most.
@@ -51,7 +37,6 @@ public final class Doctor {
     private final OwnFindings own;
     private final HostFiles files;
     private final OverdueRecords overdue = new OverdueRecords();
-    private final QueryRoutes routes;
 
     /// The waiting clients, and whether each is an admin.
     private final Map<Callback<DoctorReport>, Boolean> clients = new LinkedHashMap<>();
@@ -62,13 +47,9 @@ public final class Doctor {
 
     public Doctor(Host host, KeyValues keys, Optional<NodeSecurity> security, Optional<Path> dataDir) {
         this.host = host;
-        this.own = new OwnFindings(host.node().settings().name(), keys, security);
-        this.files = new HostFiles(host.node().settings().name(), dataDir, security.map(NodeSecurity::secretFile));
-        this.routes = new QueryRoutes(() -> members().linksSince(ClusterVersion.V0_4), host.send(), System::nanoTime);
-    }
-
-    private KnownMembers members() {
-        return host.node().knownMembers().orElseThrow();
+        this.own = new OwnFindings(host.name(), keys, security);
+        this.files = new HostFiles(host.name(), dataDir, security.map(NodeSecurity::secretFile));
+        host.queries().serve(Question.Topic.FINDINGS, this::answer);
     }
 
     /// Call this method every few seconds. Returns the state that it has used.
@@ -84,20 +65,15 @@ public final class Doctor {
         if (last != null && System.nanoTime() - lastNanos < last.members() * REUSE_NANOS) {
             deliver(last);
         } else if (running == null) {
-            running = new Examination(host, overdue.list(), this::ask, report -> {
+            running = new Examination(host.state(), overdue.list(), report -> {
                 running = null;
                 last = report;
                 lastNanos = System.nanoTime();
                 deliver(report);
             });
-            running.start();
+            host.queries().ask(running);
         }
         return () -> clients.remove(client);
-    }
-
-    private void ask(DoctorQuery query) {
-        routes.start(query);
-        answer(query, this::collect);
     }
 
     private void deliver(DoctorReport report) {
@@ -117,52 +93,18 @@ public final class Doctor {
         return taken;
     }
 
-    /// Call this method after the node has handled the message.
-    public void received(long link, Message message) {
-        if (message instanceof DoctorQuery query && members().isAccepted(link) && routes.accept(link, query)) {
-            answer(query, answer -> host.send().accept(List.of(link), answer));
-        } else if (message instanceof DoctorAnswer answer && members().isAccepted(link) && !routes.forward(answer)) {
-            collect(answer);
-        }
+    private void answer(byte[] question, Consumer<byte[]> reply) {
+        DoctorCodec.decodeQuestion(question)
+                .ifPresent(asked -> files.inspect()
+                        .thenAccept(found -> host.loop().execute(() -> reply.accept(answerWith(asked, found)))));
     }
 
-    private void collect(DoctorAnswer answer) {
-        if (running != null) {
-            running.add(answer);
-        }
-    }
-
-    private void answer(DoctorQuery query, Consumer<DoctorAnswer> receiver) {
-        files.inspect().thenAccept(found -> host.loop().execute(() -> receiver.accept(answerWith(query, found))));
-    }
-
-    private DoctorAnswer answerWith(DoctorQuery query, List<Finding> ofFiles) {
+    private byte[] answerWith(List<Overdue> asked, List<Finding> ofFiles) {
         NodeState state = host.state().get();
-        List<StatedFinding> findings = own.find(state, query.overdue(), ofFiles).stream()
-                .limit(DoctorAnswer.MAX_FINDINGS)
-                .map(each -> new StatedFinding(
-                        each.severity().label(), each.kind(), each.member(), fit(each.message()), fit(each.remedy())))
-                .toList();
-        Origin self = members().self();
-        DoctorAnswer answer = new DoctorAnswer(
-                query.id(),
-                Message.Relayed.MAX_HOPS,
-                self,
-                Math.max(0, System.currentTimeMillis()),
-                overdue.of(self),
-                findings,
-                "");
-        Signatures signatures = host.signatures();
-        return signatures == null
-                ? answer
-                : answer.withSignature(signatures
-                        .sign(answer.statement(state.settings().cluster(), query))
-                        .signature());
-    }
-
-    /// A path can contain any character, and a peer closes the connection for an invalid text.
-    private static String fit(String text) {
-        return MalformedException.printable(text, StatedFinding.MAX_CHARACTERS - 1);
+        List<Finding> findings = own.find(state, asked, ofFiles);
+        long wallMillis = Math.max(0, System.currentTimeMillis());
+        return DoctorCodec.encodeAnswer(
+                new DoctorCodec.Findings(wallMillis, overdue.of(host.queries().self()), findings));
     }
 
     public void close(String reason) {

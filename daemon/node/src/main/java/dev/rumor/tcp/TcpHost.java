@@ -11,6 +11,7 @@ import dev.rumor.host.Callback;
 import dev.rumor.host.CommitLag;
 import dev.rumor.host.DropCounter;
 import dev.rumor.host.DropReason;
+import dev.rumor.host.LoopQueryHost;
 import dev.rumor.host.MemberDiagnoses;
 import dev.rumor.host.MemberFaults;
 import dev.rumor.host.NodeObserver;
@@ -34,6 +35,7 @@ import dev.rumor.protocol.cluster.DiskFault;
 import dev.rumor.protocol.log.Origin;
 import dev.rumor.protocol.log.Run;
 import dev.rumor.protocol.message.Message;
+import dev.rumor.protocol.query.MemberQueries;
 import dev.rumor.requests.NodeLoop;
 import dev.rumor.requests.NodeRequests;
 import dev.rumor.rollouts.LocalRollouts;
@@ -136,6 +138,7 @@ public final class TcpHost implements NodeLoop {
     private LocalRollouts rollouts;
     private KeyValues keys;
     private NodeRequests api;
+    private MemberQueries queries;
     private Doctor doctor;
     private InetSocketAddress address;
 
@@ -226,6 +229,7 @@ public final class TcpHost implements NodeLoop {
             host.saveLocalToken();
             host.identity = new SavedIdentity(options.keys().history().directory(), host.log);
             host.node = options.node().apply(host.address);
+            host.queries = host.newQueries();
             Event.Started started = host.store.open(System.currentTimeMillis());
             host.rollouts = new LocalRollouts(options.name(), options.cluster(), host.loop, host.log);
             host.keys = new KeyValues(
@@ -265,12 +269,15 @@ public final class TcpHost implements NodeLoop {
         }
     }
 
-    private Doctor newDoctor(Optional<Path> dataDir) {
+    private MemberQueries newQueries() {
         NodeSignatures signatures = security()
                 .map(each -> new NodeSignatures(each, options.cluster()))
                 .orElse(null);
-        Doctor.Host parts = new Doctor.Host(
-                node, () -> stateNow().with(node.connectivity()), peerConnections::send, loop, signatures);
+        return new MemberQueries(new LoopQueryHost(node, peerConnections::send, loop, signatures));
+    }
+
+    private Doctor newDoctor(Optional<Path> dataDir) {
+        Doctor.Host parts = new Doctor.Host(options.name(), () -> stateNow().with(node.connectivity()), queries, loop);
         return new Doctor(parts, keys, security(), dataDir);
     }
 
@@ -495,7 +502,7 @@ public final class TcpHost implements NodeLoop {
             }
             keys.owned().eventHandled(event, effects, node.membersVersion());
             if (event instanceof Event.Received(long link, Message message)) {
-                doctor.received(link, message);
+                queries.received(link, message);
             }
             if (versionsMayHaveChanged) {
                 versionsMayHaveChanged = false;

@@ -1,87 +1,109 @@
 package dev.rumor.wire;
 
-import static dev.rumor.wire.PeerDecoder.checkBase64;
 import static dev.rumor.wire.PeerDecoder.checkNumber;
 import static dev.rumor.wire.PeerDecoder.checkRange;
 import static dev.rumor.wire.PeerDecoder.decodeAll;
 
+import dev.rumor.client.Finding;
+import dev.rumor.client.protocol.DoctorMapper;
 import dev.rumor.proto.peer.v2.DoctorAnswer;
 import dev.rumor.proto.peer.v2.DoctorQuery;
-import dev.rumor.protocol.message.Message;
-import dev.rumor.protocol.message.Message.Overdue;
-import dev.rumor.protocol.message.Message.StatedFinding;
+import dev.rumor.protocol.log.Origin;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
-/// Converts the messages with which nodes collect the findings of `rumor doctor`.
+/// Converts the question of `rumor doctor` to the members, and their answers. Invalid content has an empty result.
 @NullMarked
-final class DoctorCodec {
+public final class DoctorCodec {
+
+    public static final int MAX_OVERDUE = 64;
+
+    private static final int MAX_FINDINGS = 32;
+    private static final int MAX_CHARACTERS = 512;
+
+    private static final FieldLimits LIMITS = new FieldLimits(DoctorAnswer.getDescriptor())
+            .with(DoctorAnswer.getDescriptor(), DoctorAnswer.FINDINGS_FIELD_NUMBER, MAX_FINDINGS)
+            .with(DoctorQuery.getDescriptor(), DoctorQuery.OVERDUE_FIELD_NUMBER, MAX_OVERDUE);
+
+    /// Each member should have stored the records up to this number by now, but they are not committed.
+    public record Overdue(Origin origin, long upTo) {}
+
+    /// @param overdue the number of the last [Overdue] record in the member's own log, or 0
+    public record Findings(long wallMillis, long overdue, List<Finding> findings) {}
 
     private DoctorCodec() {}
 
-    static DoctorQuery.Builder encode(Message.DoctorQuery query, PeerEncoder frame) {
-        DoctorQuery.Builder encoded = DoctorQuery.newBuilder().setId(query.id()).setHopsLeft(query.hopsLeft());
-        for (Overdue each : query.overdue()) {
-            encoded.addOverdueBuilder().setOrigin(frame.index(each.origin())).setUpTo(each.upTo());
+    public static byte[] encodeQuestion(List<Overdue> overdue) {
+        DoctorQuery.Builder encoded = DoctorQuery.newBuilder();
+        for (Overdue each : overdue) {
+            encoded.addOverdueBuilder()
+                    .setOriginName(each.origin().name())
+                    .setOriginTag(each.origin().tag())
+                    .setUpTo(each.upTo());
         }
-        return encoded;
+        return encoded.build().toByteArray();
     }
 
-    static DoctorAnswer.Builder encode(Message.DoctorAnswer answer, PeerEncoder frame) {
-        DoctorAnswer.Builder encoded = DoctorAnswer.newBuilder()
-                .setId(answer.id())
-                .setHopsLeft(answer.hopsLeft())
-                .setMember(frame.index(answer.member()))
-                .setWallMs(answer.wallMillis())
-                .setOverdue(answer.overdue())
-                .setSignature(answer.signature());
-        for (StatedFinding each : answer.findings()) {
-            encoded.addFindingsBuilder()
-                    .setSeverity(each.severity())
-                    .setKind(each.kind())
-                    .setMember(each.member())
-                    .setMessage(each.message())
-                    .setRemedy(each.remedy());
+    public static byte[] encodeAnswer(Findings answer) {
+        DoctorAnswer.Builder encoded =
+                DoctorAnswer.newBuilder().setWallMs(answer.wallMillis()).setOverdue(answer.overdue());
+        answer.findings().stream()
+                .limit(MAX_FINDINGS)
+                .forEach(each -> encoded.addFindingsBuilder()
+                        .setSeverity(each.severity().label())
+                        .setKind(each.kind())
+                        .setMember(each.member())
+                        .setMessage(fit(each.message()))
+                        .setRemedy(fit(each.remedy())));
+        return encoded.build().toByteArray();
+    }
+
+    /// A path can contain any character.
+    private static String fit(String text) {
+        return MalformedException.printable(text, MAX_CHARACTERS - 1);
+    }
+
+    public static Optional<List<Overdue>> decodeQuestion(byte[] content) {
+        try {
+            DoctorQuery query = ProtobufCodec.parse(
+                    ByteBuffer.wrap(content), DoctorQuery.parser(), LIMITS, DoctorQuery.getDescriptor());
+            return Optional.of(decodeAll(
+                    query.getOverdueList(),
+                    each -> new Overdue(
+                            new Origin(each.getOriginName(), each.getOriginTag()), checkNumber(each.getUpTo()))));
+        } catch (MalformedException | IllegalArgumentException invalid) {
+            return Optional.empty();
         }
-        return encoded;
     }
 
-    static Message decode(DoctorQuery query, PeerDecoder frame) throws MalformedException {
-        return new Message.DoctorQuery(
-                query.getId(),
-                hops(query.getHopsLeft()),
-                decodeAll(
-                        query.getOverdueList(),
-                        each -> new Overdue(frame.origin(each.getOrigin()), checkNumber(each.getUpTo()))));
+    public static Optional<Findings> decodeAnswer(byte[] content) {
+        try {
+            DoctorAnswer answer = ProtobufCodec.parse(
+                    ByteBuffer.wrap(content), DoctorAnswer.parser(), LIMITS, DoctorAnswer.getDescriptor());
+            return Optional.of(new Findings(
+                    checkRange("a time", answer.getWallMs(), 0, PeerDecoder.MAX_MILLIS),
+                    checkNumber(answer.getOverdue()),
+                    decodeAll(answer.getFindingsList(), DoctorCodec::finding)));
+        } catch (MalformedException invalid) {
+            return Optional.empty();
+        }
     }
 
-    static Message decode(DoctorAnswer answer, PeerDecoder frame) throws MalformedException {
-        return new Message.DoctorAnswer(
-                answer.getId(),
-                hops(answer.getHopsLeft()),
-                frame.origin(answer.getMember()),
-                checkRange("a time", answer.getWallMs(), 0, PeerDecoder.MAX_MILLIS),
-                checkNumber(answer.getOverdue()),
-                decodeAll(answer.getFindingsList(), DoctorCodec::finding),
-                checkBase64("a signature", answer.getSignature(), PeerDecoder.MAX_SIGNATURE_CHARACTERS));
-    }
-
-    private static StatedFinding finding(DoctorAnswer.Finding finding) throws MalformedException {
-        return new StatedFinding(
-                text(finding.getSeverity()),
+    private static Finding finding(DoctorAnswer.Finding finding) throws MalformedException {
+        return new Finding(
+                DoctorMapper.severity(finding.getSeverity()),
                 text(finding.getKind()),
                 text(finding.getMember()),
                 text(finding.getMessage()),
                 text(finding.getRemedy()));
     }
 
-    private static int hops(int count) throws MalformedException {
-        return (int) checkRange("the number of hops", Integer.toUnsignedLong(count), 0, Message.Relayed.MAX_HOPS);
-    }
-
     private static String text(String text) throws MalformedException {
         MalformedException.check(
-                text.length() <= StatedFinding.MAX_CHARACTERS && MalformedException.isPrintable(text),
-                "a text of a finding has at most " + StatedFinding.MAX_CHARACTERS + " printable characters",
+                text.length() <= MAX_CHARACTERS && MalformedException.isPrintable(text),
+                "a text of a finding has at most " + MAX_CHARACTERS + " printable characters",
                 text);
         return text;
     }

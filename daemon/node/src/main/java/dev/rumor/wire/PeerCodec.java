@@ -3,8 +3,6 @@ package dev.rumor.wire;
 import dev.rumor.proto.peer.v2.Checkpoint;
 import dev.rumor.proto.peer.v2.CheckpointReceipts;
 import dev.rumor.proto.peer.v2.Commits;
-import dev.rumor.proto.peer.v2.DoctorAnswer;
-import dev.rumor.proto.peer.v2.DoctorQuery;
 import dev.rumor.proto.peer.v2.Entries;
 import dev.rumor.proto.peer.v2.Entry;
 import dev.rumor.proto.peer.v2.Fetch;
@@ -67,8 +65,6 @@ public final class PeerCodec {
             .with(History.getDescriptor(), History.SKIPPED_FIELD_NUMBER, MAX_ENTRIES)
             .with(Receipts.getDescriptor(), Receipts.RECEIPTS_FIELD_NUMBER, MAX_ENTRIES)
             .with(Commits.getDescriptor(), Commits.COMMITS_FIELD_NUMBER, MAX_ENTRIES)
-            .with(DoctorQuery.getDescriptor(), DoctorQuery.OVERDUE_FIELD_NUMBER, Message.DoctorQuery.MAX_OVERDUE)
-            .with(DoctorAnswer.getDescriptor(), DoctorAnswer.FINDINGS_FIELD_NUMBER, Message.DoctorAnswer.MAX_FINDINGS)
             .with(StatusAnswer.getDescriptor(), StatusAnswer.MISSING_FIELD_NUMBER, MAX_ENTRIES);
 
     private PeerCodec() {}

@@ -127,8 +127,8 @@ final class PeerDecoder {
             case COMMITS -> new Message.Commits(decodeAll(frame.getCommits().getCommitsList(), this::commit));
             case STATUS_QUERY -> statusQuery(frame.getStatusQuery());
             case STATUS_ANSWER -> statusAnswer(frame.getStatusAnswer());
-            case DOCTOR_QUERY -> DoctorCodec.decode(frame.getDoctorQuery(), this);
-            case DOCTOR_ANSWER -> DoctorCodec.decode(frame.getDoctorAnswer(), this);
+            case QUERY -> QueryCodec.decode(frame.getQuery());
+            case QUERY_ANSWER -> QueryCodec.decode(frame.getQueryAnswer(), this);
             case STATE_SYNC ->
                 new Message.StateSync(frame.getStateSync().getContent().toByteArray());
             case MESSAGE_NOT_SET -> throw new MalformedException("unknown message type");

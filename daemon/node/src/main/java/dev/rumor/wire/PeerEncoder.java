@@ -90,8 +90,8 @@ final class PeerEncoder {
             case Message.Commits message -> frame.setCommits(commits(message));
             case Message.StatusQuery message -> frame.setStatusQuery(statusQuery(message));
             case Message.StatusAnswer message -> frame.setStatusAnswer(statusAnswer(message));
-            case Message.DoctorQuery message -> frame.setDoctorQuery(DoctorCodec.encode(message, this));
-            case Message.DoctorAnswer message -> frame.setDoctorAnswer(DoctorCodec.encode(message, this));
+            case Message.Query message -> frame.setQuery(QueryCodec.encode(message));
+            case Message.QueryAnswer message -> frame.setQueryAnswer(QueryCodec.encode(message, this));
             case Message.StateSync message ->
                 frame.setStateSync(
                         StateSync.newBuilder().setContent(UnsafeByteOperations.unsafeWrap(message.content())));

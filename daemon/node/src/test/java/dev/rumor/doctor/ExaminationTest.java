@@ -7,13 +7,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rumor.client.DoctorReport;
 import dev.rumor.client.Finding.Severity;
+import dev.rumor.host.LoopQueryHost;
 import dev.rumor.host.NodeState;
 import dev.rumor.host.ProtocolNode;
 import dev.rumor.protocol.Event;
 import dev.rumor.protocol.Signatures;
-import dev.rumor.protocol.message.Message.DoctorAnswer;
-import dev.rumor.protocol.message.Message.DoctorQuery;
-import dev.rumor.protocol.message.Message.Overdue;
+import dev.rumor.protocol.cluster.Proof;
+import dev.rumor.protocol.message.Message;
+import dev.rumor.protocol.message.Message.Query;
+import dev.rumor.protocol.message.Message.QueryAnswer;
+import dev.rumor.protocol.query.MemberQueries;
+import dev.rumor.protocol.query.QueryHost;
+import dev.rumor.protocol.query.Question;
+import dev.rumor.wire.DoctorCodec;
+import dev.rumor.wire.DoctorCodec.Overdue;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
@@ -26,14 +33,17 @@ import org.junit.jupiter.api.Test;
 class ExaminationTest {
 
     private final EmbeddedChannel time = new EmbeddedChannel();
-    private final List<DoctorQuery> queries = new ArrayList<>();
+    private final List<Query> queries = new ArrayList<>();
     private final List<DoctorReport> reports = new ArrayList<>();
+    private QueryHost host;
 
     @Test
     void aChangedAnswerCountsAsNoAnswer() {
-        Examination examination = start();
-        examination.add(answer("a", 0));
-        examination.add(answer("b", 0).withSignature(answer("b", 7).signature()));
+        MemberQueries members = start();
+
+        QueryAnswer signed = answer(7);
+        members.collect(
+                new QueryAnswer(signed.id(), 1, signed.member(), answer(0).content(), signed.signature()));
         for (int round = 0; round < 2; round++) {
             time.advanceTimeBy(5, TimeUnit.SECONDS);
             time.runScheduledPendingTasks();
@@ -48,38 +58,20 @@ class ExaminationTest {
 
     @Test
     void aSecondRoundAsksForOverdueRecordsThatThisNodeDoesNotKnow() {
-        Examination examination = start();
+        MemberQueries members = start();
         for (int round = 0; round < 2; round++) {
-            examination.add(answer("a", 0));
-            examination.add(answer("b", 7));
+
+            members.collect(answer(7));
         }
 
         assertThat(queries)
-                .extracting(DoctorQuery::overdue)
+                .extracting(query ->
+                        DoctorCodec.decodeQuestion(query.content().bytes()).orElseThrow())
                 .containsExactly(List.of(), List.of(new Overdue(origin("b"), 7)));
         assertThat(reports).hasSize(1);
     }
 
-    @Test
-    void aMemberForwardsEachQueryOnceAndRemembersALimitedNumber() {
-        List<List<Long>> receivers = new ArrayList<>();
-        long[] now = {0};
-        QueryRoutes routes =
-                new QueryRoutes(() -> List.of(1L, 2L, 3L), (links, message) -> receivers.add(links), () -> now[0]);
-        queries.add(new DoctorQuery(0, 1, List.of()));
-
-        assertThat(routes.accept(2, queries.getLast())).isTrue();
-        assertThat(routes.accept(3, queries.getLast())).isFalse();
-        routes.forward(answer("b", 0));
-        for (int id = 1; id <= QueryRoutes.MAX_QUERIES; id++) {
-            assertThat(routes.accept(1, new DoctorQuery(id, 0, List.of()))).isEqualTo(id < QueryRoutes.MAX_QUERIES);
-        }
-        now[0] = TimeUnit.SECONDS.toNanos(6);
-        assertThat(routes.accept(1, new DoctorQuery(-1, 0, List.of()))).isTrue();
-        assertThat(receivers).containsExactly(List.of(1L, 3L), List.of(2L));
-    }
-
-    private Examination start() {
+    private MemberQueries start() {
         time.freezeTime();
         NodeState state = state(List.of(present("a", "0.4.0"), present("b", "0.4.0")), List.of());
         ProtocolNode node = new ProtocolNode(state.settings(), new Random(1));
@@ -96,18 +88,26 @@ class ExaminationTest {
         Signatures signatures = (Signatures) Proxy.newProxyInstance(
                 getClass().getClassLoader(),
                 new Class<?>[] {Signatures.class},
-                (proxy, method, arguments) -> method.getName().equals("key") ? "" : arguments[0].equals(arguments[1]));
-        Examination examination = new Examination(
-                new Doctor.Host(node, () -> state, (links, message) -> {}, time.eventLoop(), signatures),
-                List.of(),
-                queries::add,
-                reports::add);
-        examination.start();
-        return examination;
+                (proxy, method, arguments) -> switch (method.getName()) {
+                    case "key" -> "";
+                    case "sign" -> new Proof("", "", (String) arguments[0]);
+                    default -> arguments[0].equals(arguments[1]);
+                });
+        host = new LoopQueryHost(node, (links, query) -> queries.add((Query) query), time.eventLoop(), signatures);
+        MemberQueries members = new MemberQueries(host);
+        members.serve(Question.Topic.FINDINGS, (question, reply) -> reply.accept(findings(0)));
+        members.ask(new Examination(() -> state, List.of(), reports::add));
+        return members;
     }
 
-    private DoctorAnswer answer(String name, long overdue) {
-        DoctorAnswer answer = new DoctorAnswer(queries.getLast().id(), 1, origin(name), 0, overdue, List.of(), "");
-        return answer.withSignature(answer.statement("default", queries.getLast()));
+    private static byte[] findings(long overdue) {
+        return DoctorCodec.encodeAnswer(new DoctorCodec.Findings(0, overdue, List.of()));
+    }
+
+    private QueryAnswer answer(long overdue) {
+        Query query = queries.getLast();
+        String statement = "answer default " + query.id() + " 0 "
+                + host.digest(query.content().bytes()) + " " + origin("b") + " " + host.digest(findings(overdue));
+        return new QueryAnswer(query.id(), 1, origin("b"), new Message.Content(findings(overdue)), statement);
     }
 }

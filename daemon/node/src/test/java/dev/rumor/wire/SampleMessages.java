@@ -109,15 +109,8 @@ public final class SampleMessages {
                             40, List.of(7L), List.of(new Message.Receipt(OTHER, 3, 1, ORIGIN, Position.START))))),
             new Message.Summary(Message.Subject.MEMBERS, List.of(-1L, 0L, 2L), true),
             new Message.StatusAnswer(9, true, 2, List.of("db", "web-2")),
-            new Message.DoctorQuery(-7, 72, List.of(new Message.Overdue(new Origin("db", 1), 9))),
-            new Message.DoctorAnswer(
-                    -7,
-                    3,
-                    new Origin("db", 1),
-                    1_000,
-                    9,
-                    List.of(new Message.StatedFinding("critical", "disk", "db", "full", "free space")),
-                    "c2ln"),
+            new Message.Query(-7, 72, 1, new Message.Content(new byte[] {10, 1, 97})),
+            new Message.QueryAnswer(-7, 3, new Origin("db", 1), new Message.Content(new byte[] {4}), "c2ln"),
             new Message.StateSync(new byte[] {1, 2, 3}));
 
     private SampleMessages() {}

@@ -524,59 +524,44 @@ public sealed interface Message {
     /// @param missing the first members that have not stored it, including those that are joining
     record StatusAnswer(long number, boolean isKnown, int stored, List<String> missing) implements Message {}
 
-    // --- `rumor doctor`, between hosts of release 0.4 or later. The core ignores these messages
+    // --- questions to all members, between hosts of release 0.4 or later. The node ignores these messages
 
-    /// Asks for the findings of the receiver.
-    ///
     /// @param id a random number
     /// @param hopsLeft unless it is 0, the receiver forwards the query to its other peers
-    record DoctorQuery(long id, int hopsLeft, List<Overdue> overdue) implements Message {
+    /// @param topic defines the format of the content, and that of the answers
+    record Query(long id, int hopsLeft, int topic, Content content) implements Message {
 
-        public static final int MAX_OVERDUE = 64;
+        /// Enough for the keys of the largest rollout.
+        public static final int MAX_BYTES = 2_200_000;
     }
 
-    /// Each member should have stored the records up to this number by now, but they are not committed.
-    record Overdue(Origin origin, long upTo) {}
+    /// @param signature in Base64; empty without security
+    record QueryAnswer(long id, int hopsLeft, Origin member, Content content, String signature) implements Message {
 
-    /// @param overdue the number of the last [Overdue] record in the member's own log, or 0
-    /// @param signature of [#statement], in Base64; empty without security
-    record DoctorAnswer(
-            long id,
-            int hopsLeft,
-            Origin member,
-            long wallMillis,
-            long overdue,
-            List<StatedFinding> findings,
-            String signature)
-            implements Message {
+        public static final int MAX_BYTES = 256 << 10;
 
-        public static final int MAX_FINDINGS = 32;
-
-        public DoctorAnswer afterHop() {
-            return new DoctorAnswer(id, hopsLeft - 1, member, wallMillis, overdue, findings, signature);
-        }
-
-        public DoctorAnswer withSignature(String newSignature) {
-            return new DoctorAnswer(id, hopsLeft, member, wallMillis, overdue, findings, newSignature);
-        }
-
-        /// The text that the member signs. It contains the query, which a member in between could change.
-        public String statement(String cluster, DoctorQuery query) {
-            StringBuilder text =
-                    new StringBuilder("doctor " + cluster + " " + id + " " + member + " " + wallMillis + " " + overdue);
-            query.overdue().forEach(each -> text.append(" overdue " + each.origin() + " " + each.upTo()));
-            for (StatedFinding each : findings) {
-                text.append(String.join(
-                        "\n", "", each.severity(), each.kind(), each.member(), each.message(), each.remedy()));
-            }
-            return text.toString();
+        public QueryAnswer afterHop() {
+            return new QueryAnswer(id, hopsLeft - 1, member, content, signature);
         }
     }
 
-    /// All texts are printable, so they contain no line break.
-    record StatedFinding(String severity, String kind, String member, String message, String remedy) {
+    /// Bytes that only the host decodes.
+    record Content(byte[] bytes) {
 
-        public static final int MAX_CHARACTERS = 512;
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Content content && Arrays.equals(bytes, content.bytes);
+        }
+
+        @Override
+        public int hashCode() {
+            return Arrays.hashCode(bytes);
+        }
+
+        @Override
+        public String toString() {
+            return bytes.length + " B";
+        }
     }
 
     // --- replicated state

@@ -25,8 +25,8 @@ public enum TrafficKind {
                     Message.History _,
                     Message.Summary _,
                     Message.InTransit _,
-                    Message.DoctorQuery _,
-                    Message.DoctorAnswer _ -> GOSSIP;
+                    Message.Query _,
+                    Message.QueryAnswer _ -> GOSSIP;
             case Message.Receipts _,
                     Message.Commits _,
                     Message.StatusQuery _,

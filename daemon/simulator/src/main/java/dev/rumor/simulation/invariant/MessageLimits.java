@@ -57,8 +57,8 @@ final class MessageLimits {
             case Message.Summary it -> it.hashes().size();
             case Message.Attach _,
                     Message.InTransit _,
-                    Message.DoctorQuery _,
-                    Message.DoctorAnswer _,
+                    Message.Query _,
+                    Message.QueryAnswer _,
                     Message.Claim _,
                     Message.DirectoryQuery _,
                     Message.DirectoryStatus _,

@@ -49,22 +49,6 @@ public final class MessageSize {
         return MESSAGE + body(message);
     }
 
-    private static int answer(Message.DoctorAnswer answer) {
-        int findings = answer.findings().stream()
-                .mapToInt(each -> 4 * NESTED
-                        + BOOL
-                        + each.kind().length()
-                        + each.message().length()
-                        + each.remedy().length())
-                .sum();
-        return 2 * FIXED64
-                + NUMBER
-                + BOOL
-                + origin(answer.member())
-                + answer.signature().length()
-                + findings;
-    }
-
     private static int claim(Message.Claim claim) {
         return claim == null
                 ? 0
@@ -132,13 +116,14 @@ public final class MessageSize {
                 }
                 yield sum;
             }
-            case Message.DoctorQuery it ->
+            case Message.Query it -> FIXED64 + 2 * BOOL + NESTED + it.content().bytes().length;
+            case Message.QueryAnswer it ->
                 FIXED64
                         + BOOL
-                        + it.overdue().stream()
-                                .mapToInt(each -> NESTED + origin(each.origin()) + FIXED64)
-                                .sum();
-            case Message.DoctorAnswer it -> answer(it);
+                        + origin(it.member())
+                        + NESTED
+                        + it.content().bytes().length
+                        + it.signature().length();
             case Message.StateSync it -> NESTED + it.content().length;
         };
     }

@@ -1,9 +1,8 @@
-package dev.rumor.doctor;
+package dev.rumor.protocol.query;
 
-import dev.rumor.client.protocol.DoctorMapper;
 import dev.rumor.protocol.message.Message;
-import dev.rumor.protocol.message.Message.DoctorAnswer;
-import dev.rumor.protocol.message.Message.DoctorQuery;
+import dev.rumor.protocol.message.Message.Query;
+import dev.rumor.protocol.message.Message.QueryAnswer;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
@@ -35,14 +34,14 @@ final class QueryRoutes {
         this.clock = clock;
     }
 
-    void start(DoctorQuery query) {
+    void start(Query query) {
         expire();
         sources.put(query.id(), new Source(OWN, clock.getAsLong()));
         send.accept(links.get(), query);
     }
 
     /// Forwards a new query, and returns whether this node has to answer it.
-    boolean accept(long link, DoctorQuery query) {
+    boolean accept(long link, Query query) {
         expire();
         if (sources.size() >= MAX_QUERIES || sources.containsKey(query.id())) {
             return false;
@@ -51,13 +50,13 @@ final class QueryRoutes {
         if (query.hopsLeft() > 0) {
             send.accept(
                     links.get().stream().filter(each -> each != link).toList(),
-                    new DoctorQuery(query.id(), query.hopsLeft() - 1, query.overdue()));
+                    new Query(query.id(), query.hopsLeft() - 1, query.topic(), query.content()));
         }
         return true;
     }
 
     /// Returns whether the answer belongs to the query of another member.
-    boolean forward(DoctorAnswer answer) {
+    boolean forward(QueryAnswer answer) {
         Source source = sources.get(answer.id());
         if (source == null || source.link == OWN) {
             return false;
@@ -70,7 +69,7 @@ final class QueryRoutes {
     }
 
     private void expire() {
-        long oldest = clock.getAsLong() - DoctorMapper.MAX_WAIT.toNanos();
+        long oldest = clock.getAsLong() - MemberQueries.MAX_WAIT.toNanos();
         while (!sources.isEmpty() && sources.firstEntry().getValue().nanos - oldest < 0) {
             sources.pollFirstEntry();
         }
